@@ -191,6 +191,9 @@ for (const graph of ["typed", "open"]) {
         await page.getByRole("option", { name: "nodes" }).hover();
         await page.keyboard.press("Enter");
         assert.match(await editor.innerText(), /RETURN n\n/);
+        await editor.fill("CREATE (:Item {id: -3});\nWHERE false");
+        await page.keyboard.press("Control+Enter");
+        await page.getByText("Nothing has run, because of an error in line 2").waitFor();
         await editor.fill(
             "CREATE (:Item {id: -1}); // a;b\nRETURN 'x;y' AS text; RETURN 1 / 0; CREATE (:Item {id: -2})",
         );
@@ -211,6 +214,13 @@ for (const graph of ["typed", "open"]) {
         await open("MATCH p = ()-[:OWNS]->() RETURN p");
         await drawn("2,000 nodes, 1,999 relationships");
         await page.getByText("are drawn, of 5,001 nodes, 5,000 relationships").waitFor();
+        await api("POST", `${path}/branches`, { name: "many" });
+        await query(
+            "MATCH (a {name: 'Hub'}), (b {name: 'Bob'}) UNWIND range(1, 3000) AS i CREATE (a)-[:PAYS {amount: i}]->(b)",
+            "many",
+        );
+        await open("MATCH p = ({name: 'Hub'})-[:PAYS]->() RETURN p;", "?at=many");
+        await drawn("2 nodes, 20 relationships");
     });
 
     await step(`${graph}: no view clips a control or overlaps text`, async () => {

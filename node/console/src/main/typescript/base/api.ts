@@ -929,6 +929,8 @@ export interface EdgeCell {
     endNames?: string[];
     /** With typed values: its caption, if the rules of the graph choose one for its type */
     name?: string;
+    /** As for a node */
+    virtual?: boolean;
 }
 
 /** The edges of one type between two node types. A type with several ends is listed once for each pair of them. */
@@ -1764,6 +1766,8 @@ export interface NodeCell {
     name?: string;
     /** With typed values: the value of `elementId()` */
     elementId?: string;
+    /** With typed values: true if a procedure has computed it, and no graph stores it */
+    virtual?: boolean;
 }
 
 /** A commit that changed a node. */

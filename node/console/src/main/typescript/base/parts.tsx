@@ -115,14 +115,17 @@ export const Placeholder = ({ lines = 4 }: { lines?: number }) => (
 );
 
 /** The sentence of the node about a failure, and what can be done about it. */
-export function Failure({ error, retry }: { error: Error; retry?: () => void }) {
+export function Failure({ error, retry, place }: { error: Error; place?: ReactNode; retry?: () => void }) {
     const violations = error instanceof Problem ? error.violations : [];
     const details = violations.filter((each) => !error.message.includes(each.problem));
     return (
         <div className="failure" role="alert">
             <CircleAlert />
             <div>
-                <p>{error.message}</p>
+                <p>
+                    {place}
+                    {error.message}
+                </p>
                 {details.length > 0 && (
                     <ul>
                         {details.map((each, index) => (

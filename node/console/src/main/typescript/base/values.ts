@@ -13,6 +13,7 @@ export interface NodeCell {
     labels?: string[];
     name?: string | undefined;
     elementId: string;
+    virtual?: boolean;
 }
 
 export interface EdgeCell {
@@ -25,6 +26,7 @@ export interface EdgeCell {
     /** The types of the source and the target; absent in an open graph. */
     ends?: [string, string];
     endNames?: [string, string];
+    virtual?: boolean;
     name?: string;
     properties: Record<string, Json>;
 }

@@ -21,6 +21,9 @@ export interface Item {
     ends?: [string, string];
 }
 
+/** Equal for all relationships between the same two nodes. */
+export const pair = (item: Item) => JSON.stringify(item.ends?.toSorted());
+
 export function sizeOf(items: Item[]): string {
     const edges = items.filter((each) => each.ends).length;
     return `${plural(items.length - edges, "node")}, ${plural(edges, "relationship")}`;

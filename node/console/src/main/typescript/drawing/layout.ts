@@ -20,12 +20,43 @@ const STRETCH = 1.6;
 /** Up to this many nodes, relationships are long enough for their captions. */
 const NODES_SPACIOUS = 40;
 
-function force({ fixed, links, aspect }: LayoutRequest): Point[] {
-    const nodes = fixed.map((at) => ({ x: NaN, y: NaN, ...(at && { fx: at.x / STRETCH, fy: at.y }) }));
+/** A simulation often ends with avoidable crossings, so a small drawing takes the best of several. */
+function force(request: LayoutRequest): Point[] {
+    if (request.fixed.length > NODES_SPACIOUS || request.links.length > 4 * NODES_SPACIOUS) {
+        return simulate(request, 0);
+    }
+    const tries = Array.from({ length: 12 }, (_, seed) => simulate(request, seed));
+    const costs = tries.map((points) => tangle(points, request.links));
+    return tries[costs.indexOf(Math.min(...costs))]!;
+}
+
+/** Counts crossings, and with more weight the nodes that lie on a relationship of others. */
+function tangle(points: Point[], links: [number, number][]): number {
+    const lines = links.map(([a, b]) => [points[a]!, points[b]!] as const);
+    const side = (a: Point, b: Point, c: Point) => (b.x - a.x) * (c.y - a.y) - (b.y - a.y) * (c.x - a.x);
+    const length = (a: Point, b: Point) => Math.hypot(a.x - b.x, a.y - b.y);
+    return lines.reduce((sum, [a, b]) => {
+        const crossed = lines.filter(
+            ([c, d]) => side(a, b, c) * side(a, b, d) < 0 && side(c, d, a) * side(c, d, b) < 0,
+        );
+        const touched = points.filter((c) => c !== a && c !== b && length(a, c) + length(c, b) < length(a, b) + 20);
+        return sum + crossed.length + 4 * touched.length;
+    }, 0);
+}
+
+function simulate({ fixed, links, aspect }: LayoutRequest, seed: number): Point[] {
+    const around = ({ x, y }: Point, radius: number, index: number): Point => {
+        const angle = 2.4 * index + seed * (index + 1) ** 2;
+        return { x: x / STRETCH + radius * Math.cos(angle), y: y + radius * Math.sin(angle) };
+    };
+    const nodes = fixed.map((at, index) => ({
+        ...around({ x: 0, y: 0 }, 10 * Math.sqrt(index), index),
+        ...(at && { fx: at.x / STRETCH, fy: at.y }),
+    }));
     for (const [known, added] of links.flatMap(([a, b]) => [[a, b] as const, [b, a] as const])) {
         const at = fixed[known];
         if (at) {
-            Object.assign(nodes[added]!, { x: at.x / STRETCH + 40 * Math.cos(added), y: at.y + 40 * Math.sin(added) });
+            Object.assign(nodes[added]!, around(at, 80, added));
         }
     }
     const distance = nodes.length <= NODES_SPACIOUS ? 115 : 50;
@@ -40,7 +71,7 @@ function force({ fixed, links, aspect }: LayoutRequest): Point[] {
             length: Math.max(distance + 12 * Math.min(8, bundle.length - 1), 18 * Math.sqrt(degree)),
         };
     });
-    const ticks = nodes.length <= 500 ? 400 : 120;
+    const ticks = nodes.length <= 500 ? 240 : 120;
     const simulation = forceSimulation(nodes)
         .stop()
         .alphaDecay(1 - 0.005 ** (1 / ticks))
@@ -81,13 +112,15 @@ function turnLevel(points: Point[]): void {
 }
 
 /** Layers in which relationships point down (Gansner et al., "A Technique for Drawing Directed Graphs", 1993). */
-function hierarchy({ fixed, links }: LayoutRequest): Point[] {
+function hierarchy({ fixed, links, aspect }: LayoutRequest): Point[] {
     const graph = new Graph().setGraph({ nodesep: 10, edgesep: 4, ranksep: 90 });
     const nodes = fixed.map(() => ({ width: 100, height: 40, x: 0, y: 0 }));
     nodes.forEach((node, index) => graph.setNode(`${index}`, node));
     links.forEach(([from, to]) => graph.setEdge(`${from}`, `${to}`, {}));
     layout(graph);
-    return nodes.map(({ x, y }, index) => fixed[index] ?? { x, y });
+    // wide layers would otherwise be a thin strip
+    const stretch = Math.max(1, graph.graph().width / graph.graph().height / aspect);
+    return nodes.map(({ x, y }, index) => fixed[index] ?? { x, y: y * stretch });
 }
 
 self.onmessage = ({ data }: MessageEvent<LayoutRequest>) => self.postMessage({ force, hierarchy }[data.kind](data));

@@ -10,14 +10,14 @@ import cytoscape, {
 } from "cytoscape";
 import { colour } from "../base/theme";
 import { workerScript } from "../base/workers";
-import { type Item, signs } from "./items";
+import { type Item, pair, signs } from "./items";
 import type { Layout, LayoutRequest, Point } from "./layout";
 import { FONT_SIZE, NODE_SIZE, stylesheet } from "./style";
 
 const BATCH = 250;
 const CAPTION_MAX = 24;
 const POSITIONS_MAX = 20_000;
-/** With more elements, lines are fainter . */
+/** With more elements, fewer details are computed. Lines are fainter from a third of it. */
 const CROWDED = 500;
 /** In the visible part of the drawing. Beyond it, only changed and selected relationships have captions. */
 const EDGE_CAPTIONS_MAX = 40;
@@ -47,13 +47,19 @@ function freeSector(id: string, items: Item[], positions: Map<string, Point>): {
 }
 
 function definitions(items: Item[], positions: Map<string, Point>): ElementDefinition[] {
-    const pair = (item: Item) => JSON.stringify(item.ends?.toSorted());
     const bundles = Map.groupBy(items, pair);
     return items.map((item) => {
         const { id, ends, caption, state, changed } = item;
-        const classes = [item.hue, state, ...(items.length > CROWDED ? ["crowded"] : [])];
+        const classes = [item.hue, state, ...(items.length > CROWDED / 3 ? ["crowded"] : [])];
         if (!ends) {
-            return { classes, data: { id, label: [caption, changed.join(", ")].filter(Boolean).map(cut).join("\n") } };
+            return {
+                classes,
+                data: {
+                    id,
+                    caption,
+                    label: [caption, changed.map((name) => `~${name}`).join(" ")].filter(Boolean).map(cut).join("\n"),
+                },
+            };
         }
         const [source, target] = ends;
         const bundle = bundles.get(pair(item))!;
@@ -66,7 +72,7 @@ function definitions(items: Item[], positions: Map<string, Point>): ElementDefin
         const step = source === target ? 56 : Math.min(34, 340 / bundle.length);
         // without brackets, the sign would look like that of a number
         const label = (state === "same" ? "" : `[${signs[state]}] `) + cut(caption);
-        return { classes, data: { id, source, target, label, step, turn: `${turn.toFixed(2)}rad` } };
+        return { classes, data: { id, caption, source, target, label, step, turn: `${turn.toFixed(2)}rad` } };
     });
 }
 
@@ -96,8 +102,10 @@ export class Scene {
             listener.pin(target.id());
         });
         cy.on("mouseover mouseout", "*", ({ type, target }) => {
-            container.style.cursor = type === "mouseover" ? "pointer" : "";
-            container.title = type === "mouseover" ? target.data("label") : "";
+            // a changed attribute of the container itself would draw everything again
+            const layers = container.firstElementChild as HTMLElement;
+            layers.style.cursor = type === "mouseover" ? "pointer" : "";
+            layers.title = type === "mouseover" ? target.data("caption") : "";
         });
         cy.on("dragpan scrollzoom pinchzoom", () => (this.isMoved = true));
         // the event also follows each change of an attribute of the container
@@ -200,6 +208,10 @@ export class Scene {
         const font = Math.max(FONT_SIZE, Math.round(10.5 / cy.zoom()));
         const fonts = new Map<string, number>();
         const taken: (Point & { width: number; height: number })[] = [];
+        const isFree = ({ x, y }: Point, width: number, height: number) =>
+            !taken.some(
+                (box) => 2 * Math.abs(box.x - x) < box.width + width && 2 * Math.abs(box.y - y) < box.height + height,
+            );
         const place = (element: SingularElementArgument, x: number, top: number) => {
             const lines: string[] = element.data("label").split("\n");
             const [width, height] = [
@@ -207,12 +219,7 @@ export class Scene {
                 1.2 * font * lines.length,
             ];
             const y = top + height / 2;
-            if (
-                !taken.some(
-                    (box) =>
-                        2 * Math.abs(box.x - x) < box.width + width && 2 * Math.abs(box.y - y) < box.height + height,
-                )
-            ) {
+            if (isFree({ x, y }, width, height)) {
                 taken.push({ x, y, width, height });
                 fonts.set(element.id(), font);
             }
@@ -230,7 +237,9 @@ export class Scene {
         const edges = nodes.connectedEdges();
         for (const group of cy.zoom() < 0.6 ? [] : [edges, edges.not(".same"), edges.filter(".near")]) {
             if (group.length <= EDGE_CAPTIONS_MAX) {
-                group.forEach((edge) => void fonts.set(edge.id(), 0.8 * font));
+                group
+                    .filter((edge) => isFree(edge.midpoint(), font, font / 2))
+                    .forEach((edge) => void fonts.set(edge.id(), 0.8 * font));
             }
         }
         edges.filter(".selected").forEach((edge) => void fonts.set(edge.id(), font));

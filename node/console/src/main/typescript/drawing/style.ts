@@ -1,5 +1,5 @@
 /** The look of nodes and relationships. Signs, rings and dashes repeat what the colours of a change say. */
-import type { Css, Singular, StylesheetJson } from "cytoscape";
+import type { Css, StylesheetJson } from "cytoscape";
 import { colour } from "../base/theme";
 import { HUES } from "../base/values";
 
@@ -55,8 +55,14 @@ export function stylesheet(): StylesheetJson {
             "font-size": "data(font)",
             "text-events": "yes",
             "z-index": 1,
+            "text-background-color": ground,
+            "text-background-opacity": 0.9,
+        }),
+        // a background would hide the arrowheads below a node
+        rule(`node[font <= ${2 * FONT_SIZE}]`, {
+            "text-background-opacity": 0,
             "text-outline-color": ground,
-            "text-outline-width": (each: Singular) => each.data("font") / 6,
+            "text-outline-width": 2,
         }),
         ...HUES.flatMap((hue) => [
             rule(`node.${hue}`, { "background-color": colour(hue) }),

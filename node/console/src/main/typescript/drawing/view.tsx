@@ -1,17 +1,19 @@
 /** The drawing of a query result or a review, with its tools. */
-import { type ReactNode, useEffect, useMemo, useRef, useState } from "react";
+import { type ReactNode, useEffect, useLayoutEffect, useMemo, useRef, useState } from "react";
 import { EyeOff, ImageDown, Minus, Network, Pin, Plus, Scan, Search, Waypoints } from "lucide-react";
 import { plural } from "../base/format";
 import { Button, Failure } from "../base/parts";
 import { PickerButton } from "../base/picker";
 import { onTheme } from "../base/theme";
 import { save } from "../query/export";
-import { type Item, Tool, signs, sizeOf } from "./items";
+import { type Item, Tool, pair, signs, sizeOf } from "./items";
 import type { Layout } from "./layout";
 import { Scene } from "./scene";
 
 const NODES_MAX = 2000;
 const EDGES_MAX = 5000;
+/** Between two nodes. The renderer needs quadratic time for them. */
+const PARALLEL_MAX = 20;
 /** Nodes and relationships together. The time for minimizing crossings grows much faster than their number. */
 const HIERARCHY_MAX = 1000;
 
@@ -33,7 +35,9 @@ function limited(items: Item[]): Item[] {
     const ordered = items.toSorted((a, b) => Number(changed.has(b.id)) - Number(changed.has(a.id)));
     const nodes = ordered.filter((each) => !each.ends).slice(0, NODES_MAX);
     const ids = new Set(nodes.map((each) => each.id));
-    return [...nodes, ...ordered.filter(({ ends }) => ends?.every((id) => ids.has(id))).slice(0, EDGES_MAX)];
+    const edges = ordered.filter(({ ends }) => ends?.every((id) => ids.has(id)));
+    const kept = new Set([...Map.groupBy(edges, pair).values()].flatMap((bundle) => bundle.slice(0, PARALLEL_MAX)));
+    return [...nodes, ...edges.filter((each) => kept.has(each)).slice(0, EDGES_MAX)];
 }
 
 /** The elements as a list, which is also the way to them for a keyboard or a screen reader. */
@@ -90,7 +94,7 @@ export default function View(options: Options) {
         );
         return () => control.abort();
     }, [shown, layout]);
-    useEffect(() => scene.current.mark(selected, pinned), [done, selected, pinned]);
+    useLayoutEffect(() => done && scene.current.mark(selected, pinned), [done, selected, pinned]);
 
     const arrange = (kind: Layout) => {
         scene.current.keepOnly(pinned);
@@ -98,8 +102,9 @@ export default function View(options: Options) {
     };
     const find = (id: string) => {
         scene.current.centre(id);
-        onSelect(id);
+        latest.current.onSelect(id);
     };
+    const finder = useMemo(() => <Finder items={shown} choose={find} />, [shown]);
     const node = shown.find(({ id, ends }) => id === selected && !ends)?.id;
     const pin = () => setPinned(pinned.symmetricDifference(new Set([node!])));
     const hide = () => {
@@ -112,7 +117,7 @@ export default function View(options: Options) {
             {legend && (
                 <div className="drawing-bar">
                     <div className="legend">{legend}</div>
-                    <Finder items={shown} choose={find} />
+                    {finder}
                     {selected !== undefined && (
                         <>
                             <Tool name="Pin the node" icon={<Pin />} on={pinned.has(node!)} run={node && pin} />

@@ -82,7 +82,8 @@ export function AtPicker({ graph, branch, moment, onChange }: AtOptions) {
                 choices={branchChoices(branches, branch, (name) => onChange(name, undefined))}
             >
                 <GitBranch />
-                {branch}
+                {/* a link names only a commit, which can be of any branch */}
+                {moment?.startsWith("co_") && !shown ? "Branch" : branch}
             </PickerButton>
             <PickerButton
                 label="Commit"

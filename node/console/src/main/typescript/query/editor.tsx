@@ -5,6 +5,7 @@ import {
     autocompletion,
     closeBrackets,
     closeBracketsKeymap,
+    closeCompletion,
     completionKeymap,
     moveCompletionSelection,
 } from "@codemirror/autocomplete";
@@ -59,7 +60,10 @@ export default function Editor(options: EditorOptions) {
     latest.current = options;
 
     useEffect(() => {
-        const run = { key: "Mod-Enter", run: () => (latest.current.onRun(), true) };
+        const run = {
+            key: "Mod-Enter",
+            run: (own: EditorView) => (closeCompletion(own), latest.current.onRun(), true),
+        };
         const created = new EditorView({
             parent: parent.current!,
             state: EditorState.create({

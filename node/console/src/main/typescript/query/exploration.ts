@@ -88,7 +88,7 @@ export function useExploration(
             ({ rows, truncated }) => ({
                 rows,
                 note: truncated
-                    ? `${caption(node)} has more relationships. Expand it again for the next ${NEIGHBOURS}.`
+                    ? `${caption(node)} has more relationships. Expand it again for up to ${NEIGHBOURS} more.`
                     : rows.length === 0
                       ? "These relationships are all drawn."
                       : "",

@@ -21,7 +21,7 @@ export async function findNodes(
     signal: AbortSignal,
 ): Promise<FoundNode[]> {
     const searches = schema.nodes.slice(0, TYPES_MAX).flatMap((type) => {
-        const properties = [...new Set([captionProperty(schema, type.name), ...type.key.slice(0, 1)])].filter(
+        const properties = [...new Set([captionProperty(schema, type.name), "name", ...type.key.slice(0, 1)])].filter(
             (each): each is string => type.properties.some(({ name }) => name === each),
         );
         const conditions = properties.map((each) => `toLower(toString(n.${name(each)})) CONTAINS $text`);

@@ -46,14 +46,14 @@ export function Legend({ schema, elements, onChange, onStored }: Options) {
         );
         const shared = { id: "store", text: `Use ${own} for everyone, also in reviews`, run: () => store.mutate(type) };
         return [
-            ...(mayStore && own !== undefined ? [shared] : []),
             ...[undefined, ...names].map((caption, index) => ({
                 id: `caption ${index}`,
-                group: "Caption",
+                group: "Caption in your drawings",
                 text: caption ?? `Default (${captionProperty(schema, type) ?? "automatic"})`,
                 chosen: caption === own,
                 run: () => choose(type, { caption }),
             })),
+            ...(mayStore && own !== undefined ? [{ ...shared, group: "Stored caption" }] : []),
             ...HUES.map((each, index) => ({
                 id: each,
                 group: "Colour",

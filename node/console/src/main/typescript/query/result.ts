@@ -49,7 +49,16 @@ export function useRunner(graph: string, onWritten: () => void) {
         setShown((old) => ({ results: [{ ...(old.results[old.index] ?? next), running: true }], index: 0 }));
         try {
             if (query.cypher.includes(";")) {
-                all = (await check(graph, query.cypher, query.at, own.signal)).statements.map(waiting);
+                const {
+                    statements,
+                    problems: [problem],
+                } = await check(graph, query.cypher, query.at, own.signal);
+                if (problem) {
+                    // a stray semicolon can separate a DELETE from its WHERE
+                    const line = query.cypher.slice(0, problem.start).split("\n").length;
+                    throw new Error(`Nothing has run, because of an error in line ${line}: ${problem.message}`);
+                }
+                all = statements.length > 1 ? statements.map(waiting) : all;
             }
             for (next of all) {
                 next.running = true;
@@ -60,7 +69,9 @@ export function useRunner(graph: string, onWritten: () => void) {
                 next.running = false;
             }
         } catch (error) {
-            next.error = own.signal.aborted ? new Error("The query was stopped.") : (error as Error);
+            next.error = own.signal.aborted
+                ? new Error("The query was stopped. If it writes, it may have committed.")
+                : (error as Error);
             next.running = false;
         }
         show();

@@ -28,6 +28,8 @@ interface BodyOptions {
     /** The version that the drawing compares the result with. */
     base: string | undefined;
     refresh: () => void;
+    /** Reports the commit of that version. */
+    onCompared: (commit: string | undefined) => void;
 }
 
 /** The nodes, and the relationships that have both of their nodes. */
@@ -45,7 +47,7 @@ function itemsOf(graph: string, schema: Schema | undefined, elements: Element[])
 }
 
 /** Its state belongs to the text of one query, and stays while that query moves in time. */
-export function ResultBody({ graph, result, schema, show, writes, base, refresh }: BodyOptions) {
+export function ResultBody({ graph, result, schema, show, writes, base, refresh, onCompared }: BodyOptions) {
     const [selected, select] = useState<string | null>(null);
     const [connects, setConnects] = useState(false);
     const [isFull, setFull] = useState(false);
@@ -62,6 +64,7 @@ export function ResultBody({ graph, result, schema, show, writes, base, refresh 
         addEventListener("keydown", leave);
         return () => removeEventListener("keydown", leave);
     }, []);
+    useEffect(() => onCompared(baseCommit), [baseCommit]);
     if (show === "plan") {
         return <Plan graph={graph} query={result.query} writes={writes} />;
     }
@@ -97,7 +100,7 @@ export function ResultBody({ graph, result, schema, show, writes, base, refresh 
                         onExpand={expandNode}
                         legend={
                             <>
-                                {baseCommit && <States items={items} />}
+                                {baseCommit ? <States items={items} /> : base && !error && <b>Comparing …</b>}
                                 {legend}
                             </>
                         }
@@ -173,7 +176,7 @@ function Inspector({ graph, version: { at, commit }, element, schema, onClose, o
             <div className="row">
                 <Labels node={entity} schema={schema} />
                 <span className="space" />
-                {isNode(entity) && (
+                {isNode(entity) && !entity.virtual && (
                     <Link
                         to={{ view: "node", graph, type: entity.type, key: keyText(entity.key), at }}
                         aria-label="Open the page of the node"
@@ -202,8 +205,9 @@ function Inspector({ graph, version: { at, commit }, element, schema, onClose, o
                     <bdi>{brief(valuesOf(entity)[name])}</bdi>
                 </p>
             ))}
-            {isNode(entity) && (
+            {isNode(entity) && !entity.virtual && (
                 <>
+                    {" "}
                     <h3>Relationships</h3>
                     <Relationships graph={graph} at={commit} node={entity} schema={schema} action={expander} />
                 </>
@@ -211,7 +215,11 @@ function Inspector({ graph, version: { at, commit }, element, schema, onClose, o
             {Object.keys(entity.properties).length > 0 && <h3>Properties</h3>}
             <Properties entity={entity} schema={schema} />
             <h3>History</h3>
-            <EntityHistory graph={graph} at={commit} entity={entity} limit={CHANGES} />
+            {entity.virtual ? (
+                <p className="faint">None, because a procedure has computed it.</p>
+            ) : (
+                <EntityHistory graph={graph} at={commit} entity={entity} limit={CHANGES} />
+            )}
         </aside>
     );
 }

@@ -247,7 +247,9 @@ export default function QueryView({ place }: { place: QueryPlace }) {
     const [show, setShow] = useState<Shown>(place.show ?? "graph");
     const [base, setBase] = useState(place.base);
     useEffect(() => setBase(place.base), [place.base]);
+    const [baseCommit, setBaseCommit] = useState<string>();
     const { results, result, choose, start, stop } = useRunner(graph, () => void client.invalidateQueries());
+
     const checks = useRef<AbortController>(null);
     const at = viewOf(tab);
     const parameters = useMemo(() => (tab.text.trim() === "" ? [] : (checked?.parameters ?? [])), [tab.text, checked]);
@@ -255,7 +257,11 @@ export default function QueryView({ place }: { place: QueryPlace }) {
     /** The last query that ran, so that its own address does not run it again. */
     const ran = useRef("");
     const runNow = () => {
-        if (tab.text.trim() !== "") {
+        // starting again would repeat the writes that have committed
+        if (
+            tab.text.trim() !== "" &&
+            !results.some((each) => each.running && (results.length > 1 || checked?.writes))
+        ) {
             ran.current = keyOf(at, tab.text);
             rename({ view: "query", graph, base, at, show, text: tab.text });
             start({ cypher: tab.text, at, parameters: parameterValues(tab, parameters) });
@@ -362,15 +368,26 @@ export default function QueryView({ place }: { place: QueryPlace }) {
             <Parameters names={parameters} tab={tab} update={update} />
             {results.length > 1 && <Statements results={results} shown={result} choose={choose} />}
             {result && (
-                <ResultBar place={{ ...place, show, base }} result={result} show={show} setShow={setShown}>
+                <ResultBar
+                    place={{ ...place, show, base: baseCommit ?? base }}
+                    result={result}
+                    show={show}
+                    setShow={setShown}
+                >
                     <BasePicker graph={graph} branch={tab.branch} base={base} onChange={compare} />
                 </ResultBar>
             )}
-            {result?.error && <Failure error={result.error} />}
+            {result?.error && (
+                <Failure
+                    error={result.error}
+                    place={results.length > 1 && `Statement ${results.indexOf(result) + 1}: `}
+                />
+            )}
             {result?.header && (
                 <ResultBody
                     key={result.query.cypher}
-                    base={base}
+                    base={result.summary?.written ? undefined : base}
+                    onCompared={setBaseCommit}
                     refresh={refresh}
                     graph={graph}
                     result={result}

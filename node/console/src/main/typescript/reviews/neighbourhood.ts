@@ -58,8 +58,12 @@ function byKeys(schema: Schema, keys: Map<string, Json[]>, then: string) {
     const parameters: Record<string, Json> = {};
     const parts = [...keys].flatMap(([type, values], index) => {
         const known: NodeType | undefined = schema.nodes.find((each) => each.name === type);
-        if (!known || known.key.length === 0) {
+        if (!known) {
             return [];
+        }
+        if (known.key.length === 0) {
+            parameters[`keys${index}`] = values.map((id) => `${type}[${keyText(id)}]`);
+            return [`MATCH (n:${name(type)}) WHERE elementId(n) IN $keys${index} ${then}`];
         }
         // a 64-bit integer can be a string here
         const isPlain =

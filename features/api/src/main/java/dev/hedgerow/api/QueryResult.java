@@ -92,6 +92,7 @@ public record QueryResult(
      * @param caption only in an open graph: the node for people
      * @param name with typed values: its caption as in a diff, unless only its key names it
      * @param elementId with typed values: the value of {@code elementId()}
+     * @param virtual with typed values: true if a procedure has computed it, and no graph stores it
      */
     public record NodeCell(
             String type,
@@ -101,7 +102,8 @@ public record QueryResult(
             Optional<List<String>> labels,
             Optional<String> caption,
             Optional<String> name,
-            Optional<String> elementId) {}
+            Optional<String> elementId,
+            Optional<Boolean> virtual) {}
 
     /**
      * An edge in a cell, with the keys of its ends where they are known.
@@ -115,6 +117,7 @@ public record QueryResult(
      * @param endNames with typed values: the type and the name of each end, for the first 1,000
      *     ends of a result
      * @param name with typed values: its caption, if the rules of the graph choose one for its type
+     * @param virtual as for a node
      */
     public record EdgeCell(
             String type,
@@ -125,7 +128,8 @@ public record QueryResult(
             Optional<String> id,
             Optional<List<String>> ends,
             Optional<List<String>> endNames,
-            Optional<String> name) {}
+            Optional<String> name,
+            Optional<Boolean> virtual) {}
 
     /** A path in a cell. */
     public record PathCell(List<@Nullable Object> nodes, List<@Nullable Object> edges) {}

@@ -7,18 +7,23 @@ import dev.hedgerow.core.access.Principal;
 import dev.hedgerow.core.access.Privilege;
 import dev.hedgerow.core.catalog.GraphSettings;
 import dev.hedgerow.core.route.Call;
+import dev.hedgerow.core.route.Parameters;
 import dev.hedgerow.graph.Graph;
+import dev.hedgerow.graph.ViewAddress;
 import dev.hedgerow.imports.CaptionSearch;
 import dev.hedgerow.schema.EntityType;
 import dev.hedgerow.schema.NodeType;
 import dev.hedgerow.schema.Property;
 import dev.hedgerow.schema.Schema;
+import java.time.Duration;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Predicate;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
@@ -68,6 +73,31 @@ record ImportCaptions(Map<String, String> proposed, Map<String, String> chosen) 
             }
         }
         return new ImportCaptions(proposed, chosen);
+    }
+
+    /** The labels that an open graph has, if the caller could otherwise change their captions. */
+    static Set<String> labelsInUse(
+            Core core, Principal principal, ImportChoices choices, Duration timeout) {
+        String branch = Parameters.branch(choices.on());
+        return choices
+                .graph()
+                .map(name ->
+                        core.authorizer().graph(principal, Privilege.READ, "import files", name))
+                .filter(graph ->
+                        NONE.areAllowed(core, principal, graph) && graph.schema(branch).isOpen())
+                .stream()
+                .flatMap(graph ->
+                        core
+                                .queries()
+                                .observe(
+                                        graph,
+                                        new ViewAddress.Head(branch),
+                                        principal.account(),
+                                        timeout)
+                                .labels()
+                                .stream())
+                .map(label -> label.name())
+                .collect(Collectors.toSet());
     }
 
     private static void requireProperty(Schema schema, String type, String property) {

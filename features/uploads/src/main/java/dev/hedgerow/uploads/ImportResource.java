@@ -201,6 +201,8 @@ final class ImportResource {
         if (body.on().isPresent() && body.graph().isEmpty()) {
             throw Call.invalid("'on' is a branch of 'graph': name the graph too");
         }
+        // This is a query, which must not wait for a slot while the proposal holds one.
+        Set<String> labels = ImportCaptions.labelsInUse(core, principal, body, ANALYSIS_MAX);
         return Progress.reply(
                 call,
                 "proposal",
@@ -213,12 +215,16 @@ final class ImportResource {
                                                 account ->
                                                         account.bind(() ->
                                                                 proposed(
-                                                                        principal, body, folder,
-                                                                        progress)))));
+                                                                        principal, body, labels,
+                                                                        folder, progress)))));
     }
 
     private ImportProposal proposed(
-            Principal principal, ImportChoices body, ImportFolder folder, Progress client) {
+            Principal principal,
+            ImportChoices body,
+            Set<String> labels,
+            ImportFolder folder,
+            Progress client) {
         body.sent().ifPresent(folder::requireReceived);
         var progress = new ProposalProgress(folder, client, core.environment().clock());
         // The import changes the head, whatever is released.
@@ -245,7 +251,8 @@ final class ImportResource {
                                             && (!isCsv || isSeparated(format, body, folder))))
                     .map(format ->
                             proposedGraph(principal, format, body, mapping, folder, progress))
-                    .orElseGet(() -> proposedTables(principal, body, mapping, folder, progress));
+                    .orElseGet(() ->
+                            proposedTables(principal, body, labels, mapping, folder, progress));
         } finally {
             view.ifPresent(GraphView::close);
         }
@@ -357,6 +364,7 @@ final class ImportResource {
     private ImportProposal proposedTables(
             Principal principal,
             ImportChoices body,
+            Set<String> labels,
             DatasetMapper mapping,
             ImportFolder folder,
             InputFile.Progress progress) {
@@ -369,7 +377,13 @@ final class ImportResource {
                                 .flatMap(Import.ColumnChoice::leftOut)
                                 .equals(Optional.of(false));
         Function<Proposal, ImportCaptions> captions =
-                made -> ImportCaptions.of(core, principal, body, made.schema(), mapping::isNew);
+                made ->
+                        ImportCaptions.of(
+                                core,
+                                principal,
+                                body,
+                                made.schema(),
+                                type -> mapping.isNew(type) && !labels.contains(type));
         Proposal proposal =
                 folder.propose(
                         (paths, rows) ->

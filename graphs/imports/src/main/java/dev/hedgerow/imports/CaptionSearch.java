@@ -31,7 +31,7 @@ public final class CaptionSearch {
                                 "(company|user)name",
                                 own + "description"));
         if (type.key().size() != 1 || type.key().getFirst().type() != ValueType.Scalar.STRING) {
-            patterns.add("handle|email");
+            patterns.add("handle|email|company");
         }
         return patterns.stream()
                 .flatMap(pattern ->

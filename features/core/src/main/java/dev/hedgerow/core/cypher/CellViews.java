@@ -267,7 +267,8 @@ public final class CellViews {
                     Optional.empty(),
                     Optional.empty(),
                     name(() -> state(node, properties)),
-                    elementId(node));
+                    elementId(node),
+                    virtual(node.isVirtual()));
         }
         OpenRow row = version.openNode(node.number());
         return new QueryResult.NodeCell(
@@ -278,7 +279,12 @@ public final class CellViews {
                 Optional.of(row.labels()),
                 Optional.of(row.caption()),
                 name(() -> state(row)),
-                elementId(node));
+                elementId(node),
+                virtual(node.isVirtual()));
+    }
+
+    private Optional<Boolean> virtual(boolean isVirtual) {
+        return isVirtual && form.typed() ? Optional.of(true) : Optional.empty();
     }
 
     private Optional<String> elementId(NodeValue node) {
@@ -360,7 +366,8 @@ public final class CellViews {
                 endNames(edge),
                 form.typed()
                         ? captions().ofRelationship(edge.type(), properties)
-                        : Optional.empty());
+                        : Optional.empty(),
+                virtual(edge.isVirtual()));
     }
 
     private static String type(NodeValue node) {

@@ -3296,6 +3296,7 @@ components:
         ends: {type: array, items: {type: string}, description: "In a typed graph, the types of its source and target. With plain values, only if they are different nodes with equal keys"}
         endNames: {type: array, items: {type: string}, description: "With typed values: the type and the name of each end, for the first 1,000 ends of a result"}
         name: {type: string, description: "With typed values: its caption, if the rules of the graph choose one for its type"}
+        virtual: {type: boolean, description: "As for a node"}
     EdgeType:
       description: "The edges of one type between two node types. A type with several ends is listed once for each pair of them."
       type: object
@@ -3994,6 +3995,7 @@ components:
         caption: {type: string, description: "Only in an open graph: the node for people"}
         name: {type: string, description: "With typed values: its caption as in a diff, unless only its key names it"}
         elementId: {type: string, description: "With typed values: the value of `elementId()`"}
+        virtual: {type: boolean, description: "With typed values: true if a procedure has computed it, and no graph stores it"}
     NodeChange:
       description: "A commit that changed a node."
       type: object

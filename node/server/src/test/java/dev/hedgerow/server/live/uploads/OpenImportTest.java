@@ -471,4 +471,19 @@ final class OpenImportTest {
         ok(update(owner, brands));
         assertThat(captions.get()).isEqualTo("{Brand:owner_name}");
     }
+
+    @Test
+    void labelWithNodesKeepsItsCaption() {
+        ok(server.post("/v1/graphs", Map.of("name", graph)));
+        query("CREATE (:Person {id: 1, name: 'Ann'})");
+
+        ok(
+                update(
+                        Map.of("by", Map.of("Person", "id")),
+                        "people.csv",
+                        "id,title\n1,Engineer\n2,Engineer\n"));
+
+        assertThat(server.get("/v1/graphs/%s/rules".formatted(graph)).json().get("captions"))
+                .isEmpty();
+    }
 }
