@@ -6,7 +6,7 @@ import dev.hedgerow.api.ChangeView.Field;
 import dev.hedgerow.api.ChangeView.Quote;
 import dev.hedgerow.api.Excerpts;
 import dev.hedgerow.api.History;
-import dev.hedgerow.core.route.ResponseFormats;
+import dev.hedgerow.core.row.RowViews;
 import dev.hedgerow.graph.Change;
 import dev.hedgerow.store.Tuple;
 import java.util.List;
@@ -51,7 +51,7 @@ final class ChangeQuotes {
         Optional<String> after = entry.text().map(text -> Excerpts.cut(text, TEXT_MAX));
 
         return new Quote(
-                Optional.of(ResponseFormats.word(kind)),
+                Optional.of(RowViews.op(kind)),
                 entry.kind(),
                 List.of(),
                 List.of(field("text", "text", before, after)),
