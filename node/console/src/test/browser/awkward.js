@@ -27,7 +27,7 @@ const CHANGE = `
     SET r.amount = ${BIG}, ar.name = 'ليلى علي', long.city = long.name, ${WIDE.map((name) => `a.${name} = ${BIG} + 2`)}
     CREATE (c:Person {id: 5, name: 'Cy'})-[:PAYS {amount: 1}]->(b), (c)-[:PAYS {amount: 1}]->(b)
     DETACH DELETE he`;
-const PEOPLE = "MATCH (a:Person)-[r]->(b:Person) RETURN a, r, b";
+const PEOPLE = "MATCH (a:Person)-[r]->(b:Person) RETURN a, r, b ORDER BY a.id, b.id, type(r), r.amount";
 
 const canvas = page.locator(".canvas").last();
 const editor = page.getByRole("textbox", { name: "Query" });

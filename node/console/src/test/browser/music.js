@@ -121,9 +121,16 @@ await step("a review groups equal changes, names the ends of edges and marks wha
     await page.getByRole("button", { name: "Next change" }).click();
     await page.getByText("Change 2 of 19").waitFor();
     await page.getByRole("button", { name: "Draw G" }).click();
-    const nodes = page.getByRole("dialog").locator("svg a");
-    await nodes.nth(15).waitFor();
-    assert.deepEqual(await overlapping(nodes), []);
+    const boxes = await page
+        .getByRole("dialog")
+        .locator(".canvas[aria-busy=false]")
+        .evaluate(({ _cyreg: { cy } }) => cy.nodes().map((node) => node.boundingBox()));
+    const covers = (a, b) => a !== b && a.x1 < b.x2 && b.x1 < a.x2 && a.y1 < b.y2 && b.y1 < a.y2;
+    assert.ok(boxes.length > 15);
+    assert.deepEqual(
+        boxes.filter((a) => boxes.some((b) => covers(a, b))),
+        [],
+    );
     await page.keyboard.press("Escape");
     await checkAccessibility("music review");
 });

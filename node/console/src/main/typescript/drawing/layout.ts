@@ -82,7 +82,7 @@ function simulate({ fixed, links, aspect }: LayoutRequest, seed: number): Point[
         .force(
             "charge",
             forceManyBody()
-                .strength(-2.5 * distance)
+                .strength(-(distance ** 2) / 20)
                 .theta(1.2),
         )
         .force("x", forceX().strength(0.05))

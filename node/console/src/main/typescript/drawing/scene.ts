@@ -110,9 +110,12 @@ export class Scene {
         cy.on("dragpan scrollzoom pinchzoom", () => (this.isMoved = true));
         // the event also follows each change of an attribute of the container
         cy.on("resize", () => this.isMoved || this.fitted === `${cy.width()} ${cy.height()}` || this.fit());
-        cy.on("viewport dragfree", () => {
+        // new captions draw everything again, so they wait for the end of a drag
+        let isPressed = false;
+        cy.on("tapstart tapend", ({ type }) => void (isPressed = type === "tapstart"));
+        cy.on("viewport tapend", () => {
             clearTimeout(this.timer);
-            this.timer = setTimeout(() => this.chooseCaptions(), 120);
+            this.timer = setTimeout(() => isPressed || this.chooseCaptions(), 120);
         });
     }
 

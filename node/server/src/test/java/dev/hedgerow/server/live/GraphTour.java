@@ -104,6 +104,7 @@ public final class GraphTour {
                         .replace("{branch}", "agent%2Fone")
                         .replace("{review}", review)
                         .replace("{tag}", "v1")
+                        .replace("{type}/history", "Road/history?from=A&to=B")
                         .replace("{type}", "Town")
                         .replace("{key}", "A")
                         .replace("/blame", "/blame?type=Town&key=A")

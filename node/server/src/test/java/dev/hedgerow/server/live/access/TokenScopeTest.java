@@ -73,6 +73,7 @@ class TokenScopeTest {
                         .replace("{tag}", "none")
                         .replace("{dataset}", "none")
                         .replace("{transaction}", "none.bWFpbg")
+                        .replace("{type}/history", "Road/history?from=A&to=B")
                         .replace("{type}", "Town")
                         .replace("/blame", "/blame?type=Town&key=A")
                         .replace("{key}", "A")

@@ -520,10 +520,14 @@ final class CommandLineTest {
         Files.writeString(folder.resolve("makers.csv"), "maker_id,maker_name\n1,Heron\n2,Otter\n");
         Files.writeString(
                 folder.resolve("bikes.csv"), "bike_id,model,maker_id\n1,Tour,1\n2,Race,1\n");
-        script(
+        try {
+            script(
 """
 import cycles %dir/makers.csv %dir/bikes.csv --caption Bike=model --yes => Captions: Bike=model, Maker=maker_name
 query cycles `MATCH p = (:Bike {bike_id: 2})-->()<--() RETURN p` => 2 → 1 ← 1
 """);
+        } finally {
+            Files.deleteIfExists(Path.of("cycles.pg"));
+        }
     }
 }
