@@ -181,7 +181,7 @@ async function photographMemory(browser) {
 
 const browser = await chromium.launch({
     ...(process.env.CHROMIUM ? { executablePath: process.env.CHROMIUM } : {}),
-    args: ["--no-sandbox", "--enable-unsafe-swiftshader", "--use-angle=swiftshader"],
+    args: ["--no-sandbox"],
 });
 try {
     await photographMemory(browser);

@@ -203,8 +203,8 @@ def _arrows(
         source, target = (boxes[each] for each in pair)
         bend = 1 + (seen[pair] - 1) * min(1, _BENDS_MAX / parallel[pair])
         if source is target:
-            begin, end = source.at - 9, source.at + 9
-            control = source.at - 1j * (40 + 10 * bend)
+            begin, end = source.at - 5 - 4 * bend, source.at + 5 + 4 * bend
+            control = source.at - 1j * (34 + 16 * bend)
         else:
             begin, end = source.at, target.at
             control = (begin + end) / 2 + 1j * (end - begin) / abs(end - begin) * (22 * bend - 6)

@@ -32,8 +32,7 @@ export async function control(command) {
 
 const browser = await chromium.launch({
     ...(CHROMIUM ? { executablePath: CHROMIUM } : {}),
-    // a machine for tests has no graphics processor
-    args: ["--no-sandbox", "--enable-unsafe-swiftshader", "--use-angle=swiftshader"],
+    args: ["--no-sandbox"],
 });
 export const context = await browser.newContext({ viewport: { width: 1440, height: 1000 } });
 context.setDefaultTimeout(WAIT_MS);

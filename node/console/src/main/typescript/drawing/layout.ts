@@ -13,6 +13,8 @@ export interface LayoutRequest {
     links: [number, number][];
     /** The width of the canvas divided by its height. */
     aspect: number;
+    /** For each node, the length of a caption that needs room, or 0. */
+    letters: number[];
 }
 
 /** Captions are wide, so the simulation runs in a space that is narrower by this factor. */
@@ -44,7 +46,7 @@ function tangle(points: Point[], links: [number, number][]): number {
     }, 0);
 }
 
-function simulate({ fixed, links, aspect }: LayoutRequest, seed: number): Point[] {
+function simulate({ fixed, links, aspect, letters }: LayoutRequest, seed: number): Point[] {
     const around = ({ x, y }: Point, radius: number, index: number): Point => {
         const angle = 2.4 * index + seed * (index + 1) ** 2;
         return { x: x / STRETCH + radius * Math.cos(angle), y: y + radius * Math.sin(angle) };
@@ -61,6 +63,7 @@ function simulate({ fixed, links, aspect }: LayoutRequest, seed: number): Point[
     }
     const distance = nodes.length <= NODES_SPACIOUS ? 115 : 50;
     const degrees = Map.groupBy(links.flat(), (index) => index);
+    const radius = (index: number) => Math.max(22 + distance / 5, 4.5 * letters[index]!);
     // hubs and parallel relationships need more room
     const springs = [...Map.groupBy(links, (link) => link.toSorted().join()).values()].map((bundle) => {
         const [source, target] = bundle[0]!;
@@ -68,7 +71,11 @@ function simulate({ fixed, links, aspect }: LayoutRequest, seed: number): Point[
         return {
             source,
             target,
-            length: Math.max(distance + 12 * Math.min(8, bundle.length - 1), 18 * Math.sqrt(degree)),
+            length: Math.max(
+                distance + 12 * Math.min(8, bundle.length - 1),
+                18 * Math.sqrt(degree),
+                radius(source) + radius(target),
+            ),
         };
     });
     const ticks = nodes.length <= 500 ? 240 : 120;
@@ -94,7 +101,12 @@ function simulate({ fixed, links, aspect }: LayoutRequest, seed: number): Point[
     simulation
         .force("y", forceY().strength(0.05 * Math.min(4, aspect / STRETCH) ** 1.5))
         .tick(ticks / 4)
-        .force("collision", forceCollide(14 + distance / 4).iterations(2))
+        .force(
+            "collision",
+            forceCollide((_, index) => radius(index))
+                .strength(0.5)
+                .iterations(3),
+        )
         .tick(ticks / 2);
     return nodes.map(({ x, y }) => ({ x: x * STRETCH, y }));
 }

@@ -175,6 +175,15 @@ export class Scene {
         const links = items.flatMap(({ ends }) =>
             ends && ends[0] !== ends[1] ? [ends.map((id) => indexes.get(id)) as [number, number]] : [],
         );
+        const degrees = Map.groupBy(links.flat(), (index) => index);
+        // in a larger drawing, only the captions of changes and hubs can have room
+        const letters = items
+            .slice(0, nodes.length)
+            .map(({ caption, state }, index) =>
+                nodes.length > 20 && (state !== "same" || (degrees.get(index) ?? []).length > 8)
+                    ? cut(caption).length
+                    : 0,
+            );
         const aspect = this.cy.width() / Math.max(1, this.cy.height());
         // layers cannot grow around nodes that stay
         const stays = nodes.some((id, index) => fixed[index] && !this.cy.getElementById(id).data("pinned"));
@@ -183,7 +192,7 @@ export class Scene {
             worker.onmessage = ({ data }) => resolve(data);
             worker.onerror = () => reject(new Error("Cannot compute the layout. The table has the same rows."));
             signal.addEventListener("abort", reject);
-            worker.postMessage({ kind: stays ? "force" : kind, fixed, links, aspect } satisfies LayoutRequest);
+            worker.postMessage({ kind: stays ? "force" : kind, fixed, links, aspect, letters } satisfies LayoutRequest);
         }).finally(() => worker.terminate());
         nodes.forEach((id, index) => this.positions.set(id, fixed[index] ?? placed[index]!));
         return true;
@@ -208,21 +217,24 @@ export class Scene {
         const { cy } = this;
         const { x1, x2, y1, y2 } = cy.extent();
         const isVisible = ({ x, y }: Point) => x > x1 && x < x2 && y > y1 && y < y2;
-        const font = Math.max(FONT_SIZE, Math.round(10.5 / cy.zoom()));
+        const font = Math.max(FONT_SIZE, Math.round((cy.zoom() > 0.25 ? 9.5 : 11) / cy.zoom()));
         const fonts = new Map<string, number>();
-        const taken: (Point & { width: number; height: number })[] = [];
-        const isFree = ({ x, y }: Point, width: number, height: number) =>
+        const taken: (Point & { width: number; height: number; owner?: string })[] = [];
+        const isFree = ({ x, y }: Point, width: number, height: number, owner = "") =>
             !taken.some(
-                (box) => 2 * Math.abs(box.x - x) < box.width + width && 2 * Math.abs(box.y - y) < box.height + height,
+                (box) =>
+                    box.owner !== owner &&
+                    2 * Math.abs(box.x - x) < box.width + width &&
+                    2 * Math.abs(box.y - y) < box.height + height,
             );
         const place = (element: SingularElementArgument, x: number, top: number) => {
             const lines: string[] = element.data("label").split("\n");
             const [width, height] = [
                 0.58 * font * Math.max(...lines.map((each) => each.length + 1)),
-                1.2 * font * lines.length,
+                font * lines.length + 12,
             ];
             const y = top + height / 2;
-            if (isFree({ x, y }, width, height)) {
+            if (isFree({ x, y }, width, height, element.id())) {
                 taken.push({ x, y, width, height });
                 fonts.set(element.id(), font);
             }
@@ -231,6 +243,17 @@ export class Scene {
             .nodes()
             .filter((node) => isVisible(node.position()))
             .nodes();
+        if (nodes.length <= CROWDED) {
+            nodes.forEach(
+                (node) =>
+                    void taken.push({
+                        ...node.position(),
+                        owner: node.id(),
+                        width: NODE_SIZE + 12,
+                        height: NODE_SIZE + 12,
+                    }),
+            );
+        }
         const rank = (node: NodeSingular) =>
             node.hasClass("selected") ? 2e6 : node.degree(false) + (node.hasClass("same") ? 0 : 1e6);
         const ranked = nodes.map((node) => ({ node, rank: rank(node) })).sort((a, b) => b.rank - a.rank);
@@ -245,7 +268,7 @@ export class Scene {
                     .forEach((edge) => void fonts.set(edge.id(), 0.8 * font));
             }
         }
-        edges.filter(".selected").forEach((edge) => void fonts.set(edge.id(), font));
+        cy.$(".selected").forEach((each) => void fonts.set(each.id(), font));
         cy.batch(() =>
             cy.elements().forEach((each) => {
                 const size = fonts.get(each.id()) ?? 0;

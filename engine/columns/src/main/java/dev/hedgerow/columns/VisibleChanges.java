@@ -148,4 +148,9 @@ public final class VisibleChanges {
             return Optional.empty();
         }
     }
+
+    /** The value of {@code elementId()} for a node. */
+    public static String elementId(Schema schema, EntityKey.NodeKey node) {
+        return schema.isOpen() ? node.key().getFirst().toString() : ElementIds.of(node);
+    }
 }

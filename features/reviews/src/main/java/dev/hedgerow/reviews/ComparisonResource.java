@@ -65,10 +65,7 @@ record ComparisonResource(Core core, ReviewResource reviews) {
         if (body.cypher().isPresent() && body.queries().isPresent()) {
             throw Call.invalid("A comparison has either 'cypher' or 'queries', and not both");
         }
-        var form = CellViews.Form.of(new ValueForm(request.numbers(), request.values()));
-        if (form.packed()) {
-            throw Call.invalid("'values' of a comparison must be plain or typed, got packed");
-        }
+        CellViews.Form form = form(request);
         Optional<ViewAddress> from = body.from().map(ViewAddress::parse);
         Graph graph =
                 core.authorizer()
@@ -106,13 +103,7 @@ record ComparisonResource(Core core, ReviewResource reviews) {
                                             versions,
                                             ReviewEffects.request(principal, query),
                                             limit);
-                    line =
-                            view(
-                                    versions,
-                                    query,
-                                    result,
-                                    form,
-                                    () -> GraphSettings.captions(core.store(), graph.id()));
+                    line = view(versions, query, result, form, graph);
                 } catch (HedgerowException e) {
                     line = line(versions, query, List.of(), Optional.of(e));
                 }
@@ -120,6 +111,14 @@ record ComparisonResource(Core core, ReviewResource reviews) {
                 lines.flush();
             }
         });
+    }
+
+    private static CellViews.Form form(CompareRequest request) {
+        var form = CellViews.Form.of(new ValueForm(request.numbers(), request.values()));
+        if (form.packed()) {
+            throw Call.invalid("'values' of a comparison must be plain or typed, got packed");
+        }
+        return form;
     }
 
     /** Returns empty if the second version is a view. */
@@ -218,12 +217,14 @@ record ComparisonResource(Core core, ReviewResource reviews) {
                 problem.map(Problems::document));
     }
 
-    private static Comparison view(
+    private Comparison view(
             Versions versions,
             SavedQuery query,
             dev.hedgerow.query.Comparison result,
             CellViews.Form form,
-            Supplier<Map<String, String>> captions) {
+            Graph graph) {
+        Supplier<Map<String, String>> captions =
+                () -> GraphSettings.captions(core.store(), graph.id());
         Comparison line = line(versions, query, result.columns(), Optional.empty());
         var before = new CellViews(versions.from(), form, captions);
         var after = new CellViews(versions.to(), form, captions);

@@ -9,7 +9,6 @@ import dev.hedgerow.core.catalog.GraphSettings;
 import dev.hedgerow.core.route.Call;
 import dev.hedgerow.core.route.Parameters;
 import dev.hedgerow.graph.Graph;
-import dev.hedgerow.graph.ViewAddress;
 import dev.hedgerow.imports.CaptionSearch;
 import dev.hedgerow.schema.EntityType;
 import dev.hedgerow.schema.NodeType;
@@ -86,17 +85,7 @@ record ImportCaptions(Map<String, String> proposed, Map<String, String> chosen) 
                 .filter(graph ->
                         NONE.areAllowed(core, principal, graph) && graph.schema(branch).isOpen())
                 .stream()
-                .flatMap(graph ->
-                        core
-                                .queries()
-                                .observe(
-                                        graph,
-                                        new ViewAddress.Head(branch),
-                                        principal.account(),
-                                        timeout)
-                                .labels()
-                                .stream())
-                .map(label -> label.name())
+                .flatMap(graph -> core.schemas().labels(principal, graph, branch, timeout).stream())
                 .collect(Collectors.toSet());
     }
 

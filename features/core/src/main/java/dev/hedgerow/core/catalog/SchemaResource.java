@@ -256,6 +256,19 @@ public final class SchemaResource {
         }
     }
 
+    /**
+     * The labels that the nodes of an open graph's branch have. The caller has authorized the read.
+     */
+    public List<String> labels(Principal principal, Graph graph, String branch, Duration timeout) {
+        return engine
+                .queries()
+                .observe(graph, new ViewAddress.Head(branch), principal.account(), timeout)
+                .labels()
+                .stream()
+                .map(ObservedSchema.Label::name)
+                .toList();
+    }
+
     private Plan plan(Call call, SchemaRequest request) {
         return plan(call.principal(), request.graph(), Change.of(request.body()), PLANNED_ROWS);
     }

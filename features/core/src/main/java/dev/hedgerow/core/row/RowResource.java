@@ -10,7 +10,7 @@ import dev.hedgerow.api.RowEndpoints.MutateRequest;
 import dev.hedgerow.api.RowEndpoints.NodeHistoryRequest;
 import dev.hedgerow.api.RowEndpoints.ShowNodeRequest;
 import dev.hedgerow.api.WriteResult;
-import dev.hedgerow.columns.read.ElementIds;
+import dev.hedgerow.columns.VisibleChanges;
 import dev.hedgerow.core.access.Authorizer;
 import dev.hedgerow.core.access.Principal;
 import dev.hedgerow.core.access.Privilege;
@@ -241,9 +241,7 @@ public final class RowResource {
                     RowViews.node(node, safe),
                     new Captions(GraphSettings.captions(engine.store(), open.id()))
                             .name(ChangedRow.State.of(node.type(), node.values())),
-                    view.schema().isOpen()
-                            ? node.key().getFirst().toString()
-                            : ElementIds.of(node.entity()));
+                    VisibleChanges.elementId(view.schema(), node.entity()));
         }
     }
 
