@@ -20,10 +20,17 @@ final class RocksBulkIngest implements BulkIngest {
     /** The size of one SST file, before compression. */
     private static final long FILE_BYTES = 64L << 20;
 
+    /**
+     * The rows that all lanes hold in memory. If a lane ends there, it is written as a batch:
+     * RocksDB never merges ingested files that do not overlap, so each small fork would keep one.
+     */
+    private static final long HELD_BYTES_MAX = 1L << 20;
+
     private final RocksStorage storage;
     private final Path folder;
     private final RunFiles runs;
     private int files;
+    private long heldBytes;
 
     RocksBulkIngest(RocksStorage storage, Path folder) {
         this.storage = storage;
@@ -66,6 +73,7 @@ final class RocksBulkIngest implements BulkIngest {
     /** Rows in SST files, the last of which is being written. */
     private final class RocksLane implements Lane {
         private final List<Path> finished = new ArrayList<>();
+        private final List<KeyedBytes> held = new ArrayList<>();
         private @Nullable SstFile writing;
         private Path path = folder;
 
@@ -79,16 +87,31 @@ final class RocksBulkIngest implements BulkIngest {
         /** Adds rows until there are no more or the file is full. */
         private void add(Iterator<KeyedBytes> rest) {
             storage.checkRoom();
+            while (writing == null && rest.hasNext() && heldBytes < HELD_BYTES_MAX) {
+                held.add(rest.next());
+                heldBytes += bytes(held.getLast());
+            }
+            if (!rest.hasNext()) {
+                return;
+            }
             SstFile file = writing;
             if (file == null) {
                 path = folder.resolve("sorted-%d.sst".formatted(files++));
                 file = storage.sortedFile(path);
                 writing = file;
+                storage.add(file, release().iterator(), Long.MAX_VALUE);
             }
             storage.add(file, rest, FILE_BYTES);
             if (file.bytes() >= FILE_BYTES) {
                 finish(file);
             }
+        }
+
+        private List<KeyedBytes> release() {
+            List<KeyedBytes> rows = List.copyOf(held);
+            held.clear();
+            heldBytes -= rows.stream().mapToLong(RocksBulkIngest::bytes).sum();
+            return rows;
         }
 
         private void finish(SstFile file) {
@@ -107,16 +130,24 @@ final class RocksBulkIngest implements BulkIngest {
                 storage.ingest(finished);
                 finished.clear();
             }
+            if (!held.isEmpty()) {
+                storage.writeDurably(release());
+            }
         }
 
         @Override
         public void close() {
+            var _ = release();
             SstFile open = writing;
             writing = null;
             if (open != null) {
                 open.close();
             }
         }
+    }
+
+    private static long bytes(KeyedBytes row) {
+        return (long) row.key().length + row.value().length;
     }
 
     private static HedgerowException failed(IOException e) {

@@ -22,6 +22,7 @@ import java.util.Optional;
 import java.util.Properties;
 import java.util.Set;
 import java.util.function.BooleanSupplier;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import org.rocksdb.AbstractNativeReference;
@@ -72,6 +73,8 @@ public final class RocksStorage implements Storage {
     /** So many steps of a cursor cost about as much as a new one. */
     private static final int SHORT_STEPS = 32;
 
+    private static final int USUAL_FILE_LIMIT = 1024;
+
     static {
         RocksDB.loadLibrary();
     }
@@ -80,6 +83,7 @@ public final class RocksStorage implements Storage {
     private final LRUCache cache;
     private final WriteBufferManager buffers;
     private final WriteOptions writing;
+    private final boolean hasOwnLog;
     private final ReadOptions persisted = new ReadOptions().setReadTier(ReadTier.PERSISTED_TIER);
     private final ReadOptions usual = new ReadOptions();
     private final ReadOptions inMemory = new ReadOptions().setReadTier(ReadTier.BLOCK_CACHE_TIER);
@@ -106,8 +110,9 @@ public final class RocksStorage implements Storage {
     public RocksStorage(Path folder, long memoryBytes, Durability durability) {
         this.folder = folder;
         budget = DiskBudget.of(folder);
+        hasOwnLog = durability == Durability.OWN_LOG;
         writing =
-                durability == Durability.OWN_LOG
+                hasOwnLog
                         ? new WriteOptions().setSync(true)
                         : new WriteOptions().setDisableWAL(true);
         long buffer = memoryBytes / (BUFFERS + 1);
@@ -126,6 +131,7 @@ public final class RocksStorage implements Storage {
                         .setWriteBufferSize(buffer)
                         .setMaxWriteBufferNumber(BUFFERS)
                         .setMaxBackgroundJobs(2)
+                        .setMaxOpenFiles(openFilesMax())
                         .setKeepLogFileNum(3)
                         .setMaxTotalWalSize(BUFFERS * buffer);
         FolderLock taken = null;
@@ -325,6 +331,34 @@ public final class RocksStorage implements Storage {
     @Override
     public BulkIngest stage(String name) {
         return new RocksBulkIngest(this, staged.resolve(name));
+    }
+
+    /** Writes rows that no other log repeats after a crash. */
+    void writeDurably(List<KeyedBytes> rows) {
+        var batch = new Batch();
+        rows.forEach(row -> batch.put(row.key(), row.value()));
+        write(batch);
+        if (!hasOwnLog) {
+            flush();
+        }
+    }
+
+    /**
+     * A quarter of the process's limit, or of the usual one. JMX knows it too, but would delay the
+     * start.
+     */
+    private static int openFilesMax() {
+        try {
+            return Pattern.compile("Max open files +(\\d{1,9})")
+                            .matcher(Files.readString(Path.of("/proc/self/limits")))
+                            .results()
+                            .findFirst()
+                            .map(limit -> Integer.parseInt(limit.group(1)))
+                            .orElse(USUAL_FILE_LIMIT)
+                    / 4;
+        } catch (IOException _) {
+            return USUAL_FILE_LIMIT / 4;
+        }
     }
 
     /** Creates an SST file. */
