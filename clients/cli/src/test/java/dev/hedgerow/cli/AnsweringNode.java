@@ -90,7 +90,7 @@ public final class AnsweringNode implements AutoCloseable {
         return Main.run(List.of(arguments), terminal, Environment.system(), environment);
     }
 
-    String url() {
+    public String url() {
         return "http://127.0.0.1:" + server.getAddress().getPort();
     }
 

@@ -24,8 +24,12 @@ public final class McpMessages {
     private final Transport transport;
     private final String path;
 
+    /** Tells the request ids of this client from those of others with its token. */
+    private final String session;
+
     McpMessages(Transport transport, String path) {
         this.path = path;
+        this.session = transport.newKey();
         this.transport = transport;
     }
 
@@ -46,6 +50,7 @@ public final class McpMessages {
         header(request, "Mcp-Method", json.path("method"));
         header(request, "Mcp-Name", json.at("/params/name"));
         header(request, "MCP-Protocol-Version", json.at("/params/_meta/" + VERSION));
+        request.header("Mcp-Session-Id", session);
         try (InputStream body = transport.exchange(request).body()) {
             String response = new String(body.readAllBytes(), StandardCharsets.UTF_8);
             return response.isEmpty() ? Optional.empty() : Optional.of(response);

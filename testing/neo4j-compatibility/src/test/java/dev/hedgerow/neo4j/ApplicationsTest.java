@@ -10,6 +10,7 @@ import dev.hedgerow.client.GraphClient;
 import dev.hedgerow.harness.LongTier;
 import dev.hedgerow.harness.Repository;
 import dev.hedgerow.harness.SystemTier;
+import dev.hedgerow.packagednode.PackagedNode;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -244,5 +245,31 @@ final class ApplicationsTest {
                     });
             assertThat(books.countAuthorships()).isEqualTo(2);
         }
+    }
+
+    @Test
+    @LongTier
+    void agentFrameworksWorkAsInTheirGuide(@TempDir Path files)
+            throws IOException, InterruptedException {
+        Path python = Path.of("target/agents/bin/python");
+        assumeTrue(Files.exists(python), "there is no Python 3.11 or later with 'venv'");
+        var script =
+                new ProcessBuilder(
+                        python.toString(), "-B", "python/with_agents.py", files.toString());
+        script.environment()
+                .putAll(
+                        Map.of(
+                                "HEDGEROW_URL",
+                                node.httpUrl(),
+                                "HEDGEROW_TOKEN",
+                                node.token(),
+                                "PATH",
+                                String.join(
+                                        ":",
+                                        PackagedNode.distribution().resolve("bin").toString(),
+                                        System.getProperty("java.home") + "/bin",
+                                        System.getenv("PATH"))));
+
+        assertThat(output("neo4j", node.token(), script)).contains("all as expected");
     }
 }

@@ -39,6 +39,10 @@ final class BoltNode implements AutoCloseable {
         return node.bolt().orElseThrow();
     }
 
+    String httpUrl() {
+        return node.url();
+    }
+
     String token() {
         return node.token().orElseThrow();
     }

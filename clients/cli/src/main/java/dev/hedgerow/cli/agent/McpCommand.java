@@ -11,28 +11,16 @@ import dev.hedgerow.client.ClientException;
 import dev.hedgerow.client.Graphs;
 import dev.hedgerow.client.HedgerowClient;
 import dev.hedgerow.client.ManagedNode;
-import dev.hedgerow.client.McpMessages;
 import dev.hedgerow.kernel.Failure;
 import dev.hedgerow.kernel.HedgerowException;
-import java.io.BufferedReader;
 import java.io.IOException;
-import java.io.InputStreamReader;
-import java.io.PrintStream;
-import java.nio.charset.StandardCharsets;
-import java.util.LinkedHashMap;
-import java.util.Map;
+import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.FutureTask;
-import java.util.concurrent.Semaphore;
-import java.util.concurrent.locks.ReentrantLock;
-import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
-import tools.jackson.core.JacksonException;
-import tools.jackson.databind.JsonNode;
-import tools.jackson.databind.json.JsonMapper;
 
 /**
  * The command {@code mcp}: the stdio transport of the Model Context Protocol. Each line of the
@@ -41,13 +29,11 @@ import tools.jackson.databind.json.JsonMapper;
 @Command
 public final class McpCommand {
     static final String MEMORY = "memory";
-    private static final int RUNNING_MAX = 16;
-    private static final int PARSE_ERROR = -32700;
-    private static final int INTERNAL_ERROR = -32603;
+
+    /** Some frameworks give up five seconds after they have started this process. */
+    private static final Duration HANDSHAKE_WAIT = Duration.ofSeconds(2);
 
     private final Session session;
-    private final JsonMapper json = new JsonMapper();
-    private final ReentrantLock output = new ReentrantLock();
 
     public McpCommand(Session session) {
         this.session = session;
@@ -88,6 +74,15 @@ public final class McpCommand {
             throw UsageErrors.of("--scope and --scope-from-git need --memory");
         }
         Optional<String> scope = scopes.scope(session);
+        var relay =
+                new McpRelay(
+                        session.environment(),
+                        System.in,
+                        session.terminal().out(),
+                        session::explained);
+        if (session.opensDirectory()) {
+            relay.greetAfter(HANDSHAKE_WAIT, memory.isPresent());
+        }
         Optional<ManagedNode> node = agent.managed(session);
         if (node.isPresent() && memory.isPresent()) {
             prepareMemory(
@@ -100,7 +95,7 @@ public final class McpCommand {
             }
         }
         AgentOptions.Connection connection = agent.connect(session, memory);
-        return converse(connection.client(), memory, scope, connection.revoke());
+        return converse(relay, connection.client(), memory, scope, connection.revoke());
     }
 
     /**
@@ -109,7 +104,11 @@ public final class McpCommand {
      * @param revoke runs once, at the end
      */
     private int converse(
-            HedgerowClient agent, Optional<String> memory, Optional<String> scope, Runnable revoke)
+            McpRelay relay,
+            HedgerowClient agent,
+            Optional<String> memory,
+            Optional<String> scope,
+            Runnable revoke)
             throws IOException {
         // A signal can arrive while the end of the input is handled, and must wait for that.
         var end =
@@ -127,7 +126,7 @@ public final class McpCommand {
             });
             // An earlier conversation can have been killed before it proposed.
             memory.ifPresent(graph -> propose(agent, graph));
-            return relay(
+            return relay.run(
                     memory.map(graph -> agent.memoryTools(graph, scope)).orElseGet(agent::mcp));
         } finally {
             runOnce(end);
@@ -208,65 +207,6 @@ public final class McpCommand {
             if (!e.code().equals(Failure.ALREADY_EXISTS.code())) {
                 throw e;
             }
-        }
-    }
-
-    private int relay(McpMessages node) throws IOException {
-        var running = new Semaphore(RUNNING_MAX);
-        var input = new BufferedReader(new InputStreamReader(System.in, StandardCharsets.UTF_8));
-        for (String line = input.readLine(); line != null; line = input.readLine()) {
-            if (line.isBlank()) {
-                continue;
-            }
-            String message = line;
-            running.acquireUninterruptibly();
-            session.environment()
-                    .threads()
-                    .start(
-                            "message",
-                            () -> {
-                                try {
-                                    answer(node, message);
-                                } finally {
-                                    running.release();
-                                }
-                            });
-        }
-        running.acquireUninterruptibly(RUNNING_MAX);
-        return 0;
-    }
-
-    private void answer(McpMessages node, String message) {
-        @Nullable Object id = null;
-        try {
-            JsonNode read = json.readTree(message);
-            id = read.has("id") ? read.get("id") : null;
-            node.send(message).ifPresent(this::write);
-        } catch (JacksonException _) {
-            write(error(id, PARSE_ERROR, "The line is not a JSON object"));
-        } catch (ClientException | HedgerowException e) {
-            if (id != null) {
-                write(error(id, INTERNAL_ERROR, String.valueOf(session.explained(e).getMessage())));
-            }
-        }
-    }
-
-    private String error(@Nullable Object id, int code, String sentence) {
-        var response = new LinkedHashMap<String, @Nullable Object>();
-        response.put("jsonrpc", "2.0");
-        response.put("id", id);
-        response.put("error", Map.of("code", code, "message", sentence));
-        return json.writeValueAsString(response);
-    }
-
-    private void write(String response) {
-        output.lock();
-        try {
-            PrintStream out = session.terminal().out();
-            out.println(response);
-            out.flush();
-        } finally {
-            output.unlock();
         }
     }
 }

@@ -305,4 +305,9 @@ public final class Session {
             managed.close();
         }
     }
+
+    /** Whether {@code --open} was given. */
+    public boolean opensDirectory() {
+        return options.open.isPresent();
+    }
 }

@@ -185,7 +185,7 @@ public final class Transport {
     }
 
     public HttpRequest.Builder withKey(HttpRequest.Builder request, @Nullable String key) {
-        String chosen = key == null ? new Ids(environment).body() : key;
+        String chosen = key == null ? newKey() : key;
         return request.header(KEY, chosen).header("Accept", "application/json");
     }
 
@@ -387,5 +387,10 @@ public final class Transport {
 
     public static Optional<String> header(HttpResponse<?> response, String name) {
         return response.headers().firstValue(name);
+    }
+
+    /** A random id. */
+    public String newKey() {
+        return new Ids(environment).body();
     }
 }

@@ -2,6 +2,7 @@ package dev.hedgerow.server.mcp;
 
 import dev.hedgerow.core.change.ValueTexts;
 import java.math.BigDecimal;
+import java.math.BigInteger;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -16,6 +17,8 @@ final class AnswerValues {
     private static final Set<String> TYPED_NODE = Set.of("type", "key", "id", "properties");
     private static final Set<String> OPEN_NODE =
             Set.of("type", "key", "id", "properties", "labels", "caption");
+
+    private static final long SAFE_MAX = (1L << 53) - 1;
 
     private AnswerValues() {}
 
@@ -39,6 +42,27 @@ final class AnswerValues {
             shown.keySet().removeAll(Set.of("id", "caption"));
         }
         return shown;
+    }
+
+    /** Replaces integers beyond 2^53 by strings, because clients in JavaScript would round them. */
+    static Map<String, Object> exact(Map<?, ?> fields) {
+        var exact = new LinkedHashMap<String, Object>();
+        fields.forEach((name, value) ->
+                exact.put(name.toString(), value == null ? null : exactValue(value)));
+        return exact;
+    }
+
+    private static Object exactValue(Object value) {
+        return switch (value) {
+            case Long number when number > SAFE_MAX || number < -SAFE_MAX -> number.toString();
+            case BigInteger number -> number.toString();
+            case List<?> list ->
+                    list.stream()
+                            .<@Nullable Object>map(each -> each == null ? null : exactValue(each))
+                            .toList();
+            case Map<?, ?> fields -> exact(fields);
+            default -> value;
+        };
     }
 
     private static @Nullable Object brief(@Nullable Object value) {

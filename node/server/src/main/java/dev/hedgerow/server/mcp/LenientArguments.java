@@ -43,6 +43,9 @@ final class LenientArguments {
                 || given.equals(Map.of())) {
             return null;
         }
+        if (schema.containsKey("anyOf")) {
+            return given;
+        }
         Object type = schema.get("type");
         if ("string".equals(type)) {
             // A year, or an id that has only digits

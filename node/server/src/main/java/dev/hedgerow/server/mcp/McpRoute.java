@@ -13,6 +13,7 @@ import dev.hedgerow.http.LocalRequests;
 import dev.hedgerow.kernel.Environment;
 import dev.hedgerow.kernel.Failure;
 import dev.hedgerow.kernel.HedgerowException;
+import dev.hedgerow.kernel.Ids;
 import dev.hedgerow.kernel.Span;
 import dev.hedgerow.kernel.Tracer;
 import dev.hedgerow.server.rest.RestContext;
@@ -31,12 +32,14 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.json.JsonMapper;
 
 /**
  * The routes {@code POST /mcp} and {@code POST /mcp/memory/GRAPH}, the Streamable HTTP transport
- * without sessions. The servers are created with the first request, because most nodes get none.
+ * without stored sessions. The servers are created with the first request, because most nodes get
+ * none.
  */
 public final class McpRoute {
     private static final String PATH = "/mcp";
@@ -49,6 +52,7 @@ public final class McpRoute {
     private final RestContext rest;
     private final String version;
     private final Environment environment;
+    private final Ids ids;
     private final Optional<Path> directory;
     private final McpJsonMapper json = new JacksonMcpJsonMapper(new JsonMapper());
 
@@ -69,6 +73,7 @@ public final class McpRoute {
         this.rest = rest;
         this.version = version;
         this.environment = environment;
+        this.ids = new Ids(environment);
         this.directory = directory;
     }
 
@@ -185,15 +190,16 @@ public final class McpRoute {
 
     private Reply answer(HttpCall call, Principal principal, Optional<MemoryTools.Target> memory) {
         String text = new String(call.bytes(), StandardCharsets.UTF_8);
-        var caller =
-                new ToolSet.Caller(
-                        call.token().orElseThrow(),
-                        call.key(),
-                        call.origin(),
-                        principal,
-                        directory,
-                        memory);
-        var context = McpTransportContext.create(Map.of(ToolSet.CALLER, caller));
+        Function<Optional<String>, ToolSet.Caller> caller =
+                queryId ->
+                        new ToolSet.Caller(
+                                call.token().orElseThrow(),
+                                call.key(),
+                                call.origin(),
+                                principal,
+                                directory,
+                                memory,
+                                queryId);
         JsonRpc.JSONRPCMessage message;
         try {
             message = JsonRpc.deserializeMessage(json, text);
@@ -201,6 +207,9 @@ public final class McpRoute {
             return error(null, ErrorCodes.PARSE_ERROR, "The body is not a message of JSON-RPC 2.0");
         }
         if (!(message instanceof JsonRpc.JSONRPCRequest request)) {
+            if (memory.isEmpty()) {
+                notice(call, caller.apply(Optional.empty()), message);
+            }
             // a notification or a response, which no request waits for
             return new Reply.Bytes(202, new byte[0], "application/json", Map.of());
         }
@@ -211,15 +220,31 @@ public final class McpRoute {
                     HedgerowException.of(
                             Failure.FORBIDDEN, "This tool needs the scope graphs:propose"));
         }
-        JsonRpc.JSONRPCRequest normal =
-                memory.isPresent()
-                        ? LenientArguments.normalized(request, own.tools().catalog())
-                        : request;
-        return span(own.tools(), request)
-                .around(() ->
-                        isCurrent(request)
-                                ? current(own.current(), call, context, normal)
-                                : classic(own.classic(), context, normal));
+        JsonRpc.JSONRPCRequest normal = LenientArguments.normalized(request, own.tools().catalog());
+        // A repeated request can overlap with its first attempt.
+        Optional<String> queryId =
+                Cancellations.prefix(call, request.id()).map(prefix -> prefix + ids.body());
+        var context = McpTransportContext.create(Map.of(ToolSet.CALLER, caller.apply(queryId)));
+        Reply reply =
+                span(own.tools(), request)
+                        .around(() ->
+                                isCurrent(request)
+                                        ? current(own.current(), call, context, normal)
+                                        : classic(own.classic(), context, normal));
+        return request.method().equals("initialize")
+                ? reply.with(Cancellations.SESSION, ids.body())
+                : reply;
+    }
+
+    private void notice(HttpCall call, ToolSet.Caller caller, JsonRpc.JSONRPCMessage message) {
+        if (message instanceof JsonRpc.JSONRPCNotification notification
+                && notification.method().equals("notifications/cancelled")
+                && notification.params() instanceof Map<?, ?> params) {
+            Cancellations.prefix(call, params.get("requestId"))
+                    .ifPresent(prefix ->
+                            Cancellations.cancel(
+                                    new ToolCall(Map.of(), Map.of(), caller, requests), prefix));
+        }
     }
 
     /** Agents pass their trace in {@code _meta}, because other transports have no headers. */

@@ -178,6 +178,7 @@ final class ReadTools {
     /** Runs a query with the parameters of the call. */
     static Map<String, Object> run(ToolCall call, Query.Builder query) {
         call.parameters().ifPresent(query::parameters);
+        call.caller().queryId().ifPresent(query::id);
         return call.send(
                 QueryEndpoints.QUERY,
                 new QueryInGraph(call.graph(), ValueForm.PLAIN, query.build()));

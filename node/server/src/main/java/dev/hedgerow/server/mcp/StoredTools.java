@@ -110,7 +110,7 @@ final class StoredTools {
                         Optional.empty(),
                         Optional.of(call.number("max_rows", ReadTools.ROWS)),
                         call.optional("message"),
-                        Optional.empty(),
+                        call.caller().queryId(),
                         Optional.empty());
         Map<String, Object> result =
                 call.send(

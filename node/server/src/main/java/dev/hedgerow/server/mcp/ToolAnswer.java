@@ -14,7 +14,7 @@ sealed interface ToolAnswer {
      */
     record Content(Map<String, Object> content) implements ToolAnswer {
         public Content {
-            content = Collections.unmodifiableMap(new LinkedHashMap<>(content));
+            content = Collections.unmodifiableMap(AnswerValues.exact(content));
         }
     }
 

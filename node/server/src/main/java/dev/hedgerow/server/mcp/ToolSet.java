@@ -32,6 +32,7 @@ final class ToolSet {
      * @param origin scheme, host and port with which the caller reaches this node, for links
      * @param directory of a managed node, for commands
      * @param memory empty for the general tools
+     * @param queryId for the statement of this call, so that {@link Cancellations} finds it
      */
     record Caller(
             String token,
@@ -39,7 +40,8 @@ final class ToolSet {
             String origin,
             Principal principal,
             Optional<Path> directory,
-            Optional<MemoryTools.Target> memory) {}
+            Optional<MemoryTools.Target> memory,
+            Optional<String> queryId) {}
 
     /** A tool with its code. */
     record Tool(ToolDescription description, ToolFunction function) {}
@@ -109,6 +111,10 @@ final class ToolSet {
 
     /** The tools of a caller. */
     List<ToolDescription> list(Caller caller) {
+        return usable(caller).stream().map(ToolDescription::published).toList();
+    }
+
+    private List<ToolDescription> usable(Caller caller) {
         if (isMemory) {
             return MemoryTools.usable(
                     catalog.tools(), new ToolCall(Map.of(), Map.of(), caller, requests));

@@ -171,13 +171,19 @@ final class WriteTools {
     }
 
     private static ToolAnswer writeCypher(ToolCall call) {
-        // The client asks its user before the tools that change branches, and this one shows no
-        // rows.
-        Query.Builder query = Query.builder(call.text("cypher")).stayOnBranch(true);
+        // The client asks its user before the tools that change branches.
+        Query.Builder query =
+                Query.builder(call.text("cypher")).stayOnBranch(true).maxRows(ReadTools.ROWS);
         call.optional("branch").ifPresent(query::at);
         call.optional("message").ifPresent(query::message);
         Map<String, Object> result = ReadTools.run(call, query);
-        var content = ReadTools.fields(result, "graph", "commit", "warnings");
+        var content =
+                ReadTools.list(result, "columns").isEmpty()
+                        ? ReadTools.fields(result, "graph", "commit", "warnings")
+                        : ReadTools.rows(
+                                result,
+                                _ ->
+                                        "All rows were written, but not all are shown. Do not repeat the write: read them with query.");
         content.put("branch", call.text("branch"));
         Object written = result.get("written");
         content.put(

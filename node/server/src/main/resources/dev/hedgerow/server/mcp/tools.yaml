@@ -84,7 +84,7 @@ tools:
     description: |
       Runs a Cypher query that only reads, at any branch, commit or time. Use parameters for values. Aggregate in the
       query instead of reading many rows: an answer has at most `max_rows` rows and about 20,000 characters.
-      A vector is shown as vector(384), unless it is a column of its own.
+      A vector is shown as vector(384), unless it is a column of its own. Integers beyond 2^53 are strings.
     effect: read
     input:
       graph: {is: graph}
@@ -215,6 +215,8 @@ tools:
       branch: {type: string}
       commit: {type: string}
       counts: {is: counts}
+      columns: {type: array, optional: true, items: {type: string}}
+      rows: {type: array, optional: true, items: {type: array}}
 
   - name: change_schema
     title: Change the schema of a branch
@@ -398,7 +400,7 @@ tools:
     input:
       graph: {is: graph}
       type: {type: string, description: The node type}
-      key: {type: [string, number, boolean, array], description: "The key; a composite key is a list of its values"}
+      key: {anyOf: [{type: string}, {type: number}, {type: boolean}, {type: array, items: {anyOf: [{type: string}, {type: number}, {type: boolean}]}}], description: "The key; a composite key is a list of its values"}
       branch: {is: branch, optional: true}
       limit: {type: integer, optional: true, minimum: 1, maximum: 100, default: 20}
     output:

@@ -2731,8 +2731,8 @@ components:
         key: {}
         from: {}
         to: {}
-        before: {type: object}
-        data: {type: object}
+        before: {type: object, additionalProperties: {}}
+        data: {type: object, additionalProperties: {}}
         entity: {$ref: "#/components/schemas/ChangedEntity", description: "Only for a node of an open graph"}
         view: {$ref: "#/components/schemas/ChangeView"}
     ChangeBranch:
@@ -3003,7 +3003,7 @@ components:
       properties:
         queries: {type: array, items: {type: string}, description: "Names of queries of the graph. Default: its checks and watched queries, as `into` has them."}
         cypher: {type: string, description: "A query, instead of `queries`"}
-        parameters: {type: object, description: "For `cypher`"}
+        parameters: {type: object, additionalProperties: {}, description: "For `cypher`"}
         from: {type: string, description: "The first version, a view. Default: `into` of the merge, else `main`."}
         to: {$ref: "#/components/schemas/CompareTarget", description: "The second version: a view, or an object with `merge` or `review`"}
         limit: {type: integer, minimum: 0, maximum: 1000, default: 100, description: "The maximum number of rows in each list"}
@@ -3291,7 +3291,7 @@ components:
         edge: {type: string, description: "The type's name in rows, such as `Person:LIKES:Post`, if it is not `type`"}
         from: {}
         to: {}
-        properties: {type: object}
+        properties: {type: object, additionalProperties: {}}
         id: {type: string, description: "In an open graph, and with typed values: its element id"}
         ends: {type: array, items: {type: string}, description: "In a typed graph, the types of its source and target. With plain values, only if they are different nodes with equal keys"}
         endNames: {type: array, items: {type: string}, description: "With typed values: the type and the name of each end, for the first 1,000 ends of a result"}
@@ -3374,10 +3374,10 @@ components:
       required: [type]
       properties:
         type: {type: string, description: "A node type, an edge type or an interface"}
-        where: {type: object, description: "The values of properties, as in a row. `null` finds rows without a value."}
+        where: {type: object, additionalProperties: {}, description: "The values of properties, as in a row. `null` finds rows without a value."}
         at: {type: string, description: "A view. Default: `main`."}
         limit: {type: integer, minimum: 1, maximum: 1000, default: 100}
-        after: {type: object, description: "`next` of the previous page"}
+        after: {type: object, additionalProperties: {}, description: "`next` of the previous page"}
       additionalProperties: false
     FleetPlan:
       description: "What a drain or a rebalance would move."
@@ -3412,7 +3412,7 @@ components:
         branch: {type: string}
         commit: {type: string}
         rows: {type: array, items: {$ref: "#/components/schemas/FoundRow"}, description: "Either nodes or edges"}
-        next: {type: object, description: "The position of the next page. Absent on the last page."}
+        next: {type: object, additionalProperties: {}, description: "The position of the next page. Absent on the last page."}
     FoundRow:
       description: "A node, which has a type, a key and an id, or an edge, which has its type as `edge` and the keys of its ends."
       type: object
@@ -3425,7 +3425,7 @@ components:
         key: {}
         id: {type: string}
         version: {type: string, description: "The commit that wrote it"}
-        properties: {type: object}
+        properties: {type: object, additionalProperties: {}}
         labels: {type: array, items: {type: string}, description: "Of a node of an open graph, whose `type` is the first of them"}
         caption: {type: string, description: "Of a node of an open graph: the node for people"}
     Freshness:
@@ -3509,7 +3509,7 @@ components:
         kind: {type: string, enum: [saved, watched, check, mutation], description: "`saved`: people and programs run it. `mutation`: the same for a query that writes. `watched`: reviews show how its result changes. `check`: it must have no rows, and a merge that gives it rows needs a reason."}
         cypher: {type: string, description: "Its text, if that is Cypher"}
         gq: {type: string, description: "Its text, if that is a declaration of a .gq file, in edition 2"}
-        parameters: {type: object, description: "The defaults of parameters with a type, and the constant values of the others"}
+        parameters: {type: object, additionalProperties: {}, description: "The defaults of parameters with a type, and the constant values of the others"}
         types: {type: object, additionalProperties: {type: string}, description: "The parameters that a caller gives, with their types in the schema language. Absent: none."}
         description: {type: string}
         commit: {type: string, description: "The commit that saved it"}
@@ -3607,7 +3607,7 @@ components:
         losses: {type: array, items: {$ref: "#/components/schemas/RowProblem"}, description: "The problems by which a load would drop or guess values"}
         unused: {type: array, items: {type: string}, description: "Files without rows, and those for which the schema has no type"}
         queries: {type: array, items: {type: string}, description: "Cypher queries for the graph, the best ones first"}
-        samples: {type: object, additionalProperties: {type: array, items: {type: object}}, description: "The first rows of each file, for up to 200 files"}
+        samples: {type: object, additionalProperties: {type: array, items: {type: object, additionalProperties: {}}}, description: "The first rows of each file, for up to 200 files"}
         graph: {$ref: "#/components/schemas/ProposedGraph", description: "In place of tables, for files that describe a graph"}
         captions: {type: object, additionalProperties: {type: string}, description: "By type, the caption properties that the load stores in the rules of the graph"}
     Instance:
@@ -3990,7 +3990,7 @@ components:
         type: {type: string, description: "In an open graph its first label, or `Node`"}
         key: {description: "In an open graph its element id"}
         id: {type: string}
-        properties: {type: object}
+        properties: {type: object, additionalProperties: {}}
         labels: {type: array, items: {type: string}, description: "Only in an open graph"}
         caption: {type: string, description: "Only in an open graph: the node for people"}
         name: {type: string, description: "With typed values: its caption as in a diff, unless only its key names it"}
@@ -4224,7 +4224,7 @@ components:
         status: {type: integer}
         detail: {type: string, description: "One sentence with the place and the fix"}
         code: {type: string, examples: [graph_not_found]}
-        context: {type: object, description: "The variables of the error"}
+        context: {type: object, additionalProperties: {}, description: "The variables of the error"}
         violations: {type: array, items: {$ref: "#/components/schemas/Violation"}}
         conflicts: {type: array, items: {$ref: "#/components/schemas/Conflict"}}
     Progress:
@@ -4379,7 +4379,7 @@ components:
       required: [cypher]
       properties:
         cypher: {type: string, maxLength: 65536}
-        parameters: {type: object}
+        parameters: {type: object, additionalProperties: {}}
         at: {type: string, description: "A view, `main` when absent"}
         minCommit: {type: string, description: "The query fails with `behind` when its result cannot contain this commit, and with `commit_not_found` when the graph does not have it"}
         timeoutMs: {type: integer, minimum: 1, maximum: 300000}
@@ -4798,8 +4798,8 @@ components:
         from: {description: "The key of the source node. A composite key is an array."}
         to: {description: "The key of the target node. A composite key is an array."}
         ifVersion: {type: string, description: "The write is refused if another commit changed the row since"}
-        data: {type: object, description: "The properties. To delete a node, those of its key."}
-        where: {type: object, description: "Only in a mutation, with `update` or `delete`: changes all rows of the type that have these values"}
+        data: {type: object, additionalProperties: {}, description: "The properties. To delete a node, those of its key."}
+        where: {type: object, additionalProperties: {}, description: "Only in a mutation, with `update` or `delete`: changes all rows of the type that have these values"}
       additionalProperties: false
     RowProblem:
       description: "Rows that cannot be loaded as they are, and what happens to them."
@@ -4820,7 +4820,7 @@ components:
       properties:
         file: {$ref: "#/components/schemas/GqFile"}
         name: {type: string, description: "Of the query; optional if the file has only one"}
-        parameters: {type: object, description: "JSON values, which take the declared types. A string is accepted for every type."}
+        parameters: {type: object, additionalProperties: {}, description: "JSON values, which take the declared types. A string is accepted for every type."}
         at: {type: string, description: "The view to read, or the branch to change. Default: `main`."}
         minCommit: {type: string, description: "The query fails with `behind` when its result cannot contain this commit, and with `commit_not_found` when the graph does not have it"}
         timeoutMs: {type: integer, minimum: 1, maximum: 300000}
@@ -4833,7 +4833,7 @@ components:
       description: "A run of a stored query."
       type: object
       properties:
-        parameters: {type: object, description: "JSON values, which take the declared types. A string is accepted for every type."}
+        parameters: {type: object, additionalProperties: {}, description: "JSON values, which take the declared types. A string is accepted for every type."}
         at: {type: string, description: "The view to read, or the branch to change. Default: `main`."}
         definedAt: {type: string, description: "The view whose text of the query runs. Default: `at`. A token that is limited to queries always runs the text of `main`."}
         minCommit: {type: string, description: "The query fails with `behind` when its result cannot contain this commit, and with `commit_not_found` when the graph does not have it"}
@@ -4869,7 +4869,7 @@ components:
       required: [cypher]
       properties:
         cypher: {type: string, maxLength: 65536, description: "A query that writes if and only if its kind is `mutation`"}
-        parameters: {type: object, description: "JSON values; `{\"$date\": \"2026-01-31\"}` is a date. That of a parameter with a type is its default; the others are constants."}
+        parameters: {type: object, additionalProperties: {}, description: "JSON values; `{\"$date\": \"2026-01-31\"}` is a date. That of a parameter with a type is its default; the others are constants."}
         types: {type: object, additionalProperties: {type: string}, description: "The parameters that a caller gives, with their types in the schema language, such as `[String]?`"}
         kind: {type: string, enum: [saved, watched, check, mutation], description: "`saved`: people and programs run it. `mutation`: the same for a query that writes. `watched`: reviews show how its result changes. `check`: it must have no rows, and a merge that gives it rows needs a reason."}
         description: {type: string, maxLength: 2000}
@@ -5075,7 +5075,7 @@ components:
         notes: {type: array, items: {type: string}}
         skipped: {type: array, items: {type: string}, description: "Rows that are left out, by table and key"}
         history: {type: array, items: {$ref: "#/components/schemas/SourcePeriod"}, description: "The last 100 times in which it was not fresh, oldest first"}
-        mapping: {type: array, items: {type: object}, description: "Only in a response about one source"}
+        mapping: {type: array, items: {type: object, additionalProperties: {}}, description: "Only in a response about one source"}
     SourceFailure:
       description: "A failure of a source, with the rows that break a rule."
       type: object
@@ -5114,7 +5114,7 @@ components:
       required: [mode, mapping, notes, problems]
       properties:
         mode: {type: string}
-        mapping: {type: array, items: {type: object}}
+        mapping: {type: array, items: {type: object, additionalProperties: {}}}
         schema: {type: string, description: "Absent if there are problems"}
         notes: {type: array, items: {type: string}, description: "Guesses and omissions"}
         problems: {type: array, items: {$ref: "#/components/schemas/Violation"}}
@@ -5135,7 +5135,7 @@ components:
         password: {type: string, description: "Stored encrypted, and never returned"}
         mode: {type: string, enum: [follow, refresh], description: "Default: `follow` for PostgreSQL and DynamoDB"}
         tables: {type: array, items: {type: string}, description: "Names or patterns such as `public.*`. Default: all"}
-        mapping: {type: array, items: {type: object}, description: "In the place of `tables`: that of a plan, edited"}
+        mapping: {type: array, items: {type: object, additionalProperties: {}}, description: "In the place of `tables`: that of a plan, edited"}
         tenant: {$ref: "#/components/schemas/SourceTenant"}
       additionalProperties: false
     Span:
@@ -5168,7 +5168,7 @@ components:
       properties:
         number: {type: integer, minimum: 1, description: "1 for the first. After a repeated or skipped number the transaction is rolled back, so that no statement counts twice."}
         cypher: {type: string, maxLength: 65536}
-        parameters: {type: object}
+        parameters: {type: object, additionalProperties: {}}
         timeoutMs: {type: integer, minimum: 1, maximum: 300000}
         maxRows: {type: integer, minimum: 1, maximum: 1000000}
       additionalProperties: false

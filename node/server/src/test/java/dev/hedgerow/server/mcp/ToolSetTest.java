@@ -28,6 +28,7 @@ class ToolSetTest {
                     "",
                     Principal.ofNode("a", "a", "t", Privilege.WRITE),
                     Optional.of(Path.of("/ann's notes")),
+                    Optional.empty(),
                     Optional.empty());
 
     @ParameterizedTest

@@ -188,9 +188,8 @@ final class RecordSchemas {
         if (raw == Optional.class) {
             return content;
         } else if (raw == Map.class) {
-            return content.isEmpty()
-                    ? typed("object")
-                    : typed("object").set("additionalProperties", content);
+            // Without this keyword, openapi-typescript makes it an object that takes no member.
+            return typed("object").set("additionalProperties", content);
         } else if (Collection.class.isAssignableFrom(raw)) {
             return typed("array").set("items", content);
         }

@@ -10,6 +10,10 @@ import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.BiFunction;
+import java.util.function.IntSupplier;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
@@ -224,5 +228,95 @@ final class AgentToolsTest {
         assertThat(found.at("/hits/0/node").has("id")).isFalse();
         assertThat(found.at("/warnings/0").asString())
                 .endsWith(graph.equals("open") ? "FOR (e:Fact) ON EACH [e.text]" : "Fact.text.");
+    }
+
+    @Test
+    void writeReturnsItsRowsWithExactIntegers() {
+        ok(server.post("/v1/graphs", Map.of("name", "posts")));
+
+        JsonNode written =
+                tool(
+                        server.token(),
+                        "write",
+                        Map.of(
+                                "graph",
+                                "posts",
+                                "branch",
+                                "main",
+                                "parameters",
+                                "{\"first\": 9007199254740991}",
+                                "cypher",
+                                "UNWIND range(0, 2999) AS i CREATE (p:Post {id: $first + i}) RETURN p.id"));
+
+        assertThat(written.get("rows").toString())
+                .startsWith("[[9007199254740991],[\"9007199254740992\"],");
+        assertThat(written.get("truncated").asBoolean()).isTrue();
+        assertThat(written.get("counts").toString()).contains("3000");
+    }
+
+    @Test
+    void unknownArgumentIsRejectedAlthoughTheSchemaDoesNotSaySo() {
+        assertThat(send(server.token(), "tools/list", Map.of()).toString())
+                .doesNotContain("\"additionalProperties\":false");
+        assertThat(server.tool(server.token(), "list_graphs", Map.of("colour", "red")).body())
+                .contains("colour", "\"isError\":true");
+    }
+
+    @Test
+    void cancellationStopsOnlyTheWriteOfItsOwnSession() {
+        ok(server.post("/v1/graphs", Map.of("name", "slow")));
+        BiFunction<String, Map<String, ?>, Answer> post =
+                (session, message) ->
+                        server.ask(
+                                server.token(),
+                                "POST",
+                                "/mcp",
+                                message,
+                                Map.of("Mcp-Session-Id", session));
+        String cypher =
+                "UNWIND range(1, 999999) AS a UNWIND range(1, 999999) AS b WITH sum(a * b % 7) AS s CREATE (:Late)";
+        var call =
+                Map.of(
+                        "jsonrpc",
+                        "2.0",
+                        "id",
+                        2,
+                        "method",
+                        "tools/call",
+                        "params",
+                        Map.of(
+                                "name",
+                                "write",
+                                "arguments",
+                                Map.of("graph", "slow", "branch", "main", "cypher", cypher)));
+        var cancel =
+                Map.of(
+                        "jsonrpc",
+                        "2.0",
+                        "method",
+                        "notifications/cancelled",
+                        "params",
+                        Map.of("requestId", 2));
+        IntSupplier running = () -> server.get("/v1/queries").json().get("queries").size();
+        var writes =
+                Stream.of("a", "b")
+                        .map(session ->
+                                CompletableFuture.supplyAsync(
+                                        () -> post.apply(session, call),
+                                        work ->
+                                                server.environment()
+                                                        .threads()
+                                                        .start("write", work)))
+                        .toList();
+        while (running.getAsInt() < 2) {
+            assertThat(writes).noneMatch(CompletableFuture::isDone);
+        }
+
+        ok(post.apply("a", cancel));
+
+        assertThat(writes.getFirst().join().body()).contains("\"code\":\"cancelled\"");
+        assertThat(running.getAsInt()).isOne();
+        ok(post.apply("b", cancel));
+        assertThat(writes.getLast().join().body()).contains("\"code\":\"cancelled\"");
     }
 }
