@@ -64,26 +64,26 @@ benchmarks:
 
   library:
     date: "2027-01-02"
-    commit: "efeb4a64b"
+    commit: "563e7848b"
     peer: LadybugDB 0.22
     command: "./hedgerow bench library --python=venv/bin/python  # with the wheels, ladybug, pandas and pyarrow"
     jit: included
     notes: >-
       Each figure is the median of three new processes.
     rows:
-      - {work: "new directory to first answer, elapsed time (typed)", ours: 1.29 s, theirs: 0.13 s}
-      - {work: "new directory to first answer, elapsed time (open)", ours: 1.45 s, theirs: 0.13 s}
-      - {work: "memory at that point (typed)", ours: 224 MB, theirs: 87 MB}
+      - {work: "new directory to first answer, elapsed time (typed)", ours: 1.41 s, theirs: 0.13 s}
+      - {work: "new directory to first answer, elapsed time (open)", ours: 1.52 s, theirs: 0.13 s}
+      - {work: "memory at that point (typed)", ours: 223 MB, theirs: 87 MB}
       - {work: "memory at that point (open)", ours: 229 MB, theirs: 87 MB}
-      - {work: "a frame of 200,000 rows in (typed)", ours: 2.55 s, theirs: 0.48 s}
-      - {work: "a frame of 200,000 rows in (open)", ours: 6.37 s, theirs: 0.48 s, summary: "Python: loading a pandas frame without a schema"}
-      - {work: "the same frame out (typed)", ours: 0.71 s, theirs: 0.17 s}
-      - {work: "the same frame out (open)", ours: 0.70 s, theirs: 0.17 s}
-      - {work: "1,000 point queries (typed)", ours: 2.31 s, theirs: 0.13 s, summary: "Python: the first 1,000 point queries"}
-      - {work: "1,000 point queries (open)", ours: 2.28 s, theirs: 0.13 s}
-      - {work: "1,000 single inserts (typed)", ours: 3.71 s, theirs: 0.30 s}
-      - {work: "1,000 single inserts (open)", ours: 4.34 s, theirs: 0.30 s}
-      - {work: "import of 1.5 million relationships from CSV (typed)", ours: 21.64 s, theirs: 3.92 s}
+      - {work: "a frame of 200,000 rows in (typed)", ours: 2.64 s, theirs: 0.44 s}
+      - {work: "a frame of 200,000 rows in (open)", ours: 6.84 s, theirs: 0.44 s, summary: "Python: loading a pandas frame without a schema"}
+      - {work: "the same frame out (typed)", ours: 0.75 s, theirs: 0.18 s}
+      - {work: "the same frame out (open)", ours: 0.73 s, theirs: 0.18 s}
+      - {work: "1,000 point queries (typed)", ours: 2.52 s, theirs: 0.12 s, summary: "Python: the first 1,000 point queries"}
+      - {work: "1,000 point queries (open)", ours: 2.44 s, theirs: 0.12 s}
+      - {work: "1,000 single inserts (typed)", ours: 4.36 s, theirs: 0.29 s}
+      - {work: "1,000 single inserts (open)", ours: 4.69 s, theirs: 0.29 s}
+      - {work: "import of 1.5 million relationships from CSV (typed)", ours: 21.53 s, theirs: 4.15 s}
 
   trees:
     date: "2027-01-01"
