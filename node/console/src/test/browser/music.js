@@ -126,18 +126,16 @@ await step("a review groups equal changes, names the ends of edges and marks wha
         .locator(".canvas[aria-busy=false]")
         .evaluate(({ _cyreg: { cy } }) => [
             ...cy.nodes().map((node) => ({ id: node.id(), ...node.boundingBox({ includeLabels: false }) })),
-            ...cy
-                .nodes("[?font]")
-                .map((node) => ({
-                    id: node.id(),
-                    isCaption: true,
-                    ...node.boundingBox({
-                        includeNodes: false,
-                        includeOverlays: false,
-                        includeUnderlays: false,
-                        includeOutlines: false,
-                    }),
-                })),
+            ...cy.nodes("[?font]").map((node) => ({
+                id: node.id(),
+                isCaption: true,
+                ...node.boundingBox({
+                    includeNodes: false,
+                    includeOverlays: false,
+                    includeUnderlays: false,
+                    includeOutlines: false,
+                }),
+            })),
         ]);
     const covers = (a, b) => a.id !== b.id && a.x1 < b.x2 && b.x1 < a.x2 && a.y1 < b.y2 && b.y1 < a.y2;
     assert.ok(boxes.filter((each) => each.isCaption).length > 15);

@@ -72,8 +72,8 @@ final class PagesTest {
                     List.of("/commits", "/history", "/diff", "/changes", "/groups", "/conflicts"),
                     "it has no end, and the caller keeps the cursor",
                     List.of("/feed"),
-                    "only the console reads it",
-                    List.of("/queries/slow"));
+                    "no command or method of the Java client reads it",
+                    List.of("/queries/slow", "/relationships/{type}/history"));
 
     @TempDir static Path folder;
     private static LiveServer server;
