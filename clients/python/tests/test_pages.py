@@ -24,6 +24,7 @@ Lister = Callable[[hedgerow.Client, hedgerow.Graph], Iterable[object]]
 LISTS: dict[str, Lister] = {
     "listGraphs": lambda db, _: db.graphs(),
     "listDeletedGraphs": lambda db, _: db.deleted_graphs(),
+    "listUsage": lambda db, _: db.usage(),
     "listCellGraphs": lambda db, _: db.fleet.graphs_in("control"),
     "listSources": lambda db, _: db.sources.list(),
     "listOperations": lambda db, _: [each.targets for each in db.operations()],

@@ -7,7 +7,7 @@ import os
 import tempfile
 from collections.abc import Callable, Iterator, Mapping, Sequence
 from dataclasses import replace
-from datetime import datetime, timedelta
+from datetime import date, datetime, timedelta
 from functools import partial
 from getpass import getpass
 from pathlib import Path
@@ -36,6 +36,7 @@ from .models import (
     Import,
     RestoreReport,
     Token,
+    Usage,
 )
 from .operation import Operation, operation_of
 from .sources import Sources
@@ -102,6 +103,34 @@ class Client:
         """The graphs that can be undeleted."""
         found = pages(self._transport, path("deleted-graphs"), "graphs")
         return [build(DeletedGraph, each) for each in found]
+
+    def usage(
+        self,
+        match: str | None = None,
+        *,
+        since: date | str | None = None,
+        until: date | str | None = None,
+        by: Literal["graph", "tenant"] = "graph",
+        all_tenants: bool = False,
+    ) -> list[Usage]:
+        """Requests, execution time, rows written and stored bytes by day, from all cells.
+
+        Args:
+            match: A pattern of graph names, such as ``cust/*``.
+            since: The first day in UTC; by default the last day.
+            until: The last day; by default today.
+            by: ``tenant`` adds up the matching graphs of each tenant.
+            all_tenants: Report every tenant. Only the operator's administrators may.
+        """
+        query: dict[str, Any] = {
+            "match": match,
+            "since": since and str(since),
+            "until": until and str(until),
+            "by": by,
+            "allTenants": "true" if all_tenants else None,
+        }
+        found = pages(self._transport, path("usage"), "usage", **query)
+        return [build(Usage, each) for each in found]
 
     def back_up_cell(self, *, key: str | None = None) -> Operation:
         """Backs the server's cell up to the archive location now."""

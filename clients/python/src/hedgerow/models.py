@@ -798,7 +798,8 @@ class GraphStorage:
     state_bytes: int
     #: Of older versions and deleted rows, before compression
     history_bytes: int
-    #: Of both on disk, approximately. This counts against the tenant's quota.
+    #: Of both on disk, approximately. This counts against the tenant's quota. It is 0 while the
+    #: graph is hibernated.
     disk_bytes: int
     #: How long a commit stays readable after the next one; absent for ever
     retention_days: int | None = None
@@ -815,6 +816,27 @@ class DeletedGraph:
     deleted_at: datetime
     #: It is removed within an hour after this time
     expires_at: datetime
+
+
+@dataclass(frozen=True, slots=True)
+class Usage:
+    """What a graph, or a tenant, used on one day."""
+
+    #: In UTC, such as ``2030-01-31``
+    day: str
+    tenant: str
+    #: Authorized REST requests for the graph, and Bolt statements
+    requests: int
+    #: The time for which they held a CPU slot
+    execution_ms: float
+    #: Inserted, updated and deleted on any branch
+    rows_written: int
+    #: The day's last estimate of the size on disk, with history, on one server
+    stored_bytes: int
+    #: Its latest name; absent in the sum of a tenant
+    graph: str | None = None
+    #: Absent in the sum of a tenant
+    graph_id: str | None = None
 
 
 @dataclass(frozen=True, slots=True)

@@ -1143,6 +1143,8 @@ export interface Graph {
     hibernated: boolean;
     /** Only in the response to a restore, or to the load of a dump */
     restored?: RestoreReport;
+    /** Only in the order by usage: the execution time of the last seven days, in its present cell */
+    recentExecutionMs?: number;
 }
 
 /** A page of graphs. */
@@ -1220,7 +1222,7 @@ export interface GraphStorage {
     stateBytes: number;
     /** Of older versions and deleted rows, before compression */
     historyBytes: number;
-    /** Of both on disk, approximately. This counts against the tenant's quota. */
+    /** Of both on disk, approximately. This counts against the tenant's quota. It is 0 while the graph is hibernated. */
     diskBytes: number;
 }
 
@@ -3303,6 +3305,31 @@ export interface Unify {
     /** Default: `main` */
     into?: string;
     message?: string;
+}
+
+/** What a graph, or a tenant, used on one day. */
+export interface Usage {
+    /** In UTC, such as `2030-01-31` */
+    day: string;
+    tenant: string;
+    /** Absent in the sum of a tenant */
+    graphId?: string;
+    /** Its latest name; absent in the sum of a tenant */
+    graph?: string;
+    /** Authorized REST requests for the graph, and Bolt statements */
+    requests: number;
+    /** The time for which they held a CPU slot */
+    executionMs: number;
+    /** Inserted, updated and deleted on any branch */
+    rowsWritten: number;
+    /** The day's last estimate of the size on disk, with history, on one server */
+    storedBytes: number;
+}
+
+/** A page of a usage report, ordered by day, tenant and graph id. */
+export interface UsagePage {
+    usage: Usage[];
+    next?: string;
 }
 
 /** A person or service that signs in. The policy gives it its grants. */

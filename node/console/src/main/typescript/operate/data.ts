@@ -23,7 +23,7 @@ export const usePages = <T extends Page>(key: string[], path: string) =>
         refetchInterval: refreshMs,
     });
 
-export type GraphOrder = "attention" | "behind" | "size" | "name";
+export type GraphOrder = "attention" | "behind" | "size" | "usage" | "name";
 
 export const useSortedGraphs = (sort: GraphOrder, filter: string) =>
     usePages<GraphPage>(

@@ -74,6 +74,9 @@ function GraphRow({ graph }: { graph: Graph }) {
                 {types.map(([type, each]) => `${count(each)} ${type}`).join(", ") || "empty"}
             </span>
             <span className="states">
+                {graph.recentExecutionMs !== undefined && (
+                    <Chip>{count(Math.round(graph.recentExecutionMs))} ms in 7 days</Chip>
+                )}
                 {graph.hibernated && <Chip>hibernated</Chip>}
                 {graph.freshness?.state === "behind" && (
                     <Chip tone="warn">readers behind by {count(graph.freshness.commits)}</Chip>
@@ -124,6 +127,7 @@ const orders: { value: GraphOrder; text: string }[] = [
     { value: "attention", text: "Needs attention" },
     { value: "behind", text: "Behind" },
     { value: "size", text: "Size" },
+    { value: "usage", text: "Usage" },
     { value: "name", text: "Name" },
 ];
 

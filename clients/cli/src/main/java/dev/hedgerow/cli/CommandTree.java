@@ -44,6 +44,7 @@ import dev.hedgerow.cli.command.SchemaCommands;
 import dev.hedgerow.cli.command.TableCommands;
 import dev.hedgerow.cli.command.TagCommands;
 import dev.hedgerow.cli.command.TokenCommands;
+import dev.hedgerow.cli.command.UsageCommand;
 import dev.hedgerow.cli.command.UseCommands;
 import dev.hedgerow.cli.demo.DemoCommand;
 import dev.hedgerow.cli.export.ExportCommand;
@@ -150,6 +151,7 @@ final class CommandTree {
             case "tag" -> new TagCommands(session);
             case "tenant" -> new TenantCommands(session);
             case "token" -> new TokenCommands(session);
+            case "usage" -> new UsageCommand(session);
             case "use" -> new UseCommands(session);
             case "webhook" -> new WebhookCommands(session);
             default -> throw new IllegalArgumentException("no class implements " + name);

@@ -35,7 +35,7 @@ import java.util.function.Predicate;
 public record MergedVersion(
         GraphVersion base, GraphVersion result, MergePreview preview, long bytes) {
     /** The version of a schema that is not stored. */
-    public static final int PRIVATE_SCHEMA = 0;
+    private static final int PRIVATE_SCHEMA = 0;
 
     /**
      * Merges into a version of the target branch, so that this branch is read once.

@@ -35,6 +35,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Function;
 
 /** The entry point of the Cypher engine: parses, analyses and plans queries. Thread-safe. */
 public final class Cypher {
@@ -215,28 +216,87 @@ public final class Cypher {
             Set<String> blanks,
             Deadline deadline,
             ResourceAccount account) {
-        return parsed(
-                text,
-                language,
-                graph.vocabulary(),
+        return prepare(
+                parse(text, language, graph.vocabulary(), deadline, account),
+                graph,
+                blanks,
+                deadline,
+                account);
+    }
+
+    /** The same for a query that is already parsed. */
+    public PreparedQuery prepare(
+            Parsed parsed,
+            GraphData graph,
+            Set<String> blanks,
+            Deadline deadline,
+            ResourceAccount account) {
+        if (parsed.statement instanceof Definition definition) {
+            return new PreparedQuery(
+                    Planned.NOTHING,
+                    definition,
+                    null,
+                    Warnings.NONE,
+                    parsed.mode,
+                    origin(parsed.source, Set.of()));
+        }
+        return budgeted(
+                parsed.source.text(),
                 deadline,
                 account,
-                (statement, mode, source, budget) ->
-                        statement instanceof Definition definition
-                                ? new PreparedQuery(
-                                        Planned.NOTHING,
-                                        definition,
-                                        null,
-                                        Warnings.NONE,
-                                        mode,
-                                        origin(source, Set.of()))
-                                : prepare(
-                                        statement,
-                                        mode,
-                                        source,
-                                        graph,
-                                        new Statistics(graph, blanks, budget),
-                                        budget));
+                budget ->
+                        prepare(
+                                parsed.statement,
+                                parsed.mode,
+                                parsed.source,
+                                graph,
+                                new Statistics(graph, blanks, budget),
+                                budget));
+    }
+
+    /** An immutable syntax tree. That of a Cypher text can be planned for any graph. */
+    public static final class Parsed {
+        private final Statement statement;
+        private final QueryMode mode;
+        private final Source source;
+
+        private Parsed(Statement statement, QueryMode mode, Source source) {
+            this.statement = statement;
+            this.mode = mode;
+            this.source = source;
+        }
+    }
+
+    /**
+     * Parses a query.
+     *
+     * @param vocabulary only {@code .gq} is translated with it
+     * @throws dev.hedgerow.kernel.HedgerowException those of {@link #prepare}
+     */
+    public Parsed parse(
+            String text,
+            Language language,
+            GraphVocabulary vocabulary,
+            Deadline deadline,
+            ResourceAccount account) {
+        return budgeted(
+                text,
+                deadline,
+                account,
+                budget -> {
+                    if (language == Language.GQ2) {
+                        return new Parsed(
+                                GqFile.translate(text, vocabulary, budget),
+                                QueryMode.RUN,
+                                new Source(text, List.of()));
+                    }
+                    QueryMode.Text parts = QueryMode.of(text);
+                    CypherParser.Parsed parsed = CypherParser.parse(parts.query(), budget);
+                    return new Parsed(
+                            CommandCalls.recognized(parsed.statement(), procedures),
+                            parts.mode(),
+                            new Source(text, parsed.databases()));
+                });
     }
 
     /**
@@ -252,13 +312,12 @@ public final class Cypher {
             GraphVocabulary vocabulary,
             Deadline deadline,
             ResourceAccount account) {
-        return parsed(
+        Statement statement = parse(text, language, vocabulary, deadline, account).statement;
+        return budgeted(
                 text,
-                language,
-                vocabulary,
                 deadline,
                 account,
-                (statement, _, _, budget) ->
+                budget ->
                         statement instanceof Definition
                                 ? Map.of()
                                 : QueryAnalyzer.check(
@@ -272,10 +331,6 @@ public final class Cypher {
         return Math.min(TREE_BYTES_MAX, (long) TREE_BYTES * text.length());
     }
 
-    private interface Phase<T> {
-        T apply(Statement statement, QueryMode mode, Source source, Budget budget);
-    }
-
     /**
      * @param databases the names after {@code USE}
      */
@@ -286,33 +341,15 @@ public final class Cypher {
                 environment, procedures, source.text(), source.databases(), calls);
     }
 
-    private <T> T parsed(
-            String text,
-            Language language,
-            GraphVocabulary vocabulary,
-            Deadline deadline,
-            ResourceAccount account,
-            Phase<T> next) {
+    private <T> T budgeted(
+            String text, Deadline deadline, ResourceAccount account, Function<Budget, T> phase) {
         var budget =
                 new Budget(
                         environment.clock(), deadline, Long.MAX_VALUE, new Cancellation(), account);
         long treeBytes = planBytes(text);
         account.reserve(treeBytes);
         try {
-            if (language == Language.GQ2) {
-                return next.apply(
-                        GqFile.translate(text, vocabulary, budget),
-                        QueryMode.RUN,
-                        new Source(text, List.of()),
-                        budget);
-            }
-            QueryMode.Text parts = QueryMode.of(text);
-            CypherParser.Parsed parsed = CypherParser.parse(parts.query(), budget);
-            return next.apply(
-                    CommandCalls.recognized(parsed.statement(), procedures),
-                    parts.mode(),
-                    new Source(text, parsed.databases()),
-                    budget);
+            return phase.apply(budget);
         } catch (StackOverflowError _) {
             throw CypherError.UNSUPPORTED.at(Position.START, "The query is nested too deeply.");
         } catch (HedgerowException e) {

@@ -115,6 +115,11 @@ public final class PreparedQuery {
         this.origin = origin;
     }
 
+    /** The same plan for another graph with this schema, which may lack names that it uses. */
+    public PreparedQuery forAnotherGraph() {
+        return new PreparedQuery(planned, definition, batches, warnings.unchecked(), mode, origin);
+    }
+
     /** The names of the columns of {@link #run}. */
     public List<String> columns() {
         return mode == QueryMode.RUN ? resultColumns() : PlanTable.columns(isProfiled());

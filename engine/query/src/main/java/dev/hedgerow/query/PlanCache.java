@@ -3,9 +3,9 @@ package dev.hedgerow.query;
 import com.github.benmanes.caffeine.cache.Cache;
 import com.github.benmanes.caffeine.cache.Caffeine;
 import dev.hedgerow.columns.GraphVersion;
-import dev.hedgerow.columns.MergedVersion;
 import dev.hedgerow.cypher.Cypher;
 import dev.hedgerow.cypher.PreparedQuery;
+import dev.hedgerow.graph.Graph;
 import dev.hedgerow.kernel.Deadline;
 import dev.hedgerow.kernel.GraphId;
 import dev.hedgerow.kernel.HeapBudget;
@@ -13,13 +13,21 @@ import dev.hedgerow.kernel.ResourceAccount;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.atomic.LongAdder;
+import java.util.function.ToLongFunction;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Caches the plans of recent queries. The key includes everything that decides about a plan: the
- * schema version, each type's cardinality within a factor of four, and which parameters are null or
- * empty.
+ * Caches the syntax trees and plans of recent queries. The key of a plan includes everything that
+ * decides it: the schema's text, each type's cardinality within a factor of four, and which
+ * parameters are null or empty.
+ *
+ * <p>The graphs of a tenant share syntax trees, and its small graphs also share plans. A large
+ * graph has its own, because a plan from another graph's samples could cost far more than planning
+ * does. {@code EXPLAIN} and {@code PROFILE} are never shared, because their estimates reveal the
+ * data that they were planned for.
  */
 final class PlanCache {
     /** What a plan and its key need besides {@link Cypher#planBytes}. */
@@ -27,26 +35,54 @@ final class PlanCache {
 
     private static final int TEXT_MAX = 10_000;
 
+    /** A graph with more nodes and relationships does not share plans. */
+    private static final long SHARED_ROWS_MAX = 50_000;
+
     private final Cypher cypher;
 
-    // Maintenance runs on the calling thread, which keeps simulations deterministic.
-    private final Cache<Key, PreparedQuery> plans =
-            Caffeine.newBuilder()
-                    .maximumWeight(HeapBudget.PLANS.bytes())
-                    .weigher((Key key, PreparedQuery _) -> key.bytes())
-                    .executor(Runnable::run)
-                    .build();
+    private final Cache<Key, Entry> plans = cache(HeapBudget.PLANS.bytes() * 3 / 4, Key::bytes);
+    private final Cache<Text, Cypher.Parsed> trees =
+            cache(HeapBudget.PLANS.bytes() / 4, Text::bytes);
+    private final LongAdder hits = new LongAdder();
+    private final LongAdder misses = new LongAdder();
 
+    private record Text(String tenant, String text, Cypher.Language language) {
+        long bytes() {
+            return ENTRY_BYTES + Cypher.planBytes(text);
+        }
+    }
+
+    /**
+     * @param graph empty for a shared plan
+     */
     private record Key(
-            GraphId graph,
-            int schema,
+            Text text,
+            Optional<GraphId> graph,
+            String schema,
             long statistics,
-            String text,
-            Cypher.Language language,
             Set<String> blanks) {
-        int bytes() {
-            long names = blanks.stream().mapToLong(Cypher::planBytes).sum();
-            return Math.toIntExact(ENTRY_BYTES + Cypher.planBytes(text) + names);
+        long bytes() {
+            return text.bytes() + blanks.stream().mapToLong(Cypher::planBytes).sum();
+        }
+    }
+
+    /** A plan with the graph that used it last, about which its warnings remember something. */
+    private static final class Entry {
+        private record Use(GraphId graph, PreparedQuery plan) {}
+
+        private volatile Use last;
+
+        Entry(GraphId graph, PreparedQuery plan) {
+            last = new Use(graph, plan);
+        }
+
+        PreparedQuery on(GraphId graph) {
+            Use use = last;
+            if (!use.graph().equals(graph)) {
+                use = new Use(graph, use.plan().forAnotherGraph());
+                last = use;
+            }
+            return use.plan();
         }
     }
 
@@ -54,37 +90,66 @@ final class PlanCache {
         this.cypher = cypher;
     }
 
+    private static <K, V> Cache<K, V> cache(long bytes, ToLongFunction<K> weight) {
+        // Maintenance runs on the calling thread, which keeps simulations deterministic.
+        return Caffeine.newBuilder()
+                .maximumWeight(bytes)
+                .weigher((K key, V _) -> Math.toIntExact(weight.applyAsLong(key)))
+                .executor(Runnable::run)
+                .build();
+    }
+
     PreparedQuery prepare(
-            GraphId graph,
+            Graph graph,
             GraphVersion version,
             QueryRequest request,
             Deadline deadline,
             ResourceAccount account) {
-        String text = request.text();
+        var text = new Text(graph.entry().tenant(), request.text(), request.language());
         Set<String> blanks = blanks(request.parameters());
-        if (version.schema().version() == MergedVersion.PRIVATE_SCHEMA) {
-            return cypher.prepare(
-                    text, request.language(), version.data(), blanks, deadline, account);
-        }
-
         var key =
                 new Key(
-                        graph,
-                        version.schema().version(),
-                        version.data().statisticsClass(),
                         text,
-                        request.language(),
+                        version.count() > SHARED_ROWS_MAX
+                                ? Optional.of(graph.id())
+                                : Optional.empty(),
+                        version.schema().fingerprint(),
+                        version.data().statisticsClass(),
                         blanks);
-        PreparedQuery plan = plans.getIfPresent(key);
-        if (plan == null) {
-            plan =
-                    cypher.prepare(
-                            text, request.language(), version.data(), blanks, deadline, account);
-            if (text.length() + blanks.stream().mapToLong(String::length).sum() <= TEXT_MAX) {
-                plans.put(key, plan);
+        Entry known = plans.getIfPresent(key);
+        if (known != null) {
+            hits.increment();
+            return known.on(graph.id());
+        }
+        misses.increment();
+        boolean fits =
+                text.text().length() + blanks.stream().mapToLong(String::length).sum() <= TEXT_MAX;
+        Cypher.Parsed tree = trees.getIfPresent(text);
+        if (tree == null) {
+            tree =
+                    cypher.parse(
+                            text.text(),
+                            text.language(),
+                            version.data().vocabulary(),
+                            deadline,
+                            account);
+            if (fits && text.language() == Cypher.Language.CYPHER) {
+                trees.put(text, tree);
             }
         }
+        PreparedQuery plan = cypher.prepare(tree, version.data(), blanks, deadline, account);
+        if (fits && !plan.isExplained() && !plan.isProfiled()) {
+            plans.put(key, new Entry(graph.id(), plan));
+        }
         return plan;
+    }
+
+    long hits() {
+        return hits.sum();
+    }
+
+    long misses() {
+        return misses.sum();
     }
 
     private static Set<String> blanks(Map<String, ? extends @Nullable Object> parameters) {
@@ -97,10 +162,13 @@ final class PlanCache {
         return blanks;
     }
 
-    /** Drops the plans of a graph, and returns their number. */
+    /** Drops the plans that a graph was the last to use, and returns their number. */
     long clear(GraphId graph) {
         List<Key> own =
-                plans.asMap().keySet().stream().filter(key -> key.graph().equals(graph)).toList();
+                plans.asMap().entrySet().stream()
+                        .filter(each -> each.getValue().last.graph().equals(graph))
+                        .map(Map.Entry::getKey)
+                        .toList();
         plans.invalidateAll(own);
         return own.size();
     }

@@ -544,6 +544,16 @@ public final class Queries {
         return scheduler.helpers();
     }
 
+    /** The number of times that a query has found its plan in the cache. */
+    public long planHits() {
+        return executor.plans().hits();
+    }
+
+    /** The number of times that a query had to be planned. */
+    public long planMisses() {
+        return executor.plans().misses();
+    }
+
     /** Drops the cached plans of a graph, and returns their number. */
     public long clearPlans(GraphId graph) {
         return executor.plans().clear(graph);

@@ -232,7 +232,7 @@ final class QueryExecutor {
                         "plan",
                         () ->
                                 plans.prepare(
-                                        call.graph().id(),
+                                        call.graph(),
                                         version,
                                         call.request(),
                                         call.deadline(),

@@ -16,6 +16,8 @@ import java.util.Optional;
  * @param counts the number of nodes or edges by type
  * @param hibernated whether its rows are in the archive location, until the next request for them
  * @param restored only in the response to a restore, or to the load of a dump
+ * @param recentExecutionMs only in the order by usage: the execution time of the last seven days,
+ *     in its present cell
  */
 public record Graph(
         String id,
@@ -29,7 +31,8 @@ public record Graph(
         Optional<Freshness> freshness,
         Optional<Operation> lastOperation,
         boolean hibernated,
-        Optional<Restored> restored) {
+        Optional<Restored> restored,
+        Optional<Double> recentExecutionMs) {
     /** The same graph as the result of a restore. */
     public Graph with(Restored report) {
         return new Graph(
@@ -44,7 +47,8 @@ public record Graph(
                 freshness,
                 lastOperation,
                 hibernated,
-                Optional.of(report));
+                Optional.of(report),
+                recentExecutionMs);
     }
 
     /**
@@ -117,7 +121,8 @@ public record Graph(
      *     is
      * @param stateBytes of the current rows, indexes and logs of all branches, before compression
      * @param historyBytes of older versions and deleted rows, before compression
-     * @param diskBytes of both on disk, approximately. This counts against the tenant's quota.
+     * @param diskBytes of both on disk, approximately. This counts against the tenant's quota. It
+     *     is 0 while the graph is hibernated.
      */
     @SchemaName("GraphStorage")
     public record Storage(

@@ -17,13 +17,14 @@ public interface GraphEndpoints {
      *
      * @param match a pattern of names, in which {@code *} stands for any characters
      * @param sort {@code attention} begins with graphs whose last operation failed, then with those
-     *     whose readers are behind. {@code behind} and {@code size} begin with the largest. These
-     *     orders look at all graphs, and can be some seconds old.
+     *     whose readers are behind. {@code behind} and {@code size} begin with the largest, and
+     *     {@code usage} with the most execution time in the last seven days. These orders look at
+     *     all graphs, and can be some seconds old.
      */
     record ListGraphsRequest(
             @Constraint(max = 100) Optional<String> match,
             @Constraint(
-                            oneOf = {"name", "attention", "behind", "size"},
+                            oneOf = {"name", "attention", "behind", "size", "usage"},
                             byDefault = "name")
                     Optional<String> sort,
             PageRequest page) {}
@@ -88,4 +89,33 @@ public interface GraphEndpoints {
             Endpoint.put("/v1/graphs/{graph}/dump", OfGraph.class, Graph.class)
                     .reading(Endpoint.BYTES, byte[].class)
                     .withStatus(201);
+
+    /**
+     * Reports the daily usage of the graphs that the caller can read, including deleted ones, from
+     * all cells. It wakes no graph. Other members of a cluster add their counts within a minute.
+     * Days are kept for 400 days.
+     */
+    Endpoint<ListUsageRequest, Usage.Page> LIST_USAGE =
+            Endpoint.get("/v1/usage", ListUsageRequest.class, Usage.Page.class).at(Site.ALL_CELLS);
+
+    /**
+     * The request of {@link #LIST_USAGE}.
+     *
+     * @param match a pattern of graph names, in which {@code *} stands for any characters
+     * @param since the first day in UTC, such as {@code 2030-01-01}. Default: the last day.
+     * @param until the last day. Default: today.
+     * @param by {@code tenant} adds up the matching graphs of each tenant
+     * @param allTenants whether to report every tenant, which only the operator's administrators
+     *     may
+     */
+    record ListUsageRequest(
+            @Constraint(max = 100) Optional<String> match,
+            Optional<String> since,
+            Optional<String> until,
+            @Constraint(
+                            oneOf = {"graph", "tenant"},
+                            byDefault = "graph")
+                    Optional<String> by,
+            boolean allTenants,
+            PageRequest page) {}
 }

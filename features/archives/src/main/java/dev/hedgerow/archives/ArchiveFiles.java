@@ -3,6 +3,7 @@ package dev.hedgerow.archives;
 import dev.hedgerow.egress.ArchiveKeys;
 import dev.hedgerow.egress.Egress;
 import dev.hedgerow.egress.Location;
+import dev.hedgerow.kernel.Digests;
 import dev.hedgerow.kernel.Failure;
 import dev.hedgerow.kernel.HedgerowException;
 import java.io.ByteArrayInputStream;
@@ -11,8 +12,6 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
 import java.io.UncheckedIOException;
-import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 import java.util.Arrays;
 import java.util.Collections;
 import java.util.HexFormat;
@@ -177,10 +176,6 @@ record ArchiveFiles(ArchiveKeys keys, String directory, Location location) {
     }
 
     static String sha256(byte[] content) {
-        try {
-            return HexFormat.of().formatHex(MessageDigest.getInstance("SHA-256").digest(content));
-        } catch (NoSuchAlgorithmException e) {
-            throw new IllegalStateException(e);
-        }
+        return HexFormat.of().formatHex(Digests.sha256().digest(content));
     }
 }

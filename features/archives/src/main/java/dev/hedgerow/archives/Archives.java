@@ -49,7 +49,7 @@ public final class Archives implements Feature {
     public Archives(Core core, String id) {
         this.core = core;
         hibernation = new Hibernation(core);
-        hibernate = new HibernateGraph(core, hibernation, core.catalog()::outline);
+        hibernate = new HibernateGraph(core, hibernation);
         idle = new IdleGraphs(core, hibernate);
         graphBackup = new GraphBackup(core);
         cellBackup = new CellBackup(core, id);
@@ -61,6 +61,7 @@ public final class Archives implements Feature {
                     hibernation.wake(graph, WAKE_WAIT);
                 });
         core.catalog().onHibernated(Hibernation::outline);
+        core.storage().onHibernated(Hibernation::storage);
         core.operationResource()
                 .addGraphKinds(
                         ExportGraph.KIND, HibernateGraph.KIND, GraphBackup.KIND, BackupCheck.KIND);

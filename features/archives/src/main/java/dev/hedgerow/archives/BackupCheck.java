@@ -69,6 +69,10 @@ record BackupCheck(Core core) implements OperationType<BackupCheck.Request> {
         return failures;
     }
 
+    static Target target(String subject) {
+        return Target.exclusive("backup-check", subject);
+    }
+
     static boolean hasFailed(Store store, String subject) {
         return store.transact(tx -> FAILED.find(tx, subject)).isPresent();
     }
@@ -104,7 +108,7 @@ record BackupCheck(Core core) implements OperationType<BackupCheck.Request> {
 
     @Override
     public List<Target> targets(Request request) {
-        Target own = Target.exclusive("backup-check", request.subject());
+        Target own = target(request.subject());
         return request.graph()
                 .map(id -> List.of(Target.shared("graph", id), own))
                 .orElse(List.of(own));

@@ -43,19 +43,25 @@ record BackupSeries(Egress.Archive archive, String directory) {
      */
     record Piece(String label, String sha256, Optional<Long> stored) {}
 
+    /** The {@linkplain Fingerprints#ofDump fingerprint} of a graph, and the size of its dump. */
+    record Dump(String fingerprint, long bytes) {}
+
     /**
      * @param number counts the backups of the owner
      * @param key the id of the key that names and encrypts its chunks
      * @param sha256 of the pieces; absent in the manifests of early builds
+     * @param dump absent in the backup of a cell
      */
     record Manifest(
             int format,
             long number,
             Optional<String> key,
             List<Piece> pieces,
-            Optional<String> sha256) {
-        static Manifest of(long number, Optional<String> key, List<Piece> pieces) {
-            return new Manifest(FORMAT, number, key, pieces, Optional.of(sum(pieces)));
+            Optional<String> sha256,
+            Optional<Dump> dump) {
+        static Manifest of(
+                long number, Optional<String> key, List<Piece> pieces, Optional<Dump> dump) {
+            return new Manifest(FORMAT, number, key, pieces, Optional.of(sum(pieces)), dump);
         }
 
         private static String sum(List<Piece> pieces) {

@@ -43,6 +43,9 @@ final class BackupWriter {
     private final long number;
     private final boolean scrubsAll;
 
+    /** The last backup, if it is intact and has the current key. */
+    private final Optional<Manifest> base;
+
     /** The sizes of the objects at the start, and those that the last backup has recorded. */
     private final Map<String, Long> present;
 
@@ -54,6 +57,7 @@ final class BackupWriter {
     private final List<Piece> pieces = new ArrayList<>();
     private long bytes;
     private long uploaded;
+    private Optional<String> fingerprint = Optional.empty();
 
     /**
      * @param scrubsAll whether a check has found damage
@@ -83,8 +87,8 @@ final class BackupWriter {
         previous = last.map(BackupSeries::time).orElse(at);
         Optional<Manifest> manifest = last.flatMap(this::intact);
         number = manifest.map(Manifest::number).orElse(0L);
-        manifest.filter(each -> each.key().equals(keys.current()))
-                .map(Manifest::pieces)
+        base = manifest.filter(each -> each.key().equals(keys.current()));
+        base.map(Manifest::pieces)
                 .orElse(List.of())
                 .forEach(piece ->
                         piece.stored().ifPresent(size -> recorded.put(piece.sha256(), size)));
@@ -95,11 +99,39 @@ final class BackupWriter {
         return id;
     }
 
+    /**
+     * Takes all pieces of the last backup, if that has this fingerprint and no damage is found.
+     * Otherwise it returns false, and the caller adds the pieces.
+     */
+    boolean repeats(String current) {
+        fingerprint = Optional.of(current);
+        Optional<BackupSeries.Dump> dump =
+                base.flatMap(Manifest::dump).filter(each -> each.fingerprint().equals(current));
+        if (dump.isEmpty() || !base.orElseThrow().pieces().stream().allMatch(this::isReusable)) {
+            return false;
+        }
+        pieces.addAll(base.orElseThrow().pieces());
+        pieces.forEach(each ->
+                used.put(keys.name(keys.current(), each.sha256()), each.stored().orElseThrow()));
+        bytes = dump.get().bytes();
+        return true;
+    }
+
+    private boolean isReusable(Piece piece) {
+        progress.accept(0);
+        String name = keys.name(keys.current(), piece.sha256());
+        return piece.stored().filter(size -> size.equals(present.get(name))).isPresent()
+                && !((scrubsAll || hasTurn(piece.sha256())) && isDamaged(name, piece.sha256()));
+    }
+
+    private boolean hasTurn(String sum) {
+        return Character.digit(sum.charAt(0), SCRUB_BACKUPS) == number % SCRUB_BACKUPS;
+    }
+
     /** Adds a piece, and returns its SHA-256. */
     String add(String label, byte[] content) {
         String sum = ArchiveFiles.sha256(content);
-        boolean scrubs = Character.digit(sum.charAt(0), SCRUB_BACKUPS) == number % SCRUB_BACKUPS;
-        add(label, sum, content.length, scrubs, () -> content);
+        add(label, sum, content.length, hasTurn(sum), () -> content);
         return sum;
     }
 
@@ -154,7 +186,13 @@ final class BackupWriter {
                     "Chunks in %s have disappeared or changed during the backup: try again"
                             .formatted(chunks.location()));
         }
-        series.put(id, Manifest.of(number + 1, keys.current(), pieces));
+        series.put(
+                id,
+                Manifest.of(
+                        number + 1,
+                        keys.current(),
+                        pieces,
+                        fingerprint.map(each -> new BackupSeries.Dump(each, bytes))));
         Set<String> unused = sizes.keySet();
         unused.removeAll(used.keySet());
         var retention =

@@ -1,7 +1,6 @@
 package dev.hedgerow.archives;
 
 import dev.hedgerow.core.Core;
-import dev.hedgerow.core.Digests;
 import dev.hedgerow.database.host.Copies;
 import dev.hedgerow.egress.Location;
 import dev.hedgerow.exports.ExportWriter;
@@ -10,6 +9,7 @@ import dev.hedgerow.graph.Graph;
 import dev.hedgerow.graph.GraphView;
 import dev.hedgerow.graph.ViewAddress;
 import dev.hedgerow.kernel.CommitTimestamp;
+import dev.hedgerow.kernel.Digests;
 import dev.hedgerow.kernel.Failure;
 import dev.hedgerow.kernel.GraphId;
 import dev.hedgerow.kernel.HedgerowException;

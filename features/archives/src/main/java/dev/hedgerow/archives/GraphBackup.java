@@ -6,6 +6,7 @@ import dev.hedgerow.core.Core;
 import dev.hedgerow.core.route.JsonRecords;
 import dev.hedgerow.database.host.Copies;
 import dev.hedgerow.graph.Graph;
+import dev.hedgerow.graph.Graph.CatalogEntry;
 import dev.hedgerow.kernel.GraphId;
 import dev.hedgerow.operations.OperationType;
 import dev.hedgerow.operations.Schedule;
@@ -28,7 +29,8 @@ import java.util.function.LongConsumer;
 
 /**
  * Operation that adds the dump of a graph to its {@link BackupSeries}. The data of each line is a
- * chunk.
+ * chunk. A backup does not count as a use of the graph. For an unchanged graph it writes only a
+ * manifest, which tells a restore that the last dump was still current at that time.
  */
 public record GraphBackup(Core core) implements OperationType<GraphBackup.Request> {
     public static final String KIND = "back-up-graph";
@@ -59,14 +61,17 @@ public record GraphBackup(Core core) implements OperationType<GraphBackup.Reques
 
     @Override
     public List<Target> targets(Request request) {
-        return List.of(
-                Target.shared("graph", request.graph()),
-                Target.exclusive("backup", request.graph()));
+        return List.of(Target.shared("graph", request.graph()), target(request.graph()));
+    }
+
+    /** Its holder alone writes backups of the graph. */
+    static Target target(String graph) {
+        return Target.exclusive("backup", graph);
     }
 
     @Override
     public void run(Request request, Steps steps) {
-        Graph graph = core.graphs().open(new GraphId(request.graph()));
+        CatalogEntry graph = core.graphs().entry(new GraphId(request.graph()));
         steps.commit(
                 "announce", tx -> Copies.recordSeries(tx, graph.id(), series(graph).directory()));
         BackupSeries.Written written =
@@ -84,16 +89,38 @@ public record GraphBackup(Core core) implements OperationType<GraphBackup.Reques
         steps.output(written);
     }
 
-    private BackupSeries series(Graph graph) {
-        return BackupSeries.ofGraph(
-                core.egress().archive(), graph.entry().tenant(), graph.entry().name());
+    /**
+     * Saves the last changes of a graph with scheduled backups, for which the next one would wake
+     * it.
+     */
+    void beforeHibernation(GraphId id, Steps steps) {
+        var schedules = new Schedules(core.operations());
+        if (core.store().transact(tx -> schedules.group(tx, id.value())).stream()
+                .anyMatch(each -> each.job().kind().equals(KIND))) {
+            CatalogEntry graph = core.graphs().entry(id);
+            core.store()
+                    .transact(tx -> {
+                        Copies.recordSeries(tx, id, series(graph).directory());
+                        return id;
+                    });
+            var _ =
+                    write(
+                            graph,
+                            core.store().time(),
+                            false,
+                            bytes -> steps.progress().at(bytes, "bytes"));
+        }
+    }
+
+    private BackupSeries series(CatalogEntry graph) {
+        return BackupSeries.ofGraph(core.egress().archive(), graph.tenant(), graph.name());
     }
 
     /**
      * @param progress receives the bytes so far
      */
     public BackupSeries.Written write(
-            Graph graph, Instant at, boolean isManual, LongConsumer progress) {
+            CatalogEntry graph, Instant at, boolean isManual, LongConsumer progress) {
         var writer =
                 new BackupWriter(
                         series(graph),
@@ -102,7 +129,14 @@ public record GraphBackup(Core core) implements OperationType<GraphBackup.Reques
                         isManual,
                         BackupCheck.hasFailed(core.store(), graph.id().value()),
                         progress);
-        core.graphs().dump(graph, core.engine().parts().attachments(), line -> split(line, writer));
+        // The fingerprint comes first, so a write during the dump makes the next backup dump again.
+        if (!writer.repeats(Fingerprints.ofDump(core, graph.id()))) {
+            boolean isHibernated =
+                    core.store().transact(tx -> Hibernation.outline(tx, graph.id())).isPresent();
+            Graph awake = isHibernated ? core.graphs().open(graph) : core.graphs().peek(graph);
+            core.graphs()
+                    .dump(awake, core.engine().parts().attachments(), line -> split(line, writer));
+        }
         return writer.finish(core.store().expiryTime(), _ -> {});
     }
 

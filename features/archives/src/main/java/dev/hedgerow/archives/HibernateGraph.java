@@ -3,7 +3,6 @@ package dev.hedgerow.archives;
 import static java.nio.charset.StandardCharsets.US_ASCII;
 
 import dev.hedgerow.core.Core;
-import dev.hedgerow.core.catalog.Outline;
 import dev.hedgerow.database.host.Erase;
 import dev.hedgerow.egress.Location;
 import dev.hedgerow.graph.Graph.CatalogEntry;
@@ -25,18 +24,20 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
-import java.util.function.Function;
+import java.util.function.ToIntFunction;
 
 /**
  * Operation that writes the versions of a graph to the archive location, reads them back, and drops
  * them. It is optimistic: writers never wait, and a write makes the attempt fail.
  */
-record HibernateGraph(Core core, Hibernation hibernation, Function<CatalogEntry, Outline> outlines)
+record HibernateGraph(Core core, Hibernation hibernation)
         implements OperationType<HibernateGraph.Request> {
     public static final String KIND = "hibernate-graph";
 
     /** One at a time, so that they leave workers to others. */
     static final Target ALL = Target.exclusive("hibernation", "store");
+
+    private static final int COUNTED_MAX = 100;
 
     /** The stored request. */
     public record Request(String graph) {}
@@ -57,6 +58,7 @@ record HibernateGraph(Core core, Hibernation hibernation, Function<CatalogEntry,
         return List.of(
                 Target.shared("graph", request.graph()),
                 Target.shared("schema", request.graph()),
+                GraphBackup.target(request.graph()),
                 ALL);
     }
 
@@ -77,14 +79,25 @@ record HibernateGraph(Core core, Hibernation hibernation, Function<CatalogEntry,
                 .ifPresent(reason -> {
                     throw awake(graph, reason);
                 });
-        if (tx.scan(
-                                Operations.queue(Target.shared("graph", graph.value())),
-                                2,
-                                Reader.Direction.ASCENDING)
-                        .size()
-                > 1) {
+        if (hasOtherOperations(tx, graph)) {
             throw awake(graph, "it has other operations");
         }
+    }
+
+    /** Whether operations other than hibernations, backups and their checks are in flight. */
+    static boolean hasOtherOperations(Reader reader, GraphId graph) {
+        ToIntFunction<Target> queued =
+                target ->
+                        reader.scan(
+                                        Operations.queue(target),
+                                        COUNTED_MAX,
+                                        Reader.Direction.ASCENDING)
+                                .size();
+        int all = queued.applyAsInt(Target.shared("graph", graph.value()));
+        return all == COUNTED_MAX
+                || all
+                        > queued.applyAsInt(GraphBackup.target(graph.value()))
+                                + queued.applyAsInt(BackupCheck.target(graph.value()));
     }
 
     private static HedgerowException awake(GraphId graph, String reason) {
@@ -100,6 +113,7 @@ record HibernateGraph(Core core, Hibernation hibernation, Function<CatalogEntry,
                 "archive",
                 () -> {
                     if (core.store().transact(tx -> Hibernation.outline(tx, graph)).isEmpty()) {
+                        new GraphBackup(core).beforeHibernation(graph, steps);
                         archive(graph, steps);
                     }
                 });
@@ -115,6 +129,13 @@ record HibernateGraph(Core core, Hibernation hibernation, Function<CatalogEntry,
                                             Hibernation.extent(graph).scope(),
                                             Erase.waiting(steps));
                 });
+    }
+
+    private Hibernation.Contents contents(CatalogEntry graph) {
+        return new Hibernation.Contents(
+                core.catalog().outline(graph),
+                core.storage().measure(graph),
+                Fingerprints.ofVersions(core.store(), graph.id()));
     }
 
     private void archive(GraphId graph, Steps steps) {
@@ -143,7 +164,7 @@ record HibernateGraph(Core core, Hibernation hibernation, Function<CatalogEntry,
                 };
         try (Transfers.Export export = transfers.export(List.of(extent))) {
             var _ = export.pass(upload);
-            Outline outline = outlines.apply(core.graphs().entry(graph));
+            Hibernation.Contents contents = contents(core.graphs().entry(graph));
             byte[] history = store.transact(tx -> transfers.history(tx, extent));
             upload.accept(history);
             byte[] index = String.join("\n", sums).getBytes(US_ASCII);
@@ -169,7 +190,7 @@ record HibernateGraph(Core core, Hibernation hibernation, Function<CatalogEntry,
                                 directory,
                                 ArchiveFiles.sha256(index),
                                 Hibernation.DROPPING,
-                                outline,
+                                contents,
                                 files.keys().current()));
             });
         }

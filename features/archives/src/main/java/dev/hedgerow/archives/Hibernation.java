@@ -2,6 +2,7 @@ package dev.hedgerow.archives;
 
 import static java.nio.charset.StandardCharsets.US_ASCII;
 
+import dev.hedgerow.api.Graph.Storage;
 import dev.hedgerow.core.Core;
 import dev.hedgerow.core.catalog.Outline;
 import dev.hedgerow.core.route.JsonRecords;
@@ -67,11 +68,18 @@ public final class Hibernation {
      * @param key the id of the key of its objects
      */
     record Sleeper(
-            String directory, String index, int restored, Outline outline, Optional<String> key) {
+            String directory, String index, int restored, Contents contents, Optional<String> key) {
         Sleeper next() {
-            return new Sleeper(directory, index, restored + 1, outline, key);
+            return new Sleeper(directory, index, restored + 1, contents, key);
         }
     }
+
+    /**
+     * What lists, size queries and backups need to know, so that they do not wake a graph.
+     *
+     * @param fingerprint see {@link Fingerprints#ofVersions}
+     */
+    record Contents(Outline outline, Storage storage, String fingerprint) {}
 
     /** An archive that is being written, or was needed until this time. */
     record Unused(String graph, Instant since) {}
@@ -88,7 +96,12 @@ public final class Hibernation {
 
     /** Empty unless the graph is hibernated. */
     public static Optional<Outline> outline(Reader reader, GraphId graph) {
-        return SLEEPERS.find(reader, graph.value()).map(Sleeper::outline);
+        return SLEEPERS.find(reader, graph.value()).map(row -> row.contents().outline());
+    }
+
+    /** The sizes that a hibernated graph had when it was last awake. */
+    static Optional<Storage> storage(Reader reader, GraphId graph) {
+        return SLEEPERS.find(reader, graph.value()).map(row -> row.contents().storage());
     }
 
     /**

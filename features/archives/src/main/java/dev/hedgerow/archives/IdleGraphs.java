@@ -6,7 +6,6 @@ import dev.hedgerow.graph.Graph.CatalogEntry;
 import dev.hedgerow.kernel.GraphId;
 import dev.hedgerow.kernel.ValueMap;
 import dev.hedgerow.operations.Origin;
-import dev.hedgerow.operations.Target;
 import dev.hedgerow.store.Store;
 import dev.hedgerow.store.Transaction;
 import java.time.Duration;
@@ -111,8 +110,7 @@ final class IdleGraphs {
                 .transact(tx -> {
                     CatalogEntry entry = core.graphs().entry(tx, graph);
                     if (hibernate.obstacle(tx, entry).isEmpty()
-                            && !core.operations()
-                                    .inFlight(tx, Target.shared("graph", graph.value()))) {
+                            && !HibernateGraph.hasOtherOperations(tx, graph)) {
                         var _ =
                                 core.operations()
                                         .enqueue(

@@ -34,6 +34,7 @@ import dev.hedgerow.core.row.LoadResource;
 import dev.hedgerow.core.row.RowResource;
 import dev.hedgerow.core.stored.StoredQueryResource;
 import dev.hedgerow.database.host.Engine;
+import dev.hedgerow.database.host.LeasedTransactions;
 import dev.hedgerow.egress.Egress;
 import dev.hedgerow.graph.Graph;
 import dev.hedgerow.graph.Graphs;
@@ -78,6 +79,7 @@ public final class Core {
 
     private final OperationResource operationResource;
     private final StorageResource storage;
+    private final LeasedTransactions leased;
 
     /**
      * @param cluster empty if the node runs alone
@@ -107,6 +109,7 @@ public final class Core {
         signIns = new SignIns(engine.cells().link(), accessTokens);
         locator = new GraphLocator(engine, authorizer, once);
         staleness = new Staleness(store);
+        leased = new LeasedTransactions(environment);
         actions = new Actions(engine, authorizer);
         operationResource = new OperationResource(engine, authorizer, once);
         catalog = new GraphResource(engine, authorizer, once, operationResource);
@@ -254,6 +257,11 @@ public final class Core {
 
     public RowResource rows() {
         return rows;
+    }
+
+    /** The open transactions of the REST API. */
+    public LeasedTransactions leasedTransactions() {
+        return leased;
     }
 
     public Databases databases() {

@@ -1,7 +1,6 @@
 package dev.hedgerow.memory;
 
 import dev.hedgerow.core.Core;
-import dev.hedgerow.core.Digests;
 import dev.hedgerow.core.access.Authorizer;
 import dev.hedgerow.core.access.CommitGuard;
 import dev.hedgerow.core.access.Permissions;
@@ -14,6 +13,7 @@ import dev.hedgerow.graph.Branch;
 import dev.hedgerow.graph.Graph;
 import dev.hedgerow.graph.ViewAddress;
 import dev.hedgerow.graph.WriteOutcome;
+import dev.hedgerow.kernel.Digests;
 import dev.hedgerow.kernel.Failure;
 import dev.hedgerow.kernel.HedgerowException;
 import dev.hedgerow.kernel.Ids;

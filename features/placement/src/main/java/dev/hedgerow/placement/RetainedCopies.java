@@ -88,7 +88,7 @@ final class RetainedCopies {
             row.graphs()
                     .forEach(graph ->
                             backup.write(
-                                    core.graphs().peek(core.graphs().lastEntry(new GraphId(graph))),
+                                    core.graphs().lastEntry(new GraphId(graph)),
                                     row.since(),
                                     true,
                                     _ -> {}));

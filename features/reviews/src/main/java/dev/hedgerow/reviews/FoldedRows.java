@@ -2,13 +2,13 @@ package dev.hedgerow.reviews;
 
 import dev.hedgerow.api.ChangeView;
 import dev.hedgerow.api.Excerpts;
-import dev.hedgerow.core.Digests;
 import dev.hedgerow.core.change.Captions;
 import dev.hedgerow.core.change.ChangeViews;
 import dev.hedgerow.core.change.ChangedRow;
 import dev.hedgerow.core.change.ValueTexts;
 import dev.hedgerow.graph.Change.Kind;
 import dev.hedgerow.graph.EntityKey;
+import dev.hedgerow.kernel.Digests;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.Comparator;

@@ -1,6 +1,5 @@
 package dev.hedgerow.reviews;
 
-import dev.hedgerow.core.Digests;
 import dev.hedgerow.core.catalog.GraphSettings;
 import dev.hedgerow.core.event.EventType;
 import dev.hedgerow.core.event.Events;
@@ -12,6 +11,7 @@ import dev.hedgerow.graph.Graphs;
 import dev.hedgerow.graph.MergeRequest;
 import dev.hedgerow.graph.MergeRequest.Resolution;
 import dev.hedgerow.kernel.CommitTimestamp;
+import dev.hedgerow.kernel.Digests;
 import dev.hedgerow.kernel.GraphId;
 import dev.hedgerow.kernel.HeapSize;
 import dev.hedgerow.kernel.MemoryReservation;

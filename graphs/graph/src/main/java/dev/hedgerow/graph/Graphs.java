@@ -72,6 +72,7 @@ public final class Graphs {
     private final SchemaVersions schemas;
     private final Ancestry ancestry;
     private final KeySummaries summaries;
+    private final UsageCounters usage = new UsageCounters();
     private volatile BiConsumer<GraphId, String> writes = (_, _) -> {};
     private volatile Consumer<GraphId> uses = _ -> {};
     private volatile Branch.Backfills backfills = (_, _, _) -> {};
@@ -247,6 +248,11 @@ public final class Graphs {
         summaries.purge(id);
     }
 
+    /** What graphs have used on this server. */
+    public UsageCounters usage() {
+        return usage;
+    }
+
     GraphContext context(GraphId id) {
         return new GraphContext(
                 id,
@@ -256,7 +262,10 @@ public final class Graphs {
                 ancestry,
                 summaries,
                 loads,
-                on -> writes.accept(id, on),
+                (on, counts) -> {
+                    usage.committed(id, counts);
+                    writes.accept(id, on);
+                },
                 backfills);
     }
 
@@ -338,10 +347,13 @@ public final class Graphs {
     /** The entry of a graph that exists or has existed. */
     public CatalogEntry lastEntry(GraphId id) {
         try (var now = store.snapshot()) {
-            return now.get(graphKey(id))
-                    .map(row -> decode(id, row.tuple()))
-                    .orElseGet(() -> entry(now, id));
+            return lastEntry(now, id).orElseGet(() -> entry(now, id));
         }
+    }
+
+    /** The same at the reader's timestamp; empty if the graph was never in this store. */
+    public Optional<CatalogEntry> lastEntry(Reader reader, GraphId id) {
+        return reader.get(graphKey(id)).map(row -> decode(id, row.tuple()));
     }
 
     public Optional<Graph> find(String tenant, String name) {

@@ -1,5 +1,6 @@
 package dev.hedgerow.schema;
 
+import dev.hedgerow.kernel.Digests;
 import dev.hedgerow.kernel.Failure;
 import dev.hedgerow.kernel.HeapSize;
 import dev.hedgerow.kernel.HedgerowException;
@@ -13,6 +14,7 @@ import java.util.Collections;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.HexFormat;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -57,6 +59,9 @@ public final class Schema implements HeapSize {
 
     /** 0 until it is first needed. */
     private volatile long heapBytes;
+
+    /** Empty until it is first needed. */
+    private volatile String fingerprint = "";
 
     /**
      * Vectors that the node computes from a text property: an optional vector with {@code @embed},
@@ -256,6 +261,14 @@ public final class Schema implements HeapSize {
         return isOpen()
                 ? Annotation.text(nodes.getFirst().annotations(), SystemTypes.SEED).orElse("")
                 : "";
+    }
+
+    /** The SHA-256 of its text, which is equal for equal declarations in any graph and version. */
+    public String fingerprint() {
+        if (fingerprint.isEmpty()) {
+            fingerprint = HexFormat.of().formatHex(Digests.sha256(toString()));
+        }
+        return fingerprint;
     }
 
     /** The same schema with a {@link #seed}, if it is open. */

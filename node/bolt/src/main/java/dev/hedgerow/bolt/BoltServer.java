@@ -88,13 +88,29 @@ public final class BoltServer implements AutoCloseable {
         return server.connections();
     }
 
+    /** Takes this member out of the routing tables of the others. It keeps serving. */
+    public void withdraw() {
+        members.ifPresent(Members::withdraw);
+    }
+
+    /** Closes the port and the idle connections. The others close after their transactions. */
+    public void stopAccepting() {
+        tunnels.stopAccepting();
+        server.stopAccepting();
+    }
+
+    /** Whether no connection and no forwarded transaction is left. */
+    public boolean isDrained() {
+        return connections() == 0 && tunnels.isEmpty();
+    }
+
     /**
      * Accepts no more connections, answers the requests that have arrived, and rolls back open
      * transactions.
      */
     @Override
     public void close() {
-        members.ifPresent(Members::withdraw);
+        withdraw();
         tunnels.close();
         server.close();
     }

@@ -302,8 +302,7 @@ public final class Main {
     private void stop(CountDownLatch stopped) {
         haltIfLost();
         try {
-            server.node().stepDown();
-            server.close();
+            server.shutDown();
             files.withdraw();
         } finally {
             stopped.countDown();

@@ -8,6 +8,8 @@ import dev.hedgerow.http.HttpRoute;
 import dev.hedgerow.http.HttpServer;
 import dev.hedgerow.http.Limits;
 import dev.hedgerow.http.Routes;
+import dev.hedgerow.kernel.Clock;
+import dev.hedgerow.kernel.Deadline;
 import dev.hedgerow.kernel.Environment;
 import dev.hedgerow.kernel.HedgerowException;
 import dev.hedgerow.server.bolt.BoltEndpoint;
@@ -48,6 +50,9 @@ public final class Server implements AutoCloseable {
     /** A member that is further behind reports that it is not ready. */
     private static final Duration LAG_MAX = Duration.ofSeconds(1);
 
+    /** How long open transactions can continue during a shutdown. */
+    private static final Duration DRAIN_MAX = Duration.ofSeconds(10);
+
     private final NodeConfiguration configuration;
     private final NodeFiles files;
     private final Settings settings;
@@ -64,6 +69,7 @@ public final class Server implements AutoCloseable {
     private volatile Optional<Node> node = Optional.empty();
     private volatile Optional<DynamoDbEndpoint> tables = Optional.empty();
     private volatile Optional<BoltServer> bolt = Optional.empty();
+    private volatile boolean isStopping;
 
     /**
      * @param hosts the names that a request can have in its {@code Host}; empty allows all
@@ -207,6 +213,9 @@ public final class Server implements AutoCloseable {
                 restContext.isOpen()
                         ? NodeStatus.Check.passed("started")
                         : new NodeStatus.Check("started", false, "the node is starting"));
+        if (isStopping) {
+            checks.add(new NodeStatus.Check("shutdown", false, "the server is shutting down"));
+        }
         if (configuration.listening().dynamodb().isPresent()) {
             checks.add(
                     tables.isPresent()
@@ -271,6 +280,30 @@ public final class Server implements AutoCloseable {
     public void closeBolt() {
         bolt.ifPresent(BoltServer::close);
         bolt = Optional.empty();
+    }
+
+    /**
+     * Shuts down gracefully: fails the readiness probe, serves until load balancers have noticed,
+     * lets open transactions finish, hands over the leadership, and closes.
+     *
+     * <p>The HTTP port closes last. A transaction over HTTP has no connection of its own, and other
+     * cells forward Bolt through that port.
+     */
+    public void shutDown() {
+        Clock clock = world.clock();
+        isStopping = true;
+        bolt.ifPresent(BoltServer::withdraw);
+        clock.sleep(configuration.listening().shutdownDelay());
+        // A managed server stops after its programs have left, so nobody would commit.
+        Deadline deadline =
+                clock.deadline(settings.managed().isPresent() ? Duration.ZERO : DRAIN_MAX);
+        bolt.ifPresent(BoltServer::stopAccepting);
+        node().core().leasedTransactions().drain(deadline.left(clock));
+        while (!bolt.map(BoltServer::isDrained).orElse(true) && !deadline.passed(clock)) {
+            clock.sleep(Duration.ofMillis(10));
+        }
+        node().stepDown();
+        close();
     }
 
     /** Closes the ports, and then the node. */

@@ -40,7 +40,8 @@ public final class HelpLayout {
                             "mcp memory console token",
                             "login logout user policy oidc audit"),
                     new Section("DynamoDB API", "", "table"),
-                    new Section("Servers", "", "doctor config operation cluster fleet tenant"));
+                    new Section(
+                            "Servers", "", "doctor config operation cluster fleet tenant usage"));
 
     private static final String FIRST_STEPS =
             """

@@ -71,7 +71,8 @@ public final class OpenGraph implements GraphData {
                     counts[code] < COUNTED_MIN
                             ? 0
                             : Hashes.wide(
-                                    32L * code + Integer.numberOfLeadingZeros(counts[code]) / 2);
+                                    32L * table.layout().labels().labels(code).hashCode()
+                                            + Integer.numberOfLeadingZeros(counts[code]) / 2);
         }
         return hash;
     }

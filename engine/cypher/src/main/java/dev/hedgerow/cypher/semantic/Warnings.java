@@ -57,6 +57,11 @@ public final class Warnings {
         return new Warnings(uses, List.copyOf(all), pending);
     }
 
+    /** A copy that has not yet compared its names with a graph. */
+    public Warnings unchecked() {
+        return new Warnings(uses, always, pending);
+    }
+
     /** The warnings of one execution. */
     public List<Notification> of(
             GraphVocabulary vocabulary, Map<String, ? extends @Nullable Object> parameters) {

@@ -1,6 +1,7 @@
 package dev.hedgerow.database.host;
 
 import dev.hedgerow.cypher.Cancellation;
+import dev.hedgerow.kernel.AdmissionControl;
 import dev.hedgerow.kernel.CommitTimestamp;
 import dev.hedgerow.kernel.Deadline;
 import dev.hedgerow.kernel.Environment;
@@ -51,9 +52,12 @@ public final class LeasedTransactions {
     private final SequencedMap<String, Outcome> ended = new LinkedHashMap<>();
     private final FairShare pool = new FairShare(OPEN_MAX, OF_ACCOUNT_MAX);
     private boolean isExpiring;
+    private final AdmissionControl admission;
 
     public LeasedTransactions(Environment environment) {
         this.environment = environment;
+        // The pool sets the limits.
+        admission = new AdmissionControl(environment.clock(), Integer.MAX_VALUE);
     }
 
     /** How a transaction has ended. */
@@ -104,6 +108,11 @@ public final class LeasedTransactions {
                             "Too many of the %,d open transactions of %s are in use. End some, or try again."
                                     .formatted(refusal.limit(), refusal.whose()));
                 });
+        if (!admission.tryAcquire()) {
+            pool.give(owner, 1);
+            lease.transaction.close();
+            admission.checkOpen();
+        }
         var _ =
                 locked(() -> {
                     if (!isExpiring) {
@@ -123,6 +132,11 @@ public final class LeasedTransactions {
      */
     public QueryAnswer run(String key, int number, QueryRequest request) {
         return required(key).run(number, request);
+    }
+
+    /** Refuses new transactions with SHUTTING_DOWN, and waits for the open ones to end. */
+    public void drain(Duration max) {
+        var _ = admission.drain(max);
     }
 
     /** Renews a lease, or fails like {@link #run}. */
@@ -385,6 +399,7 @@ public final class LeasedTransactions {
                             var _ = ended.pollFirstEntry();
                         }
                         pool.give(owner, 1);
+                        admission.release();
                         return open.remove(key, this);
                     });
             transaction.close();

@@ -4,6 +4,7 @@ import dev.hedgerow.columns.GraphVersion;
 import dev.hedgerow.columns.GraphVersions;
 import dev.hedgerow.cypher.Cancellation;
 import dev.hedgerow.cypher.SpillSpace;
+import dev.hedgerow.graph.UsageCounters;
 import dev.hedgerow.kernel.AdmissionControl;
 import dev.hedgerow.kernel.Clock;
 import dev.hedgerow.kernel.Deadline;
@@ -295,6 +296,7 @@ public final class WorkScheduler {
         private final String owner;
         private final String graph;
         private final Deadline deadline;
+        private final Optional<UsageCounters.Meter> meter = UsageCounters.current();
         private boolean hasSlot;
         private boolean borrows;
 
@@ -349,6 +351,9 @@ public final class WorkScheduler {
         }
 
         void leave() {
+            if (hasSlot || loan != null) {
+                meter.ifPresent(each -> each.ran(clock.nanos() - sliceBegan));
+            }
             if (hasSlot) {
                 hasSlot = false;
                 slots.leave();
@@ -429,6 +434,7 @@ public final class WorkScheduler {
                 leave();
                 enter(true);
             } else {
+                meter.ifPresent(each -> each.ran(clock.nanos() - sliceBegan));
                 // a request that has not reached the queue yet needs a carrier thread
                 Thread.yield();
                 sliceBegan = clock.nanos();

@@ -2,8 +2,8 @@ package dev.hedgerow.core.access;
 
 import dev.hedgerow.cells.Cell;
 import dev.hedgerow.cells.CellLink;
-import dev.hedgerow.core.Digests;
 import dev.hedgerow.database.host.Access;
+import dev.hedgerow.kernel.Digests;
 import dev.hedgerow.kernel.Environment;
 import dev.hedgerow.kernel.Failure;
 import dev.hedgerow.kernel.FairShare;

@@ -8,6 +8,7 @@ import dev.hedgerow.graph.Branch;
 import dev.hedgerow.graph.Graph;
 import dev.hedgerow.graph.Graph.CatalogEntry;
 import dev.hedgerow.graph.Graphs;
+import dev.hedgerow.graph.UsageCounters;
 import dev.hedgerow.kernel.Failure;
 import dev.hedgerow.kernel.GraphId;
 import dev.hedgerow.kernel.HedgerowException;
@@ -328,6 +329,7 @@ public final class Authorizer {
     public CatalogEntry graph(
             Reader reader, Principal principal, Privilege needed, String what, String nameOrId) {
         CatalogEntry entry = uncounted(reader, principal, needed, what, nameOrId);
+        UsageCounters.current().ifPresent(meter -> meter.attribute(entry.id()));
         if (needed == Privilege.READ) {
             audit.countRead(principal, entry.name());
         }

@@ -2,8 +2,8 @@ package dev.hedgerow.core.access;
 
 import com.github.benmanes.caffeine.cache.Cache;
 import com.github.benmanes.caffeine.cache.Caffeine;
-import dev.hedgerow.core.Digests;
 import dev.hedgerow.kernel.CacheBudget;
+import dev.hedgerow.kernel.Digests;
 import dev.hedgerow.kernel.HeapSize;
 import dev.hedgerow.store.Key;
 import dev.hedgerow.store.Reader;

@@ -60,6 +60,7 @@ public final class RestrictedTokens {
                     BranchEndpoints.SHOW_BRANCH_TREE,
                     FleetEndpoints.SHOW_PLACEMENT,
                     GraphEndpoints.LIST_GRAPHS,
+                    GraphEndpoints.LIST_USAGE,
                     GraphEndpoints.SHOW_GRAPH,
                     MergeEndpoints.CHECK_MERGE,
                     MergeEndpoints.PREVIEW_CHERRY_PICK,

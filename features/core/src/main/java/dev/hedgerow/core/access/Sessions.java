@@ -2,8 +2,8 @@ package dev.hedgerow.core.access;
 
 import dev.hedgerow.cells.Cell;
 import dev.hedgerow.cells.CellLink;
-import dev.hedgerow.core.Digests;
 import dev.hedgerow.core.access.AccessTokens.Session;
+import dev.hedgerow.kernel.Digests;
 import dev.hedgerow.kernel.Environment;
 import dev.hedgerow.kernel.HedgerowException;
 import dev.hedgerow.store.Key;

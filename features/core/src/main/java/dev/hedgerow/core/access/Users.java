@@ -1,6 +1,6 @@
 package dev.hedgerow.core.access;
 
-import dev.hedgerow.core.Digests;
+import dev.hedgerow.kernel.Digests;
 import dev.hedgerow.store.Key;
 import dev.hedgerow.store.KeyRange;
 import dev.hedgerow.store.Reader;

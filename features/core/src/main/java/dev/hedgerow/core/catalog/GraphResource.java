@@ -29,6 +29,7 @@ import dev.hedgerow.core.route.Reply;
 import dev.hedgerow.core.route.ResponseFormats;
 import dev.hedgerow.core.route.Route;
 import dev.hedgerow.core.row.RowViews;
+import dev.hedgerow.core.usage.UsageLog;
 import dev.hedgerow.database.host.Copies;
 import dev.hedgerow.database.host.Engine;
 import dev.hedgerow.database.host.GraphDeletion;
@@ -101,7 +102,11 @@ public final class GraphResource {
         this.once = once;
         this.deletion = engine.deletion();
         this.ranking =
-                new RankedGraphs(engine.graphs(), engine.environment().clock(), this::summary);
+                new RankedGraphs(
+                        new UsageLog(engine.store()),
+                        engine.graphs(),
+                        engine.environment().clock(),
+                        this::summary);
     }
 
     /**
@@ -127,7 +132,9 @@ public final class GraphResource {
         /** Readers that are far behind. */
         BEHIND,
         /** Many nodes and edges. */
-        SIZE
+        SIZE,
+        /** Much execution time in the last seven days. */
+        USAGE
     }
 
     public List<Route> routes() {
@@ -371,10 +378,11 @@ public final class GraphResource {
             case "name" -> Optional.empty();
             case "attention" -> Optional.of(Order.ATTENTION);
             case "behind" -> Optional.of(Order.BEHIND);
+            case "usage" -> Optional.of(Order.USAGE);
             case "size" -> Optional.of(Order.SIZE);
             default ->
                     throw Call.invalid(
-                            "'%s' is not a value of 'sort': expected name, attention, behind or size"
+                            "'sort' must be name, attention, behind, size or usage, got '%s'"
                                     .formatted(word));
         };
     }
@@ -440,8 +448,14 @@ public final class GraphResource {
         return new dev.hedgerow.api.Graph.Page(
                 all.stream()
                         .limit(limit)
-                        .flatMap(rank -> summary(rank.id()).stream())
-                        .map(GraphViews::graph)
+                        .flatMap(rank ->
+                                summary(rank.id())
+                                        .map(graph ->
+                                                GraphViews.graph(
+                                                        graph,
+                                                        Optional.of(rank.executionMs())
+                                                                .filter(_ -> order == Order.USAGE)))
+                                        .stream())
                         .toList(),
                 all.size() > limit ? Optional.of(String.valueOf(from + limit)) : Optional.empty());
     }

@@ -49,6 +49,10 @@ public final class GraphViews {
     private GraphViews() {}
 
     public static Graph graph(GraphResource.Summary summary) {
+        return graph(summary, Optional.empty());
+    }
+
+    static Graph graph(GraphResource.Summary summary, Optional<Double> recentExecutionMs) {
         CatalogEntry entry = summary.entry();
         return new Graph(
                 entry.id().value(),
@@ -62,7 +66,8 @@ public final class GraphViews {
                 Optional.of(freshness(summary.freshness())),
                 summary.lastOperation().map(OperationViews::withoutSteps),
                 summary.isHibernated(),
-                Optional.empty());
+                Optional.empty(),
+                recentExecutionMs);
     }
 
     /**

@@ -4,6 +4,7 @@ import com.github.benmanes.caffeine.cache.Cache;
 import com.github.benmanes.caffeine.cache.Caffeine;
 import dev.hedgerow.core.catalog.GraphResource.Order;
 import dev.hedgerow.core.catalog.GraphResource.Summary;
+import dev.hedgerow.core.usage.UsageLog;
 import dev.hedgerow.graph.Graph.CatalogEntry;
 import dev.hedgerow.graph.Graphs;
 import dev.hedgerow.kernel.CacheBudget;
@@ -15,6 +16,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
 
@@ -31,6 +33,7 @@ final class RankedGraphs {
     private static final int KEPT_FACTOR = 20;
 
     private final Graphs graphs;
+    private final UsageLog usage;
     private final Clock clock;
     private final Function<GraphId, Optional<Summary>> summary;
 
@@ -60,14 +63,21 @@ final class RankedGraphs {
      * @param failed whether its last operation failed
      * @param lag how long its readers have been behind
      * @param rows nodes and edges of main
+     * @param executionMs in the last seven days
      */
-    public record Rank(GraphId id, String name, boolean failed, Duration lag, long rows) {}
+    public record Rank(
+            GraphId id, String name, boolean failed, Duration lag, long rows, double executionMs) {}
 
     /**
      * @param summary empty for a graph that was deleted
      */
-    RankedGraphs(Graphs graphs, Clock clock, Function<GraphId, Optional<Summary>> summary) {
+    RankedGraphs(
+            UsageLog usage,
+            Graphs graphs,
+            Clock clock,
+            Function<GraphId, Optional<Summary>> summary) {
         this.graphs = graphs;
+        this.usage = usage;
         this.clock = clock;
         this.summary = summary;
     }
@@ -79,6 +89,7 @@ final class RankedGraphs {
                 switch (order) {
                     case ATTENTION -> failed.thenComparing(behind);
                     case BEHIND -> behind;
+                    case USAGE -> Comparator.comparingDouble(Rank::executionMs).reversed();
                     case SIZE -> Comparator.comparingLong(Rank::rows).reversed();
                 };
         return first.thenComparing(Rank::name);
@@ -92,11 +103,14 @@ final class RankedGraphs {
         }
         long begun = clock.nanos();
         var ranks = new ArrayList<Rank>();
+        Map<GraphId, Double> used = usage.recentExecutionMs(tenant);
         Optional<String> after = Optional.empty();
         while (true) {
             List<CatalogEntry> page = graphs.list(tenant, after, PAGE);
             page.forEach(entry ->
-                    summary.apply(entry.id()).map(RankedGraphs::rank).ifPresent(ranks::add));
+                    summary.apply(entry.id())
+                            .map(graph -> rank(graph, used))
+                            .ifPresent(ranks::add));
             if (page.size() < PAGE) {
                 break;
             }
@@ -107,13 +121,14 @@ final class RankedGraphs {
         return ranks;
     }
 
-    private static Rank rank(Summary graph) {
+    private static Rank rank(Summary graph, Map<GraphId, Double> used) {
         return new Rank(
                 graph.entry().id(),
                 graph.entry().name(),
                 graph.lastOperation().filter(last -> last.state() == State.FAILED).isPresent(),
                 graph.freshness().lag(),
-                graph.counts().values().stream().mapToLong(Long::longValue).sum());
+                graph.counts().values().stream().mapToLong(Long::longValue).sum(),
+                used.getOrDefault(graph.entry().id(), 0.0));
     }
 
     private Optional<Kept> find(String tenant) {

@@ -24,6 +24,7 @@ import dev.hedgerow.graph.Branch;
 import dev.hedgerow.graph.EntityKey;
 import dev.hedgerow.graph.Graph;
 import dev.hedgerow.graph.Graph.CatalogEntry;
+import dev.hedgerow.graph.Graphs;
 import dev.hedgerow.kernel.CommitTimestamp;
 import dev.hedgerow.kernel.Failure;
 import dev.hedgerow.kernel.GraphId;
@@ -41,6 +42,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.BiFunction;
 import java.util.function.Consumer;
 
 /**
@@ -62,6 +64,9 @@ public final class StorageResource {
 
     /** The name of this member of a cluster; empty if the node runs alone. */
     private final Optional<String> member;
+
+    private volatile BiFunction<Reader, GraphId, Optional<Storage>> hibernated =
+            (_, _) -> Optional.empty();
 
     public StorageResource(
             Engine engine,
@@ -104,9 +109,45 @@ public final class StorageResource {
                         .needs(Privilege.ADMINISTER, BACK_UP_NODE));
     }
 
-    /** Measures a graph. The sizes of a large one can be some minutes old. */
+    /** Sets where the sizes of a graph are whose rows are not in the store. */
+    public void onHibernated(BiFunction<Reader, GraphId, Optional<Storage>> sizes) {
+        hibernated = sizes;
+    }
+
+    /** The approximate bytes of a graph on disk, now or before its hibernation. */
+    public long diskBytes(Reader reader, GraphId graph) {
+        Optional<Storage> last = hibernated.apply(reader, graph);
+        Store.Versions versions = engine.store().versions();
+        long estimate =
+                last.map(Storage::diskBytes).orElseGet(() -> versions.bytes(Graphs.keys(graph)));
+        if (estimate > 0) {
+            return estimate;
+        }
+        // The estimate counts whole blocks, so this graph is small enough to be read.
+        Store.Usage exact =
+                last.map(each -> new Store.Usage(each.stateBytes(), each.historyBytes()))
+                        .orElseGet(() -> versions.usage(Graphs.keys(graph)));
+        return exact.state() + exact.history();
+    }
+
     private Storage show(Principal principal, String graph) {
-        Graph open = authorizer.graph(principal, Privilege.READ, "read a graph", graph);
+        CatalogEntry entry = authorizer.entry(principal, Privilege.READ, "read a graph", graph);
+        return engine.store()
+                .transact(tx -> hibernated.apply(tx, entry.id()))
+                .map(last ->
+                        new Storage(
+                                entry.name(),
+                                last.retentionDays(),
+                                last.readableSince(),
+                                last.stateBytes(),
+                                last.historyBytes(),
+                                0))
+                .orElseGet(() -> measure(entry));
+    }
+
+    /** Measures a graph that is awake. The sizes of a large one can be some minutes old. */
+    public Storage measure(CatalogEntry entry) {
+        Graph open = engine.graphs().peek(entry);
         Store store = engine.store();
         Store.Scope scope = store.transact(tx -> scope(tx, open));
         Store.Usage usage = sizes.usage(open.id());

@@ -1,10 +1,10 @@
 package dev.hedgerow.core.change;
 
-import dev.hedgerow.core.Digests;
 import dev.hedgerow.graph.Change;
 import dev.hedgerow.graph.Edge;
 import dev.hedgerow.graph.EntityKey;
 import dev.hedgerow.graph.Node;
+import dev.hedgerow.kernel.Digests;
 import dev.hedgerow.schema.EntityType;
 import dev.hedgerow.schema.OpenRow;
 import dev.hedgerow.schema.Property;

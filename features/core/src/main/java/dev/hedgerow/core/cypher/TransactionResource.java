@@ -51,7 +51,7 @@ public final class TransactionResource {
 
     public TransactionResource(Core core) {
         this.core = core;
-        leased = new LeasedTransactions(core.environment());
+        leased = core.leasedTransactions();
         ids = new Ids(core.environment());
     }
 

@@ -1,10 +1,10 @@
 package dev.hedgerow.core.route;
 
-import dev.hedgerow.core.Digests;
 import dev.hedgerow.core.access.AccessTokens;
 import dev.hedgerow.core.access.Principal;
 import dev.hedgerow.graph.Graphs;
 import dev.hedgerow.graph.IdempotencyKey;
+import dev.hedgerow.kernel.Digests;
 import dev.hedgerow.kernel.Environment;
 import dev.hedgerow.kernel.Failure;
 import dev.hedgerow.kernel.GraphId;

@@ -326,7 +326,7 @@ public final class StagedDump extends StagedGraph {
                         context.ancestry(),
                         context.summaries(),
                         context.loads(),
-                        _ -> {},
+                        (_, _) -> {},
                         (_, _, _) -> {});
         var _ = new Reversion(quiet).revertTo(request, progress).orThrow();
         var _ = new IndexBackfill(quiet).fill(request.branch(), progress::at);

@@ -1,9 +1,13 @@
 package dev.hedgerow.graph.storage;
 
 import dev.hedgerow.graph.Branch;
+import dev.hedgerow.graph.Counts;
 import dev.hedgerow.graph.IdempotencyKey;
+import dev.hedgerow.graph.ImportRequest;
 import dev.hedgerow.graph.LoadRequest;
+import dev.hedgerow.graph.MergeOutcome;
 import dev.hedgerow.graph.Segment;
+import dev.hedgerow.graph.WriteOutcome;
 import dev.hedgerow.graph.migration.PendingChange;
 import dev.hedgerow.graph.migration.SchemaHistory;
 import dev.hedgerow.kernel.CommitTimestamp;
@@ -21,14 +25,14 @@ import java.util.BitSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import java.util.function.Consumer;
+import java.util.function.BiConsumer;
 import java.util.function.IntFunction;
 import java.util.stream.IntStream;
 
 /**
  * The shared dependencies of all components of one graph.
  *
- * @param writes is told the branch after each write
+ * @param writes is told the branch and the changed rows after each write
  * @param backfills is told a branch in the transaction that leaves one of its indexes incomplete
  */
 public record GraphContext(
@@ -39,12 +43,19 @@ public record GraphContext(
         Ancestry ancestry,
         KeySummaries summaries,
         LoadRequest.Limits loads,
-        Consumer<String> writes,
+        BiConsumer<String, Counts> writes,
         Branch.Backfills backfills)
         implements BranchOverlay.Lineages {
     /** Reports a write that has ended, and returns its outcome. */
     public <T> T written(String branch, T outcome) {
-        writes.accept(branch);
+        writes.accept(
+                branch,
+                switch (outcome) {
+                    case WriteOutcome.Committed done when !done.replayed() -> done.counts();
+                    case MergeOutcome.Merged done when !done.replayed() -> done.counts();
+                    case ImportRequest.Imported done -> done.effect().counts();
+                    default -> Counts.NONE;
+                });
         return outcome;
     }
 

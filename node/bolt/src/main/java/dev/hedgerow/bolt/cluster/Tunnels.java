@@ -37,6 +37,7 @@ public final class Tunnels {
     private final Clock clock;
     private final Map<Long, End> ends = new ConcurrentHashMap<>();
     private volatile boolean isClosed;
+    private volatile boolean isAccepting = true;
 
     public Tunnels(Optional<PeerTransport> peers, CellLink cells, Session.Context context) {
         this.context = context;
@@ -65,7 +66,7 @@ public final class Tunnels {
 
     private byte[] answer(TunnelRequest request, boolean isOfOtherCell) {
         if (request.operation() == TunnelRequest.Operation.OPEN
-                && !isClosed
+                && isAccepting
                 && ends.size() < context.settings().limits().connections()) {
             var fresh = new End(request.tunnel());
             if (ends.putIfAbsent(request.tunnel(), fresh) == null) {
@@ -95,10 +96,20 @@ public final class Tunnels {
         return HedgerowException.of(Failure.UNAVAILABLE, "it does not have the transaction");
     }
 
+    /** Refuses new transactions. Their members then run them themselves. */
+    public void stopAccepting() {
+        isAccepting = false;
+    }
+
+    public boolean isEmpty() {
+        return ends.isEmpty();
+    }
+
     /**
      * Takes no more transactions, and lets those that are open answer the requests that they have.
      */
     public void close() {
+        stopAccepting();
         isClosed = true;
         ends.values().forEach(end -> end.inbox.end());
         Deadline deadline = clock.deadline(SILENCE_MAX);

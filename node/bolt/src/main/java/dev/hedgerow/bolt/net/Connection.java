@@ -230,6 +230,10 @@ final class Connection extends ByteToMessageDecoder implements Link {
         inbox.end();
     }
 
+    void endWhenIdle() {
+        inbox.endWhenIdle();
+    }
+
     void cancel() {
         inbox.abort();
     }

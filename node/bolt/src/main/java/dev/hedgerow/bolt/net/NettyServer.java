@@ -115,6 +115,9 @@ public final class NettyServer {
         }
         var connection = new Connection(channel, Objects.requireNonNull(context), open::remove);
         open.add(connection);
+        if (!channel.parent().isOpen()) {
+            connection.endWhenIdle();
+        }
         settings.tls()
                 .ifPresent(tls -> channel.pipeline().addLast(new SslHandler(engine(tls.get()))));
         channel.pipeline().addLast(new WebSocketUpgrade(settings.origins())).addLast(connection);
@@ -153,6 +156,12 @@ public final class NettyServer {
 
     public int connections() {
         return open.size();
+    }
+
+    /** Closes the port, and each connection when it has no transaction. */
+    public void stopAccepting() {
+        server.close().awaitUninterruptibly();
+        open.forEach(Connection::endWhenIdle);
     }
 
     /**

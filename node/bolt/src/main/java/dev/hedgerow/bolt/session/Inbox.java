@@ -29,6 +29,7 @@ public final class Inbox {
     private boolean isInMessage;
     private boolean isAtReset;
     private boolean hasEnded;
+    private boolean isStopping;
     private boolean isAborted;
     private boolean isWaiting = true;
     private int resets;
@@ -77,6 +78,14 @@ public final class Inbox {
         });
     }
 
+    /** Ends the session when it next waits for a request outside a transaction. */
+    public void endWhenIdle() {
+        locked(() -> {
+            isStopping = true;
+            changed.signal();
+        });
+    }
+
     /** The client is gone: drops its requests, and cancels its statement. */
     public void abort() {
         locked(() -> {
@@ -91,15 +100,16 @@ public final class Inbox {
      * Waits for a chunk.
      *
      * @param deadline null for none
+     * @param isIdle whether the session has neither a transaction nor a part of a message
      * @return null at the deadline
      * @throws Disconnected after the last one
      */
-    byte @Nullable [] take(@Nullable Deadline deadline) {
+    byte @Nullable [] take(@Nullable Deadline deadline, boolean isIdle) {
         lock.lock();
         try {
             isWaiting = true; // until a chunk comes, also across deadlines
             while (chunks.isEmpty()) {
-                if (hasEnded) {
+                if (hasEnded || (isStopping && isIdle)) {
                     throw new Disconnected();
                 }
                 if (deadline == null) {

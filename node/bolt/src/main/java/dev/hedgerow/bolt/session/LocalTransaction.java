@@ -7,6 +7,7 @@ import dev.hedgerow.cypher.Cancellation;
 import dev.hedgerow.cypher.PreparedQuery;
 import dev.hedgerow.cypher.ValueSizes;
 import dev.hedgerow.database.host.CheckedTransaction;
+import dev.hedgerow.graph.UsageCounters;
 import dev.hedgerow.kernel.Clock;
 import dev.hedgerow.kernel.Deadline;
 import dev.hedgerow.kernel.Failure;
@@ -42,6 +43,10 @@ final class LocalTransaction implements OpenTransaction {
     private final Deadline deadline;
     private final CheckedTransaction transaction;
     private final Map<Long, Result> results = new HashMap<>();
+
+    /** Meters the last statement, with the messages that follow it. */
+    private UsageCounters.@Nullable Meter meter;
+
     private long lastId = -1;
 
     /**
@@ -140,8 +145,12 @@ final class LocalTransaction implements OpenTransaction {
 
     @Override
     public Link.State handle(Request request) {
+        if (request.kind() == Request.Kind.RUN) {
+            meter = context.core().graphs().usage().begin();
+            meter.attribute(database.graph().id());
+        }
         try {
-            return answer(request);
+            return meter == null ? answer(request) : meter.call(() -> answer(request));
         } catch (HedgerowException e) {
             throw transaction.reported(
                     e.failure() == Failure.DEADLINE_EXCEEDED && isLate() ? timedOut() : e);

@@ -67,7 +67,7 @@ final class Wire {
             out.flush();
             link.idle(requests, state);
         }
-        byte[] first = inbox.take(deadline);
+        byte[] first = inbox.take(deadline, state != Link.State.IN_TRANSACTION);
         if (first == null) {
             return null;
         }
@@ -144,7 +144,8 @@ final class Wire {
                 inbox.take(
                         logon == null
                                 ? clock.deadline(context.settings().limits().transfer())
-                                : logon);
+                                : logon,
+                        false);
         if (chunk == null) {
             throw new Disconnected();
         }

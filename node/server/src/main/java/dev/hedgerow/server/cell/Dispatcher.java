@@ -71,6 +71,7 @@ final class Dispatcher {
 
     private void addLists() {
         special.put(GraphEndpoints.LIST_GRAPHS, lists::graphs);
+        special.put(GraphEndpoints.LIST_USAGE, lists::usage);
         special.put(
                 StorageEndpoints.LIST_DELETED_GRAPHS,
                 visit -> lists.complete(visit, "graphs", "id"));

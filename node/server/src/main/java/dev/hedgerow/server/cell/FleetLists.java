@@ -12,6 +12,7 @@ import dev.hedgerow.api.OperationEndpoints.ListOperationsRequest;
 import dev.hedgerow.api.OperationEndpoints.WatchAllRequest;
 import dev.hedgerow.api.PageRequest;
 import dev.hedgerow.api.Schema;
+import dev.hedgerow.api.Usage;
 import dev.hedgerow.cells.Cell;
 import dev.hedgerow.cells.FanOut;
 import dev.hedgerow.cells.Placement;
@@ -342,6 +343,22 @@ final class FleetLists {
                         Optional.empty()));
     }
 
+    /**
+     * Adds up the cells, because a tenant has graphs in several and a graph can move. Each entry
+     * among the first of the sum is among the first of every cell that has it.
+     */
+    Reply usage(Visit visit) {
+        var sums = new TreeMap<String, Usage>();
+        requireAll(gather(cells(), cell -> ask(visit, cell, Usage.Page.class)))
+                .values()
+                .forEach(page ->
+                        page.usage()
+                                .forEach(each -> sums.merge(each.position(), each, Usage::plus)));
+        var page = PageRequest.first(limit(visit.call()));
+        List<Usage> first = sums.values().stream().limit(page.limit()).toList();
+        return Reply.ok(new Usage.Page(first, page.next(first, Usage::position)));
+    }
+
     private Reply ranked(Visit visit) {
         HttpCall call = visit.call();
         int limit = limit(call);
@@ -402,6 +419,9 @@ final class FleetLists {
                 switch (word) {
                     case "attention" -> failed.thenComparing(behind);
                     case "behind" -> behind;
+                    case "usage" ->
+                            Comparator.comparingDouble(
+                                    graph -> graph.recentExecutionMs().orElse(0.0));
                     default -> size;
                 };
         return first.reversed().thenComparing(Graph::name);

@@ -2,8 +2,8 @@ package dev.hedgerow.server.mcp;
 
 import dev.hedgerow.api.NoParameters;
 import dev.hedgerow.api.QueryEndpoints;
-import dev.hedgerow.core.Digests;
 import dev.hedgerow.http.HttpCall;
+import dev.hedgerow.kernel.Digests;
 import dev.hedgerow.kernel.Failure;
 import dev.hedgerow.kernel.HedgerowException;
 import java.util.HexFormat;

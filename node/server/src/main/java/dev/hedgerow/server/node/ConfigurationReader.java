@@ -214,7 +214,8 @@ public final class ConfigurationReader {
         boolean insecure = word(NodeOption.INSECURE, List.of("true", "false")).equals("true");
         Optional<TlsOptions> tls = tls();
         checkBind(bind, insecure || tls.isPresent());
-        var listening = new ListenAddress(bind, port, dynamodb(bind), bolt(bind), tls);
+        var listening =
+                new ListenAddress(bind, port, dynamodb(bind), bolt(bind), tls, shutdownDelay(bind));
         var logs = NodeConfiguration.LogOptions.read(this);
         var cluster =
                 new ClusterOptions(
@@ -242,6 +243,20 @@ public final class ConfigurationReader {
                 cell,
                 egress,
                 access);
+    }
+
+    private Duration shutdownDelay(String bind) {
+        String text = text(NodeOption.SHUTDOWN_DELAY);
+        if (text.matches("\\d{1,2}s")) {
+            return Duration.parse("PT" + text);
+        }
+        if (isSet(NodeOption.SHUTDOWN_DELAY)) {
+            reject(
+                    NodeOption.SHUTDOWN_DELAY,
+                    "must be 0s to 99s or auto, got '%s'".formatted(text),
+                    "write it as 5s");
+        }
+        return Duration.ofSeconds(isLoopback(bind) ? 0 : 5);
     }
 
     private NodeConfiguration.QuerySettings queries(Path data) {

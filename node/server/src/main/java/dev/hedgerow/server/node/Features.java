@@ -6,6 +6,7 @@ import dev.hedgerow.automation.Automations;
 import dev.hedgerow.core.Core;
 import dev.hedgerow.core.Feature;
 import dev.hedgerow.core.event.Events;
+import dev.hedgerow.core.usage.UsageReports;
 import dev.hedgerow.dynamodb.Tables;
 import dev.hedgerow.fleet.Fleet;
 import dev.hedgerow.kernel.Environment;
@@ -36,7 +37,8 @@ public record Features(
         Archives archives,
         GraphPlacement placement,
         TableAccess tables,
-        AccessControl access) {
+        AccessControl access,
+        UsageReports usage) {
 
     static Features of(
             Core core,
@@ -71,7 +73,8 @@ public record Features(
                         configuration.cell().provider(),
                         configuration.cell().replaceAfter()),
                 new TableAccess(core, tables),
-                new AccessControl(core, configuration.access()));
+                new AccessControl(core, configuration.access()),
+                new UsageReports(core));
     }
 
     /** The order is stored: a move carries the states of their parts in it. */
@@ -86,7 +89,8 @@ public record Features(
                 access,
                 memories,
                 uploads,
-                releases);
+                releases,
+                usage);
     }
 
     /** What all features have of one kind. */

@@ -125,16 +125,18 @@ public record NodeConfiguration(
      * @param dynamodb empty if the DynamoDB API is off
      * @param bolt empty if Bolt is off
      * @param tls empty for connections in clear text
+     * @param shutdownDelay how long a stopping server keeps serving while its readiness probe fails
      */
     public record ListenAddress(
             String bind,
             int port,
             Optional<DynamoDb> dynamodb,
             Optional<Bolt> bolt,
-            Optional<TlsOptions> tls) {
+            Optional<TlsOptions> tls,
+            Duration shutdownDelay) {
         public ListenAddress(
                 String bind, int port, Optional<DynamoDb> dynamodb, Optional<TlsOptions> tls) {
-            this(bind, port, dynamodb, Optional.empty(), tls);
+            this(bind, port, dynamodb, Optional.empty(), tls, Duration.ZERO);
         }
     }
 

@@ -260,6 +260,14 @@ final class NodeMeters implements AutoCloseable {
 
     private void registerQueryMeters(MeterRegistry meters) {
         registerTransactionMeters(meters);
+        FunctionCounter.builder(
+                        "hedgerow.plan.cache.hits", queries, each -> (double) each.planHits())
+                .description("Lookups that found a query's plan in the cache")
+                .register(meters);
+        FunctionCounter.builder(
+                        "hedgerow.plan.cache.misses", queries, each -> (double) each.planMisses())
+                .description("Lookups after which a query had to be planned")
+                .register(meters);
         FunctionCounter.builder("hedgerow.query.helpers", queries, each -> (double) each.helpers())
                 .description("Threads that long queries have started on idle CPUs")
                 .register(meters);

@@ -46,6 +46,11 @@ public enum NodeOption {
             "0 to 65535, or off",
             "The port of the DynamoDB API, at the same address. AWS's SDKs expect 8000 for a local "
                     + "server. With 0 the server chooses a free port and prints it."),
+    SHUTDOWN_DELAY(
+            "shutdown-delay",
+            "auto",
+            "0s to 99s, or auto",
+            "How long the server keeps serving after `SIGTERM` while `/readyz` fails, so that load balancers stop sending to it. `auto` is 0s on a loopback address, and 5s otherwise."),
     TLS(
             "tls",
             "false",

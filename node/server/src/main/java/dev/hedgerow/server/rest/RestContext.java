@@ -14,6 +14,7 @@ import dev.hedgerow.core.route.Call;
 import dev.hedgerow.core.route.Form;
 import dev.hedgerow.core.route.Reply;
 import dev.hedgerow.core.route.Route;
+import dev.hedgerow.graph.UsageCounters;
 import dev.hedgerow.http.HttpCall;
 import dev.hedgerow.http.Quota;
 import dev.hedgerow.http.Reservation;
@@ -34,6 +35,7 @@ import java.util.Set;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.BooleanSupplier;
 import java.util.function.Function;
+import java.util.function.Supplier;
 
 /**
  * Authenticates requests, binds their records and passes them to the routes. The server listens
@@ -166,11 +168,24 @@ public final class RestContext {
         }
         var routed = new RouteCall(call, principal);
         Object request = bound.request(call);
-        if (principal.isEmpty() || Admission.exempts(endpoint)) {
-            return handle(route, routed, request);
-        }
-        return new Admission(core().engine(), principal.get())
-                .serve(() -> handle(route, routed, request));
+        Supplier<Reply> handler = () -> handle(route, routed, request);
+        Supplier<Reply> admitted =
+                principal.isEmpty() || Admission.exempts(endpoint)
+                        ? handler
+                        : () -> new Admission(core().engine(), routed.principal()).serve(handler);
+        return endpoint.path().contains("{graph}") ? metered(admitted) : admitted.get();
+    }
+
+    /** Counts a request, and the time of its handler and its stream, as usage of its graph. */
+    private Reply metered(Supplier<Reply> handler) {
+        UsageCounters.Meter meter = core().graphs().usage().begin();
+        return switch (meter.call(handler)) {
+            case Reply.Lines(var writer, var headers) ->
+                    new Reply.Lines(sink -> meter.run(() -> writer.write(sink)), headers);
+            case Reply.Archive(var files, var headers) ->
+                    new Reply.Archive(sink -> meter.run(() -> files.accept(sink)), headers);
+            case Reply whole -> whole;
+        };
     }
 
     private Reply handle(Route route, RouteCall routed, Object request) {

@@ -44,7 +44,7 @@ paths:
       description: "Lists the graphs that the token sees."
       parameters:
         - {name: match, in: query, description: "A pattern of names, in which `*` stands for any characters", schema: {type: string, maxLength: 100}}
-        - {name: sort, in: query, description: "`attention` begins with graphs whose last operation failed, then with those whose readers are behind. `behind` and `size` begin with the largest. These orders look at all graphs, and can be some seconds old.", schema: {type: string, enum: [name, attention, behind, size], default: name}}
+        - {name: sort, in: query, description: "`attention` begins with graphs whose last operation failed, then with those whose readers are behind. `behind` and `size` begin with the largest, and `usage` with the most execution time in the last seven days. These orders look at all graphs, and can be some seconds old.", schema: {type: string, enum: [name, attention, behind, size, usage], default: name}}
         - {name: limit, in: query, description: "The maximum number of items", schema: {type: integer, minimum: 1, maximum: 1000, default: 100}}
         - {name: after, in: query, description: "`next` of the previous page", schema: {type: string}}
       responses:
@@ -125,6 +125,22 @@ paths:
       requestBody: {required: true, content: {"application/octet-stream": {schema: {type: string, contentMediaType: "application/octet-stream"}}}}
       responses:
         "201": {description: Created, content: {"application/json": {schema: {$ref: "#/components/schemas/Graph"}}}}
+        default: {$ref: "#/components/responses/problem"}
+  /v1/usage:
+    get:
+      tags: [Graph]
+      operationId: listUsage
+      description: "Reports the daily usage of the graphs that the caller can read, including deleted ones, from all cells. It wakes no graph. Other members of a cluster add their counts within a minute. Days are kept for 400 days."
+      parameters:
+        - {name: match, in: query, description: "A pattern of graph names, in which `*` stands for any characters", schema: {type: string, maxLength: 100}}
+        - {name: since, in: query, description: "The first day in UTC, such as `2030-01-01`. Default: the last day.", schema: {type: string}}
+        - {name: until, in: query, description: "The last day. Default: today.", schema: {type: string}}
+        - {name: by, in: query, description: "`tenant` adds up the matching graphs of each tenant", schema: {type: string, enum: [graph, tenant], default: graph}}
+        - {name: allTenants, in: query, description: "Whether to report every tenant, which only the operator's administrators may", schema: {type: boolean, default: false}}
+        - {name: limit, in: query, description: "The maximum number of items", schema: {type: integer, minimum: 1, maximum: 1000, default: 100}}
+        - {name: after, in: query, description: "`next` of the previous page", schema: {type: string}}
+      responses:
+        "200": {description: Success, content: {"application/json": {schema: {$ref: "#/components/schemas/UsagePage"}}}}
         default: {$ref: "#/components/responses/problem"}
   /v1/graphs/{graph}/schema:
     get:
@@ -3475,6 +3491,7 @@ components:
         lastOperation: {$ref: "#/components/schemas/Operation"}
         hibernated: {type: boolean, description: "Whether its rows are in the archive location, until the next request for them"}
         restored: {$ref: "#/components/schemas/RestoreReport", description: "Only in the response to a restore, or to the load of a dump"}
+        recentExecutionMs: {type: number, description: "Only in the order by usage: the execution time of the last seven days, in its present cell"}
     GraphPage:
       description: "A page of graphs."
       type: object
@@ -3540,7 +3557,7 @@ components:
         readableSince: {type: string, format: date-time, description: "Every state from this time on is readable; absent if the whole history is"}
         stateBytes: {type: integer, description: "Of the current rows, indexes and logs of all branches, before compression"}
         historyBytes: {type: integer, description: "Of older versions and deleted rows, before compression"}
-        diskBytes: {type: integer, description: "Of both on disk, approximately. This counts against the tenant's quota."}
+        diskBytes: {type: integer, description: "Of both on disk, approximately. This counts against the tenant's quota. It is 0 while the graph is hibernated."}
     Group:
       description: "A Raft group."
       type: object
@@ -5329,6 +5346,26 @@ components:
         into: {type: string, description: "Default: `main`"}
         message: {type: string}
       additionalProperties: false
+    Usage:
+      description: "What a graph, or a tenant, used on one day."
+      type: object
+      required: [day, tenant, requests, executionMs, rowsWritten, storedBytes]
+      properties:
+        day: {type: string, description: "In UTC, such as `2030-01-31`"}
+        tenant: {type: string}
+        graphId: {type: string, description: "Absent in the sum of a tenant"}
+        graph: {type: string, description: "Its latest name; absent in the sum of a tenant"}
+        requests: {type: integer, description: "Authorized REST requests for the graph, and Bolt statements"}
+        executionMs: {type: number, description: "The time for which they held a CPU slot"}
+        rowsWritten: {type: integer, description: "Inserted, updated and deleted on any branch"}
+        storedBytes: {type: integer, description: "The day's last estimate of the size on disk, with history, on one server"}
+    UsagePage:
+      description: "A page of a usage report, ordered by day, tenant and graph id."
+      type: object
+      required: [usage]
+      properties:
+        usage: {type: array, items: {$ref: "#/components/schemas/Usage"}}
+        next: {type: string}
     User:
       description: "A person or service that signs in. The policy gives it its grants."
       type: object

@@ -137,6 +137,12 @@ final class PagesTest {
                         FleetEndpoints.LIST_CELL_GRAPHS,
                         "fleet cell graphs control",
                         page -> new FleetEndpoints.ListCellGraphsRequest("control", page)),
+                Kind.of(
+                        GraphEndpoints.LIST_USAGE,
+                        "usage",
+                        page ->
+                                new GraphEndpoints.ListUsageRequest(
+                                        none, none, none, none, false, page)),
                 Kind.of(FleetEndpoints.LIST_INSTANCES, "fleet instance list", page -> page),
                 Kind.of(FleetEndpoints.LIST_VOLUMES, "fleet volume list", page -> page),
                 Kind.of(AccessEndpoints.LIST_TENANTS, "tenant list", page -> page),
@@ -180,6 +186,7 @@ final class PagesTest {
     private static void createInNode(String name) throws IOException {
         Stream.of(
                         GraphEndpoints.LIST_GRAPHS,
+                        GraphEndpoints.LIST_USAGE,
                         FleetEndpoints.LIST_CELL_GRAPHS,
                         SourceEndpoints.LIST_SOURCES)
                 .forEach(list -> created(name, list));

@@ -756,6 +756,7 @@ class OpenapiLiveTest {
             var node = Map.of("type", "Town", "key", List.of("A"));
             server.ended(recorded("eraseNode", server.post(graph + "/erase", node)).text("id"));
             server.ended(recorded("deleteGraph", server.delete(graph)).text("id"));
+            recorded("listUsage", server.get("/v1/usage"));
             recorded("listDeletedGraphs", server.get("/v1/deleted-graphs"));
             recorded("undeleteGraph", server.post(graph + "/undelete", Map.of()));
             recorded("listOperations", server.get("/v1/operations"));

@@ -1,0 +1,91 @@
+package dev.hedgerow.cli.command;
+
+import dev.hedgerow.api.GraphEndpoints;
+import dev.hedgerow.api.Usage;
+import dev.hedgerow.cli.session.Session;
+import dev.hedgerow.cli.terminal.Table;
+import dev.hedgerow.cli.terminal.TextFormat;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+/** The command {@code usage}. */
+public final class UsageCommand {
+    private final Session session;
+
+    public UsageCommand(Session session) {
+        this.session = session;
+    }
+
+    @Command(
+            name = "usage",
+            description = "Report requests, execution time, rows written and stored bytes by day")
+    int usage(
+            @Parameters(
+                            arity = "0..1",
+                            paramLabel = "PATTERN",
+                            description = "Only graphs whose names match, such as 'cust/*'")
+                    Optional<String> pattern,
+            @Option(
+                            names = "--since",
+                            paramLabel = "DAY",
+                            description =
+                                    "The first day in UTC, such as 2030-01-01; default: the last day")
+                    Optional<String> since,
+            @Option(
+                            names = "--until",
+                            paramLabel = "DAY",
+                            description = "The last day in UTC; default: today")
+                    Optional<String> until,
+            @Option(
+                            names = "--by",
+                            paramLabel = "UNIT",
+                            description = "One line for each graph (default), or for each tenant")
+                    Optional<String> by,
+            @Option(
+                            names = "--all-tenants",
+                            description =
+                                    "Report every tenant; only for the operator's administrators")
+                    boolean allTenants) {
+        List<Usage> all =
+                session
+                        .node()
+                        .pages(
+                                GraphEndpoints.LIST_USAGE,
+                                page ->
+                                        new GraphEndpoints.ListUsageRequest(
+                                                pattern, since, until, by, allTenants, page))
+                        .stream()
+                        .flatMap(page -> page.usage().stream())
+                        .sorted(
+                                Comparator.comparing(Usage::day)
+                                        .thenComparing(Usage::tenant)
+                                        .thenComparing(each -> each.graph().orElse("")))
+                        .toList();
+        Table table =
+                Table.of(
+                        "DAY",
+                        "TENANT",
+                        "GRAPH",
+                        "REQUESTS",
+                        "EXECUTION",
+                        "ROWS WRITTEN",
+                        "STORED");
+        all.forEach(each ->
+                table.row(
+                        each.day(),
+                        each.tenant(),
+                        each.graph().orElse(pattern.orElse("*")),
+                        TextFormat.count(each.requests()),
+                        String.format(Locale.ROOT, "%,.3f s", each.executionMs() / 1e3),
+                        TextFormat.count(each.rowsWritten()),
+                        TextFormat.bytes(each.storedBytes())));
+        return session.answer(
+                new Usage.Page(all, Optional.empty()),
+                _ -> session.table(table, "No usage is recorded for these graphs and days."));
+    }
+}
