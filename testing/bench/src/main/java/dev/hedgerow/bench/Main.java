@@ -96,7 +96,7 @@ public final class Main {
                         new HttpBench(),
                         new BuildsBench(option(args, "--before=").map(Path::of)),
                         new ForwardBench(),
-                        new ManyGraphsBench(),
+                        new ManyGraphsBench(option(args, "--only=").orElse("")),
                         new ReviewBench(),
                         new TreesBench(
                                 option(args, "--python=").orElse("python3"),

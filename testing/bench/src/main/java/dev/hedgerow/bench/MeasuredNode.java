@@ -36,9 +36,22 @@ public final class MeasuredNode implements AutoCloseable {
     public static MeasuredNode start(
             Path distribution, Path data, Map<String, String> environment, String... flags) {
         var node = new PackagedNode(distribution, data, Environment.system(), List.of(flags));
+        return start(node, environment);
+    }
+
+    /** Starts a server that can have at most so many file descriptors. */
+    public static MeasuredNode withOpenFiles(int limit, Path data, String... flags) {
+        var node =
+                new PackagedNode(
+                        DistributionFolder.folder(), data, Environment.system(), List.of(flags));
+        node.startWith(List.of("sh", "-c", "ulimit -n %d && exec \"$@\"".formatted(limit), "sh"));
+        return start(node, Map.of());
+    }
+
+    private static MeasuredNode start(PackagedNode node, Map<String, String> environment) {
         node.set("JAVA_HOME", System.getProperty("java.home"));
         // nodes announce themselves in this folder: no other node uses it
-        node.set("HOME", data.resolveSibling("home").toString());
+        node.set("HOME", node.data().resolveSibling("home").toString());
         environment.forEach(node::set);
         long begin = System.nanoTime();
         try {

@@ -15,8 +15,13 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.IntStream;
 
-/** Fills three cells with 100,000 empty graphs, and measures what grows with their number. */
-public final class ManyGraphsBench implements Benchmark {
+/**
+ * What grows with the number of graphs.
+ *
+ * @param only {@code customers} for {@link CustomerGraphs}, {@code cells} for 100,000 empty graphs
+ *     in three cells, or empty for both
+ */
+public record ManyGraphsBench(String only) implements Benchmark {
     private static final int STEP = 10_000;
     private static final int GRAPHS = 100_000;
     private static final int CONNECTIONS = 8;
@@ -29,6 +34,16 @@ public final class ManyGraphsBench implements Benchmark {
 
     @Override
     public void run(Path folder, Report report) throws IOException, InterruptedException {
+        if (!only.equals("cells")) {
+            new CustomerGraphs(folder.resolve("customers"), report).run();
+        }
+        if (!only.equals("customers")) {
+            fillCells(folder, report);
+        }
+    }
+
+    private static void fillCells(Path folder, Report report)
+            throws IOException, InterruptedException {
         try (var fleet = new MeasuredFleet(folder)) {
             fleet.add("east", "west");
             List<Side> tenants =
