@@ -1,7 +1,7 @@
 # Required. There is no public image: build dist/Dockerfile and push it to your registry.
 image: ""
 imagePullSecrets: []
-# 3 or 5. Before you lower it, remove the members with `hedgerow cluster remove`.
+# 1, 3 or 5. Before you lower it, remove the members with `hedgerow cluster remove`.
 replicas: 3
 # Of the JVM, such as 512m or 4g. Keep the limit of memory at about twice as much.
 heap: 1g
@@ -18,3 +18,15 @@ existingSecret: ""
 env: []
 nodeSelector: {}
 tolerations: []
+affinity: {}
+priorityClassName: ""
+podAnnotations: {}
+serviceAnnotations: {}
+serviceAccount:
+  create: true
+  # By default the release's name, or the namespace's default account if none is created.
+  name: ""
+  annotations: {}
+# For example a directory for `archive-location`.
+extraVolumes: []
+extraVolumeMounts: []

@@ -9,3 +9,7 @@
 {{- define "hedgerow.secret" -}}
 {{ .Values.existingSecret | default .Release.Name }}
 {{- end }}
+
+{{- define "hedgerow.serviceAccount" -}}
+{{ .Values.serviceAccount.name | default (ternary .Release.Name "default" .Values.serviceAccount.create) | quote }}
+{{- end }}

@@ -11,7 +11,9 @@ data:
   {{- toYaml .data | nindent 2 }}
   {{- else }}
   {{- $service := printf "%s.%s.svc" .Release.Name .Release.Namespace }}
-  {{- $names := list "localhost" .Release.Name $service (printf "%s.%s" $service .Values.clusterDomain) (printf "*.%s" (include "hedgerow.domain" .)) }}
+  {{- $names := list "localhost" .Release.Name (printf "%s.%s" .Release.Name .Release.Namespace) $service (printf "%s.%s" $service .Values.clusterDomain) (printf "*.%s" (include "hedgerow.domain" .)) }}
+  {{- $members := printf "*.%s-members" .Release.Name }}
+  {{- $names = concat $names (list $members (printf "%s.%s" $members .Release.Namespace) (printf "%s.%s.svc" $members .Release.Namespace)) }}
   {{- $authority := genCA (printf "Hedgerow %s" .Release.Name) 3650 }}
   {{- $server := genSignedCert .Release.Name (list "127.0.0.1") $names 825 $authority }}
   token: {{ printf "hg_%s" (randAlphaNum 64) | b64enc }}

@@ -3,6 +3,7 @@ kind: Service
 metadata:
   name: {{ .Release.Name }}
   labels: {{ include "hedgerow.labels" . }}
+  annotations: {{ toJson .Values.serviceAnnotations }}
 spec:
   selector: {{ include "hedgerow.labels" . }}
   ports:

@@ -19,14 +19,18 @@ spec:
   template:
     metadata:
       labels: {{ include "hedgerow.labels" . }}
+      annotations: {{ toJson .Values.podAnnotations }}
     spec:
       # a Service named hedgerow would set HEDGEROW_PORT
       enableServiceLinks: false
+      serviceAccountName: {{ include "hedgerow.serviceAccount" . }}
       automountServiceAccountToken: false
       terminationGracePeriodSeconds: 60
       imagePullSecrets: {{ toJson .Values.imagePullSecrets }}
       nodeSelector: {{ toJson .Values.nodeSelector }}
       tolerations: {{ toJson .Values.tolerations }}
+      affinity: {{ toJson .Values.affinity }}
+      priorityClassName: {{ quote .Values.priorityClassName }}
       securityContext:
         runAsNonRoot: true
         runAsUser: 7420
@@ -88,10 +92,16 @@ spec:
             - {name: tmp, mountPath: /tmp}
             - {name: data, mountPath: /var/lib/hedgerow}
             - {name: secret, mountPath: /etc/hedgerow, readOnly: true}
+            {{- range .Values.extraVolumeMounts }}
+            - {{ toJson . }}
+            {{- end }}
       volumes:
         - name: secret
           secret: {secretName: {{ include "hedgerow.secret" . }}, defaultMode: 288} # 0440
         - {name: tmp, emptyDir: {}}
+        {{- range .Values.extraVolumes }}
+        - {{ toJson . }}
+        {{- end }}
   volumeClaimTemplates:
     - metadata: {name: data}
       spec:

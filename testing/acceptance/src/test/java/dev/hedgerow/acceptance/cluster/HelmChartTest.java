@@ -176,17 +176,7 @@ final class HelmChartTest {
         JsonNode secret = secret(pod().at("/volumes/0/secret/secretName").asString());
         programs.run(helm("upgrade"));
         assertThat(secret("db")).isEqualTo(secret);
-        for (var file : secret.properties()) {
-            Files.writeString(
-                    Files.createDirectories(folder.resolve("secret")).resolve(file.getKey()),
-                    decoded(file.getValue()));
-        }
-        Files.write(
-                folder.resolve("hosts"),
-                IntStream.range(0, 3)
-                        .mapToObj(pod -> address(pod) + " db-" + pod + DOMAIN)
-                        .toList());
-
+        mount(secret);
         List<Process> pods = List.of(start(0), start(1), start(2));
         for (int pod = 0; pod < 3; pod++) {
             awaitReady(pod, pods.get(pod));
@@ -206,6 +196,65 @@ final class HelmChartTest {
         exec(2, "cluster remove db-0" + DOMAIN + ":7421");
         awaitReady(0, start(0));
         assertThat(exec(0, "graph list")).contains("shop");
+    }
+
+    private void mount(JsonNode secret) throws Exception {
+        for (var file : secret.properties()) {
+            Files.writeString(
+                    Files.createDirectories(folder.resolve("secret")).resolve(file.getKey()),
+                    decoded(file.getValue()));
+        }
+        Files.write(
+                folder.resolve("hosts"),
+                IntStream.range(0, 3)
+                        .mapToObj(pod -> address(pod) + " db-" + pod + DOMAIN)
+                        .toList());
+    }
+
+    @Test
+    void singleReplicaWithCustomValuesServesWhileItStopsAndTakesALargerDisk() throws Exception {
+        Programs.assumeInstalled("helm", "kube-apiserver", "etcd", "openssl");
+        startApiServer();
+        Files.writeString(
+                folder.resolve("custom.yaml"),
+                """
+                replicas: 1
+                podAnnotations: {of: the-pod}
+                serviceAnnotations: {of: the-service}
+                serviceAccount: {annotations: {of: the-account}}
+                extraVolumes: [{name: lake, emptyDir: {}}]
+                extraVolumeMounts: [{name: lake, mountPath: /lake}]
+                env: [{name: HEDGEROW_ARCHIVE_LOCATION, value: /lake}, {name: HEDGEROW_SHUTDOWN_DELAY, value: 99s}]
+                """);
+        assertThat(programs.run(helm("install") + " -f custom.yaml"))
+                .doesNotContain("PodSecurity", "unknown field");
+        String set = "/apis/apps/v1/namespaces/default/statefulsets/db";
+        assertThat(programs.run(curl(set))).contains("the-pod");
+        assertThat(programs.run(curl("/api/v1/namespaces/default/services/db")))
+                .contains("the-service");
+        assertThat(
+                        programs.run(
+                                curl(
+                                        "/api/v1/namespaces/default/serviceaccounts/"
+                                                + pod().get("serviceAccountName").asString())))
+                .contains("the-account");
+        mount(secret("db"));
+        assertThat(programs.run("openssl x509 -in secret/tls.crt -noout -ext subjectAltName"))
+                .contains("DNS:db.default,", "DNS:*.db-members.default,");
+
+        Process only = start(0);
+        awaitReady(0, only);
+        exec(0, "backup create --cell");
+        only.destroy();
+        Programs.await(() -> !passes(0, "readinessProbe"));
+        exec(0, "graph create late");
+        only.destroyForcibly();
+
+        String grow = helm("upgrade") + " --reuse-values --set storage=40Gi";
+        assertThat(programs.succeeds(grow)).isFalse();
+        programs.run(curl(set) + " -X DELETE");
+        programs.run(grow);
+        assertThat(programs.run(curl(set))).contains("40Gi");
     }
 
     @Test
