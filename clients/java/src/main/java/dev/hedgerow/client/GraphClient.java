@@ -235,9 +235,7 @@ public final class GraphClient {
     /** Exports all nodes and edges of a view. The caller closes the stream. */
     public Export export(Optional<String> at) {
         return Export.open(
-                transport,
-                ArchiveEndpoints.EXPORT,
-                new ExportRequest(graph, at, Optional.empty(), Optional.empty()));
+                transport, ArchiveEndpoints.EXPORT, new ExportRequest(graph, at, Optional.empty()));
     }
 
     /**
@@ -248,7 +246,7 @@ public final class GraphClient {
      * @param progress receives the bytes so far
      */
     public String export(Optional<String> at, String format, Path folder, LongConsumer progress) {
-        var request = new ExportRequest(graph, at, Optional.empty(), Optional.of(format));
+        var request = new ExportRequest(graph, at, Optional.of(format));
         return ExportArchive.download(transport, request, folder, progress);
     }
 

@@ -24,13 +24,11 @@ public interface ArchiveEndpoints {
      * The request of {@link #EXPORT}.
      *
      * @param at a view: a branch, a commit or a time. Default: {@code main}.
-     * @param numbers {@code safe} writes integers above 2^53 as strings
      * @param format the format of the rows
      */
     record ExportRequest(
             String graph,
             Optional<String> at,
-            @Constraint(oneOf = {"plain", "safe"}) Optional<String> numbers,
             @Constraint(
                             oneOf = {"jsonl", "parquet", "csv"},
                             byDefault = "jsonl")

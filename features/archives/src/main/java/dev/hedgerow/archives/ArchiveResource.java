@@ -115,7 +115,10 @@ final class ArchiveResource {
     /** Starts to replace the stored versions of a graph by an archive. */
     private Operation hibernate(Call call, OfGraph request) {
         String id = archived(call.principal(), HIBERNATE_GRAPH, request.graph());
-        return operations.start(call, "hibernate " + id, hibernate, new HibernateGraph.Request(id));
+        return operations.start(
+                call,
+                "hibernate " + id,
+                tx -> hibernate.enqueue(tx, id, call.principal().origin()));
     }
 
     /** Wakes a graph, as each request for its data does. */

@@ -14,6 +14,7 @@ import dev.hedgerow.operations.Schedules;
 import dev.hedgerow.operations.Steps;
 import dev.hedgerow.operations.Target;
 import dev.hedgerow.store.KeyRange;
+import dev.hedgerow.store.Reader;
 import java.io.ByteArrayInputStream;
 import java.io.InputStream;
 import java.io.SequenceInputStream;
@@ -89,27 +90,12 @@ public record GraphBackup(Core core) implements OperationType<GraphBackup.Reques
         steps.output(written);
     }
 
-    /**
-     * Saves the last changes of a graph with scheduled backups, for which the next one would wake
-     * it.
-     */
-    void beforeHibernation(GraphId id, Steps steps) {
-        var schedules = new Schedules(core.operations());
-        if (core.store().transact(tx -> schedules.group(tx, id.value())).stream()
-                .anyMatch(each -> each.job().kind().equals(KIND))) {
-            CatalogEntry graph = core.graphs().entry(id);
-            core.store()
-                    .transact(tx -> {
-                        Copies.recordSeries(tx, id, series(graph).directory());
-                        return id;
-                    });
-            var _ =
-                    write(
-                            graph,
-                            core.store().time(),
-                            false,
-                            bytes -> steps.progress().at(bytes, "bytes"));
-        }
+    /** Whether a graph has a backup schedule that is not paused. */
+    boolean isScheduled(Reader reader, String graph) {
+        return new Schedules(core.operations())
+                .group(reader, graph).stream()
+                        .anyMatch(
+                                each -> each.job().kind().equals(KIND) && !each.course().paused());
     }
 
     private BackupSeries series(CatalogEntry graph) {

@@ -10,8 +10,10 @@ import dev.hedgerow.kernel.Failure;
 import dev.hedgerow.kernel.GraphId;
 import dev.hedgerow.kernel.HedgerowException;
 import dev.hedgerow.kernel.Ids;
+import dev.hedgerow.kernel.OperationId;
 import dev.hedgerow.operations.OperationType;
 import dev.hedgerow.operations.Operations;
+import dev.hedgerow.operations.Origin;
 import dev.hedgerow.operations.RetryPolicy;
 import dev.hedgerow.operations.Steps;
 import dev.hedgerow.operations.Target;
@@ -19,6 +21,7 @@ import dev.hedgerow.store.Reader;
 import dev.hedgerow.store.Store;
 import dev.hedgerow.store.Transaction;
 import dev.hedgerow.store.Transfers;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -58,13 +61,37 @@ record HibernateGraph(Core core, Hibernation hibernation)
         return List.of(
                 Target.shared("graph", request.graph()),
                 Target.shared("schema", request.graph()),
-                GraphBackup.target(request.graph()),
                 ALL);
     }
 
     @Override
     public RetryPolicy retry() {
         return RetryPolicy.NONE;
+    }
+
+    /**
+     * Queues a hibernation. A scheduled backup runs first, or it would wake the graph for its last
+     * changes.
+     */
+    OperationId enqueue(Transaction tx, String graph, Origin origin) {
+        var backup = new GraphBackup(core);
+        List<OperationId> first =
+                backup.isScheduled(tx.snapshot(), graph)
+                        ? List.of(
+                                core.operations()
+                                        .enqueue(
+                                                tx,
+                                                backup,
+                                                new GraphBackup.Request(graph, Optional.empty()),
+                                                origin))
+                        : List.of();
+        return core.operations()
+                .enqueue(
+                        tx,
+                        this,
+                        new Request(graph),
+                        origin.after(
+                                new Origin.Prerequisites(List.of(), first, Duration.ofDays(1))));
     }
 
     /** Why the graph must stay awake. */
@@ -79,13 +106,13 @@ record HibernateGraph(Core core, Hibernation hibernation)
                 .ifPresent(reason -> {
                     throw awake(graph, reason);
                 });
-        if (hasOtherOperations(tx, graph)) {
+        if (otherOperations(tx, graph) > 1) {
             throw awake(graph, "it has other operations");
         }
     }
 
-    /** Whether operations other than hibernations, backups and their checks are in flight. */
-    static boolean hasOtherOperations(Reader reader, GraphId graph) {
+    /** Counts the operations in flight on a graph, apart from backups and their checks. */
+    static int otherOperations(Reader reader, GraphId graph) {
         ToIntFunction<Target> queued =
                 target ->
                         reader.scan(
@@ -95,9 +122,10 @@ record HibernateGraph(Core core, Hibernation hibernation)
                                 .size();
         int all = queued.applyAsInt(Target.shared("graph", graph.value()));
         return all == COUNTED_MAX
-                || all
-                        > queued.applyAsInt(GraphBackup.target(graph.value()))
-                                + queued.applyAsInt(BackupCheck.target(graph.value()));
+                ? all
+                : all
+                        - queued.applyAsInt(GraphBackup.target(graph.value()))
+                        - queued.applyAsInt(BackupCheck.target(graph.value()));
     }
 
     private static HedgerowException awake(GraphId graph, String reason) {
@@ -113,7 +141,7 @@ record HibernateGraph(Core core, Hibernation hibernation)
                 "archive",
                 () -> {
                     if (core.store().transact(tx -> Hibernation.outline(tx, graph)).isEmpty()) {
-                        new GraphBackup(core).beforeHibernation(graph, steps);
+
                         archive(graph, steps);
                     }
                 });

@@ -110,14 +110,10 @@ final class IdleGraphs {
                 .transact(tx -> {
                     CatalogEntry entry = core.graphs().entry(tx, graph);
                     if (hibernate.obstacle(tx, entry).isEmpty()
-                            && !HibernateGraph.hasOtherOperations(tx, graph)) {
+                            && HibernateGraph.otherOperations(tx, graph) == 0) {
                         var _ =
-                                core.operations()
-                                        .enqueue(
-                                                tx,
-                                                hibernate,
-                                                new HibernateGraph.Request(graph.value()),
-                                                Origin.of("graphs", entry.tenant()));
+                                hibernate.enqueue(
+                                        tx, graph.value(), Origin.of("graphs", entry.tenant()));
                     }
                     return USED.put(tx, graph.value(), core.store().time());
                 });

@@ -14,6 +14,7 @@ import dev.hedgerow.graph.Commit;
 import dev.hedgerow.graph.Graph;
 import dev.hedgerow.graph.Graphs;
 import dev.hedgerow.graph.Graphs.CreateGraph;
+import dev.hedgerow.graph.UsageCounters;
 import dev.hedgerow.kernel.CommitTimestamp;
 import dev.hedgerow.kernel.GraphId;
 import dev.hedgerow.store.Transaction;
@@ -104,11 +105,12 @@ public record GraphCreation(Engine engine, Authorizer authorizer, IdempotentExec
                                         request.wanted()));
                         return id.value();
                     };
-            return engine.graphs()
-                    .open(
-                            new GraphId(
-                                    once.execute(principal, request.key(), request.act(), create)
-                                            .text()));
+            var id =
+                    new GraphId(
+                            once.execute(principal, request.key(), request.act(), create).text());
+            // Its size counts from today, even without a request.
+            engine.graphs().usage().add(id, UsageCounters.Totals.ZERO);
+            return engine.graphs().open(id);
         }
     }
 

@@ -83,6 +83,11 @@ public final class Databases {
      * @param name as the session calls it
      */
     public record Database(String name, Graph graph, ViewAddress at) implements Location {
+        /** Whether this stands for the database of commands, which only borrows a graph. */
+        public boolean isSystem() {
+            return name.equals(SYSTEM) && !graph.entry().name().equals(SYSTEM);
+        }
+
         @Override
         public GraphId id() {
             return graph.id();

@@ -118,8 +118,9 @@ public final class UsageReports implements Feature {
                 try {
                     store(batch, pending);
                     batch.forEach(pending::remove);
-                } catch (HedgerowException e) {
-                    if (e.failure() == Failure.OUTCOME_UNKNOWN) {
+                } catch (RuntimeException e) {
+                    if (e instanceof HedgerowException known
+                            && known.failure() == Failure.OUTCOME_UNKNOWN) {
                         batch.forEach(pending::remove);
                     }
                     pending.forEach(counters::add);

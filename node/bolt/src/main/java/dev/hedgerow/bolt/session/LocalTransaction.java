@@ -145,7 +145,7 @@ final class LocalTransaction implements OpenTransaction {
 
     @Override
     public Link.State handle(Request request) {
-        if (request.kind() == Request.Kind.RUN) {
+        if (request.kind() == Request.Kind.RUN && !database.isSystem()) {
             meter = context.core().graphs().usage().begin();
             meter.attribute(database.graph().id());
         }

@@ -1572,7 +1572,6 @@ paths:
       parameters:
         - {name: graph, in: path, required: true, description: "The name or id of a graph", schema: {type: string}}
         - {name: at, in: query, description: "A view: a branch, a commit or a time. Default: `main`.", schema: {type: string}}
-        - {name: numbers, in: query, description: "`safe` writes integers above 2^53 as strings", schema: {type: string, enum: [plain, safe]}}
         - {name: format, in: query, description: "The format of the rows", schema: {type: string, enum: [jsonl, parquet, csv], default: jsonl}}
       responses:
         "200": {description: Success, content: {"application/x-ndjson": {schema: {$ref: "#/components/schemas/Row"}}, "application/zip": {schema: {type: string, contentMediaType: "application/octet-stream"}}}}

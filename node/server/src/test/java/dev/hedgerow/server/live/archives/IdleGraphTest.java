@@ -128,4 +128,18 @@ final class IdleGraphTest {
             assertThat(server.counter("hedgerow.graphs.woken")).isZero();
         }
     }
+
+    @Test
+    void hibernationDoesNotRunAPausedSchedule() throws IOException {
+        try (var server = new LiveServer(folder)) {
+            server.towns("shop");
+            schedule(server, Duration.ofDays(1).toMillis());
+            ok(server.post(SHOP + "/schedules/save/pause", null));
+            String last =
+                    done(server, server.post(SHOP + "/backup", null)).get("backup").asString();
+            done(server, server.post(SHOP + "/hibernate", null));
+            assertThat(server.get("/v1/backups?graph=shop").json().at("/backups/0/id").asString())
+                    .isEqualTo(last);
+        }
+    }
 }

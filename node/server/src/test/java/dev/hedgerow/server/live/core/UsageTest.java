@@ -159,7 +159,7 @@ final class UsageTest {
             assertThat(control.get("/v1/graphs?sort=usage").json().at("/graphs/0/name").asString())
                     .isEqualTo("shop");
 
-            done(control, control.post(SHOP + "/move", Map.of("to", "control")));
+            done(control, control.post("/v1/moves", Map.of("graph", "shop", "to", "control")));
             ok(query(fleet.cell("east"), "shop", "CREATE (:Town {code: 'moved'})"));
             assertThat(usage(control, control.token(), "&match=shop"))
                     .singleElement()
