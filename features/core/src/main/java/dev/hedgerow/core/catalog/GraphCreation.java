@@ -155,7 +155,10 @@ public record GraphCreation(Engine engine, Authorizer authorizer, IdempotentExec
                                         name,
                                         principal.actor(),
                                         main);
-                        forked.ifPresent(source -> Copies.recordFork(tx, source, id, name));
+                        forked.ifPresent(source -> {
+                            Copies.recordFork(tx, source, id, name);
+                            GraphSettings.copyCaptions(tx, source, id);
+                        });
                         return id;
                     });
         }

@@ -143,6 +143,11 @@ public final class GraphSettings implements GraphPart {
         }
     }
 
+    static void copyCaptions(Transaction tx, GraphId source, GraphId fork) {
+        captions(tx, source)
+                .forEach((label, property) -> putCaption(tx, fork, label, Optional.of(property)));
+    }
+
     public static void putCaption(
             Transaction tx, GraphId graph, String label, Optional<String> property) {
         Key key = SERVICE.key(CAPTION, graph.value(), label);
