@@ -21,3 +21,20 @@ def schema_text(schema: str | os.PathLike[str]) -> dict[str, str]:
         raise InvalidRequestError(
             f"The schema {file} cannot be read: {error.strerror}", code="input_output"
         ) from error
+
+
+def directory_texts(directory: str | os.PathLike[str], prefix: str = "") -> dict[str, str]:
+    """The texts of a directory by relative path, without hidden files."""
+    texts: dict[str, str] = {}
+    each = Path(directory)
+    try:
+        for each in sorted(Path(directory).iterdir()):
+            if each.name.startswith("."):
+                continue
+            if each.is_dir():
+                texts.update(directory_texts(each, f"{prefix}{each.name}/"))
+            else:
+                texts[prefix + each.name] = each.read_bytes().decode()
+    except (OSError, UnicodeDecodeError) as error:
+        raise InvalidRequestError(f"Cannot read {each}: {error}", code="input_output") from error
+    return texts

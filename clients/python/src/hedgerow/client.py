@@ -18,7 +18,7 @@ from ._address import find
 from ._frames import Frame
 from ._json import build
 from ._login import at_provider, current_token, login_file, save
-from ._schemas import schema_text
+from ._schemas import directory_texts, schema_text
 from ._tables import write_records
 from ._transport import Call, Transport, new_key, pages, path
 from .access import Access
@@ -33,6 +33,7 @@ from .models import (
     ArchiveStatus,
     DeletedGraph,
     GraphInfo,
+    GraphPlan,
     Import,
     RestoreReport,
     Token,
@@ -375,6 +376,44 @@ class Client:
             state=state,
         )
         return [operation_of(self._transport, each) for each in found]
+
+    def apply(
+        self,
+        pattern: str,
+        directory: str | os.PathLike[str],
+        *,
+        at: str = "main",
+        key: str | None = None,
+    ) -> Operation:
+        """Deploys a directory of migrations, stored queries and checks, like ``hedgerow apply``.
+
+        Each graph gets each migration once. If a graph fails, ``wait()`` raises an
+        ``OperationError`` whose ``operation.output`` has the report, and another call continues.
+
+        Args:
+            pattern: The name of a graph, in which ``*`` stands for any characters.
+            directory: With files such as ``001_shop.pg`` and ``002_fill.cypher``.
+            at: The branch of each graph.
+            key: The idempotency key.
+        """
+        body = {"graphs": pattern, "files": directory_texts(directory), "on": at}
+        call = Call("POST", path("schema", "apply"), body=body, key=key or new_key())
+        return operation_of(self._transport, self._transport.json(call))
+
+    def plan_apply(
+        self, pattern: str, directory: str | os.PathLike[str], *, at: str = "main"
+    ) -> list[GraphPlan]:
+        """What :meth:`apply` would do, with the graphs grouped by plan. Changes nothing."""
+        body = {"graphs": pattern, "files": directory_texts(directory), "on": at}
+        groups: dict[GraphPlan, list[str]] = {}
+        while True:
+            page = self._transport.json(Call("POST", path("schema", "plan"), body=body))
+            for each in page["plans"]:
+                plan = build(GraphPlan, {**each, "graphs": []})
+                groups.setdefault(plan, []).extend(each["graphs"])
+            if not page.get("next"):
+                return [replace(plan, graphs=tuple(names)) for plan, names in groups.items()]
+            body["after"] = page["next"]
 
     def start(self, *tasks: Task, key: str | None = None) -> list[Operation]:
         """Queues all tasks or none, and returns their operations in the same order."""

@@ -374,7 +374,7 @@ class ReviewEffect:
     #: The number of nodes and relationships that were deleted and created again with the same
     #: element id and equal values. They are merged too, but are not in ``counts``.
     recreated: int = 0
-    #: How the merge changes what later imports do, one sentence for each change
+    #: How the merge changes what later imports or migrations do, one sentence for each change
     datasets: tuple[str, ...] = ()
 
 
@@ -916,6 +916,16 @@ class SchemaStep:
     obstacles: int
     #: False if there were too many rows to search all for obstacles
     complete: bool
+
+
+@dataclass(frozen=True, slots=True)
+class GraphPlan:
+    """The graphs with the same plan. Without steps and refusals, they are up to date."""
+
+    #: Their names
+    graphs: tuple[str, ...]
+    steps: tuple[str, ...]
+    refusals: tuple[Violation, ...]
 
 
 @dataclass(frozen=True, slots=True)

@@ -303,14 +303,18 @@ export interface ChangeBranch {
     approvals?: number;
 }
 
-/** A request to change the schemas of many graphs. */
+/** A request to change many graphs. It has either `schema` or `files`. */
 export interface ChangeGraphs {
     /** A pattern of names, in which `*` stands for any characters */
     graphs: string;
     /** The text of a .pg file */
-    schema: string;
+    schema?: string;
     /** The file name in error messages */
     file?: string;
+    /** The texts of a directory by relative path, such as `001_shop.pg`, `002_fill.cypher` and `checks/priced.cypher`; at most 2,000 files and 2 MiB */
+    files?: Record<string, string>;
+    /** The branch of each graph. Default: `main`. */
+    on?: string;
     /** For a plan, `next` of the previous page */
     after?: string;
 }
@@ -1158,7 +1162,7 @@ export interface GraphPage {
     silentCells?: string[];
 }
 
-/** The graphs with the same plan. Without steps and refusals, they have the schema already. */
+/** The graphs with the same plan. Without steps and refusals, they are up to date. */
 export interface GraphPlan {
     steps: string[];
     refusals: Violation[];
@@ -2589,7 +2593,7 @@ export interface ReviewEffect {
     objection?: string;
     /** How the merge changes the schema */
     schema: SchemaChange[];
-    /** How the merge changes what later imports do, one sentence for each change */
+    /** How the merge changes what later imports or migrations do, one sentence for each change */
     datasets: string[];
     /** Names of the graph's queries that run now, and would fail after the merge */
     brokenQueries: string[];

@@ -144,7 +144,7 @@ function OperationRow({ operation, open }: { operation: Operation; open: boolean
             )}
             {report && (
                 <p>
-                    {plural(report.changed, "graph")} changed, {count(report.unchanged)} had the schema already,{" "}
+                    {plural(report.changed, "graph")} changed, {count(report.unchanged)} already up to date,{" "}
                     {count(report.failed)} failed.
                 </p>
             )}

@@ -24,6 +24,7 @@ import dev.hedgerow.cli.analytics.AnalyzeCommand;
 import dev.hedgerow.cli.automation.LockCommands;
 import dev.hedgerow.cli.automation.ScheduleCommands;
 import dev.hedgerow.cli.automation.WebhookCommands;
+import dev.hedgerow.cli.command.ApplyCommand;
 import dev.hedgerow.cli.command.BranchCommands;
 import dev.hedgerow.cli.command.CheckCommands;
 import dev.hedgerow.cli.command.CompletionCommands;
@@ -110,6 +111,7 @@ final class CommandTree {
     private static Object holder(String name, Options options, Session session, CommandLine root) {
         return switch (name) {
             case "analyze" -> new AnalyzeCommand(session);
+            case "apply" -> new ApplyCommand(session);
             case "audit" -> new AuditCommand(session);
             case "login", "logout" -> new LoginCommands(session);
             case "oidc" -> new OidcCommands();

@@ -478,7 +478,7 @@ class CommandsTest {
 
         assertThat(out())
                 .contains("2 graphs:", "  add A.b: I32?", "  in cust/1, cust/2")
-                .contains("1 graph cannot be migrated to this schema:", "  A.a: it is gone");
+                .contains("1 graph cannot be migrated:", "  A.a: it is gone");
         assertThat(run("schema", "plan", "cust/*@dev", schema.toString())).isEqualTo(2);
     }
 

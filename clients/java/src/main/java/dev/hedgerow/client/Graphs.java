@@ -131,7 +131,12 @@ public final class Graphs {
         do {
             var page =
                     new Schema.ChangeGraphs(
-                            requested.graphs(), requested.schema(), requested.file(), after);
+                            requested.graphs(),
+                            requested.schema(),
+                            requested.file(),
+                            requested.files(),
+                            requested.on(),
+                            after);
             Schema.GraphPlans plans = transport.call(SchemaEndpoints.PLAN_SCHEMAS, page);
             plans.plans().forEach(groups::add);
             count += plans.plans().stream().mapToLong(plan -> plan.graphs().size()).sum();

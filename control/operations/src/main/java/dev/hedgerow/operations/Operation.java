@@ -30,7 +30,11 @@ public record Operation(
 
     /** The result as JSON, if the operation succeeded and has one. */
     public Optional<String> output() {
-        return status instanceof Status.Succeeded succeeded ? succeeded.output() : Optional.empty();
+        return switch (status) {
+            case Status.Succeeded succeeded -> succeeded.output();
+            case Status.Failed failed -> failed.output();
+            default -> Optional.empty();
+        };
     }
 
     /** The reason why the operation or its latest attempt failed. */

@@ -22,7 +22,9 @@ import dev.hedgerow.store.KeyRange;
 import dev.hedgerow.store.Reader;
 import dev.hedgerow.store.Store;
 import dev.hedgerow.store.Transaction;
+import java.io.ByteArrayOutputStream;
 import java.time.Duration;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
@@ -321,6 +323,32 @@ public final class Operations {
     /** The keys that {@link #erase} changes, for {@link Store.Versions#purge}. */
     public static KeyRange keys() {
         return KeyRange.all(Keys.SPACE);
+    }
+
+    /**
+     * Stores what is too large or too private for the request, in the transaction that enqueues the
+     * operation. It is deleted with the operation, and {@link #retry} does not copy it.
+     *
+     * @param input a record of at most 5 MiB as JSON
+     */
+    public void putInput(Transaction transaction, OperationId id, Object input) {
+        byte[] json = Json.bytes(input);
+        Limits.range("size of the input in bytes", json.length, 0, Limits.INPUT_BYTES_MAX);
+        for (int at = 0; at < json.length; at += Limits.INPUT_PART_BYTES) {
+            transaction.put(
+                    Keys.input(id, at),
+                    Arrays.copyOfRange(
+                            json, at, Math.min(json.length, at + Limits.INPUT_PART_BYTES)));
+        }
+    }
+
+    /** Reads what {@link #putInput} has stored. */
+    public <T> T input(OperationId id, Class<T> type) {
+        return read(reader -> {
+            var json = new ByteArrayOutputStream();
+            reader.stream(Keys.input(id)).forEach(part -> json.writeBytes(part.value()));
+            return Json.read("input of " + id, json.toByteArray(), type);
+        });
     }
 
     /** The request of the operation; empty if it has another type. */

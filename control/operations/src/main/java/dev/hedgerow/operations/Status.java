@@ -51,7 +51,14 @@ public sealed interface Status {
         }
     }
 
-    record Failed(Instant at, OperationError fault) implements Ended {
+    /**
+     * @param output JSON, if the last attempt had set a result before it failed
+     */
+    record Failed(Instant at, OperationError fault, Optional<String> output) implements Ended {
+        public Failed(Instant at, OperationError fault) {
+            this(at, fault, Optional.empty());
+        }
+
         @Override
         public State state() {
             return State.FAILED;

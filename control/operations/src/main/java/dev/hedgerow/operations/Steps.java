@@ -47,6 +47,6 @@ public interface Steps {
     /** Receives the progress of the current step. */
     Progress progress();
 
-    /** Sets the result of the operation. The last call wins. */
+    /** Sets the result of the operation, which it keeps if it then fails. The last call wins. */
     void output(Object output);
 }

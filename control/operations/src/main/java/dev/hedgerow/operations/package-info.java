@@ -18,6 +18,7 @@
  *  (1, operation)                            the record, JSON, "v": 1
  *  (2, operation, 0, number)                 an event, JSON
  *  (2, operation, 1)                         the latest progress, JSON
+ *  (2, operation, 2, offset)                 a part of its input, JSON
  *  (3, operation, step)                      a recorded step with its result, JSON
  *  (4, target kind, id, mode, place, operation)   operations not ended yet; mode 0 exclusive, 1 shared
  *  (5, target kind, id, place, operation)    all operations of the target

@@ -326,6 +326,32 @@ public final class Cypher {
                                         .types(vocabulary));
     }
 
+    /**
+     * Whether a statement runs completely inside its transaction. Commands, batches, {@code
+     * EXPLAIN}, {@code PROFILE} and {@code USE} do not count.
+     *
+     * @throws dev.hedgerow.kernel.HedgerowException those of {@link #prepare}
+     */
+    public boolean isTransactional(
+            String text, GraphVocabulary vocabulary, ResourceAccount account) {
+        Deadline deadline = environment.clock().deadline(PREPARATION);
+        Parsed parsed = parse(text, Language.CYPHER, vocabulary, deadline, account);
+        if (parsed.statement instanceof Definition
+                || parsed.mode != QueryMode.RUN
+                || !parsed.source.databases().isEmpty()) {
+            return false;
+        }
+        Query query = parsed.statement.query();
+        var analysis =
+                budgeted(
+                        text,
+                        deadline,
+                        account,
+                        budget -> QueryAnalyzer.check(query, vocabulary, procedures, budget));
+        return analysis.batches().isEmpty()
+                && Set.of(Procedure.Mode.READ, Procedure.Mode.WRITE).containsAll(analysis.calls());
+    }
+
     /** About the bytes of the parse tree of a query, and also those of its plan. */
     public static long planBytes(String text) {
         return Math.min(TREE_BYTES_MAX, (long) TREE_BYTES * text.length());

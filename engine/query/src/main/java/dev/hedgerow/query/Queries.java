@@ -46,6 +46,7 @@ import dev.hedgerow.query.embedding.EmbedOperation;
 import dev.hedgerow.query.embedding.EmbeddingQueue;
 import dev.hedgerow.query.embedding.StoppableAccount;
 import dev.hedgerow.schema.Schema;
+import dev.hedgerow.schema.Schemas;
 import dev.hedgerow.search.SearchIndexes;
 import dev.hedgerow.store.Store;
 import java.nio.file.Path;
@@ -395,6 +396,17 @@ public final class Queries {
      */
     public PreparedQuery prepare(Graph graph, ViewAddress at, QueryRequest request) {
         return executor.prepare(graph, at, request);
+    }
+
+    /**
+     * {@link Cypher#isTransactional} for any labels and properties, charged to the current account.
+     */
+    public boolean isTransactional(String cypher) {
+        return executor.cypher()
+                .isTransactional(
+                        cypher,
+                        SchemaValues.vocabulary(Schemas.open(List.of())),
+                        ResourceAccount.current());
     }
 
     /** The names of the parameters in a Cypher text, in their order. */

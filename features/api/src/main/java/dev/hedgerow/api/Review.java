@@ -224,7 +224,8 @@ public record Review(
      *     indexes it changes
      * @param objection why the protection of {@code into} does not let the caller merge
      * @param schema how the merge changes the schema
-     * @param datasets how the merge changes what later imports do, one sentence for each change
+     * @param datasets how the merge changes what later imports or migrations do, one sentence for
+     *     each change
      * @param brokenQueries names of the graph's queries that run now, and would fail after the
      *     merge
      * @param otherBranches the first 100 branches besides {@code from}, live or deleted, whose

@@ -110,7 +110,7 @@ public record Schema(
             boolean complete) {}
 
     /**
-     * The graphs with the same plan. Without steps and refusals, they have the schema already.
+     * The graphs with the same plan. Without steps and refusals, they are up to date.
      *
      * @param brokenQueries the stored queries that no longer work after it. Absent: none.
      * @param graphs their names
@@ -155,7 +155,7 @@ public record Schema(
     /**
      * The output of an operation that migrated many graphs.
      *
-     * @param unchanged the number of graphs that had the schema already
+     * @param unchanged the number of graphs that were up to date
      * @param failures by reason
      */
     public record Report(long changed, long unchanged, long failed, List<FailedGraphs> failures) {}
@@ -218,17 +218,22 @@ public record Schema(
     public record NewRelationship(String name, String from, String to) {}
 
     /**
-     * A request to change the schemas of many graphs.
+     * A request to change many graphs. It has either {@code schema} or {@code files}.
      *
      * @param graphs a pattern of names, in which {@code *} stands for any characters
      * @param schema the text of a .pg file
      * @param file the file name in error messages
+     * @param files the texts of a directory by relative path, such as {@code 001_shop.pg}, {@code
+     *     002_fill.cypher} and {@code checks/priced.cypher}; at most 2,000 files and 2 MiB
+     * @param on the branch of each graph. Default: {@code main}.
      * @param after for a plan, {@code next} of the previous page
      */
     public record ChangeGraphs(
             @Constraint(max = 100, examples = "cust/*") String graphs,
-            String schema,
+            Optional<String> schema,
             Optional<String> file,
+            Optional<Map<String, String>> files,
+            Optional<String> on,
             Optional<String> after) {
         public String source() {
             return file.filter(name -> !name.isEmpty()).orElse("schema");

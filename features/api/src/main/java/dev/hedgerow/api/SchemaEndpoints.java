@@ -38,8 +38,8 @@ public interface SchemaEndpoints {
                     .withStatus(202, 200);
 
     /**
-     * Plans the migration of the main branches of many graphs, a page at a time, and groups them by
-     * plan. Changes nothing.
+     * Plans a schema or a directory of migrations for many graphs, a page at a time, and groups
+     * them by plan. Changes nothing.
      */
     Endpoint<Schema.ChangeGraphs, Schema.GraphPlans> PLAN_SCHEMAS =
             Endpoint.post("/v1/schema/plan", Schema.ChangeGraphs.class, Schema.GraphPlans.class)
@@ -47,10 +47,10 @@ public interface SchemaEndpoints {
                     .at(Site.ALL_CELLS);
 
     /**
-     * Migrates the main branches of all graphs whose names match, one after the other, as one
-     * operation. A graph that cannot be migrated does not stop the others. The output of the
-     * operation has the numbers of graphs, and the failures by reason. After a cancellation, a
-     * further request continues with the remaining graphs.
+     * Applies a schema, or a directory of migrations and stored queries, to all graphs whose names
+     * match, as one operation. Each graph gets each migration once. A graph that cannot be migrated
+     * does not stop the others, but the operation then fails. Its output has the numbers of graphs,
+     * and the failures by reason. After a failure or a cancellation, the same request continues.
      */
     Endpoint<Schema.ChangeGraphs, Operation> APPLY_SCHEMAS =
             Endpoint.post("/v1/schema/apply", Schema.ChangeGraphs.class, Operation.class)

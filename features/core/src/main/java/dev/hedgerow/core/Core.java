@@ -10,6 +10,7 @@ import dev.hedgerow.core.access.Principal;
 import dev.hedgerow.core.access.Privilege;
 import dev.hedgerow.core.access.Quotas;
 import dev.hedgerow.core.access.SignIns;
+import dev.hedgerow.core.apply.ApplyResource;
 import dev.hedgerow.core.branch.BranchExpiry;
 import dev.hedgerow.core.branch.BranchResource;
 import dev.hedgerow.core.branch.CommitResource;
@@ -33,6 +34,7 @@ import dev.hedgerow.core.route.Route;
 import dev.hedgerow.core.row.LoadResource;
 import dev.hedgerow.core.row.RowResource;
 import dev.hedgerow.core.stored.StoredQueryResource;
+import dev.hedgerow.database.host.ApplyToGraphs;
 import dev.hedgerow.database.host.Engine;
 import dev.hedgerow.database.host.LeasedTransactions;
 import dev.hedgerow.egress.Egress;
@@ -70,6 +72,7 @@ public final class Core {
     private final Actions actions;
     private final GraphResource catalog;
     private final SchemaResource schemas;
+    private final ApplyResource apply;
     private final BranchResource branches;
     private final CommitResource commits;
     private final RowResource rows;
@@ -113,7 +116,7 @@ public final class Core {
         actions = new Actions(engine, authorizer);
         operationResource = new OperationResource(engine, authorizer, once);
         catalog = new GraphResource(engine, authorizer, once, operationResource);
-        schemas = new SchemaResource(engine, authorizer, once, catalog, operationResource);
+        schemas = new SchemaResource(engine, authorizer, once, operationResource);
         branches = new BranchResource(engine, authorizer, once, quotas);
         actions.add(BranchExpiry.KIND, branches.expiry(), this::expiry);
         commits = new CommitResource(engine, authorizer, once);
@@ -129,6 +132,9 @@ public final class Core {
                         branches,
                         transactions,
                         () -> cluster.map(_ -> new Ids(environment).body()));
+        apply =
+                new ApplyResource(
+                        engine, authorizer, databases, catalog, schemas, operationResource);
         cypher = new CypherResource(engine, authorizer, databases, staleness, transactions);
 
         storage =
@@ -239,6 +245,11 @@ public final class Core {
         return schemas;
     }
 
+    /** The operation that changes the matching graphs of this cell. */
+    public ApplyToGraphs applyToGraphs() {
+        return apply.operationType();
+    }
+
     public BranchResource branches() {
         return branches;
     }
@@ -288,6 +299,7 @@ public final class Core {
                 Stream.of(
                         catalog.routes(),
                         schemas.routes(),
+                        apply.routes(),
                         branches.routes(),
                         new TagResource(authorizer, once).routes(),
                         commits.routes(),

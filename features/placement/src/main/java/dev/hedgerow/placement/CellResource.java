@@ -27,7 +27,6 @@ import dev.hedgerow.core.route.Call;
 import dev.hedgerow.core.route.IdempotentExecutor;
 import dev.hedgerow.core.route.ResponseFormats;
 import dev.hedgerow.core.route.Route;
-import dev.hedgerow.database.host.ApplySchemaToGraphs;
 import dev.hedgerow.fleet.Fleet;
 import dev.hedgerow.kernel.GraphId;
 import dev.hedgerow.kernel.OperationId;
@@ -72,8 +71,7 @@ final class CellResource {
                         drain,
                         rebalance,
                         maintainer,
-                        new FleetMigration(
-                                core, new ApplySchemaToGraphs(core.store(), core.graphs())));
+                        new FleetMigration(core, core.applyToGraphs()));
     }
 
     List<OperationType<?>> operationTypes() {

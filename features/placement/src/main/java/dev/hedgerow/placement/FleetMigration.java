@@ -7,9 +7,10 @@ import dev.hedgerow.cells.FanOut;
 import dev.hedgerow.cells.Placement;
 import dev.hedgerow.core.Core;
 import dev.hedgerow.core.catalog.GraphLocator;
-import dev.hedgerow.database.host.ApplySchemaToGraphs;
-import dev.hedgerow.database.host.ApplySchemaToGraphs.Report;
-import dev.hedgerow.database.host.ApplySchemaToGraphs.Request;
+import dev.hedgerow.core.operation.ApplyInput;
+import dev.hedgerow.database.host.ApplyToGraphs;
+import dev.hedgerow.database.host.ApplyToGraphs.Report;
+import dev.hedgerow.database.host.ApplyToGraphs.Request;
 import dev.hedgerow.database.host.FailedGraphs;
 import dev.hedgerow.kernel.Failure;
 import dev.hedgerow.kernel.HedgerowException;
@@ -18,6 +19,7 @@ import dev.hedgerow.operations.Operation;
 import dev.hedgerow.operations.OperationType;
 import dev.hedgerow.operations.Operations;
 import dev.hedgerow.operations.Origin;
+import dev.hedgerow.operations.RetryPolicy;
 import dev.hedgerow.operations.Steps;
 import dev.hedgerow.operations.Target;
 import java.time.Duration;
@@ -28,9 +30,9 @@ import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /**
- * {@link ApplySchemaToGraphs} for all cells. The operation of the control cell migrates its own
- * graphs, and starts a child in each other cell that has some. A graph that moves meanwhile can
- * escape all of them, so the report names it.
+ * {@link ApplyToGraphs} for all cells. The operation of the control cell migrates its own graphs,
+ * and starts a child in each other cell that has some. A graph that moves meanwhile can escape all
+ * of them, so the report names it.
  */
 final class FleetMigration implements OperationType<Request> {
     private static final Method<Start, OperationId> START =
@@ -42,9 +44,9 @@ final class FleetMigration implements OperationType<Request> {
     private static final Duration POLL = Duration.ofSeconds(1);
     private final Core core;
     private final CellLink link;
-    private final ApplySchemaToGraphs local;
+    private final ApplyToGraphs local;
 
-    private record Start(Request request, String actor, OperationId parent) {}
+    private record Start(Request request, ApplyInput input, String actor, OperationId parent) {}
 
     private record Outcome(boolean ended, Optional<Report> report) {}
 
@@ -53,7 +55,7 @@ final class FleetMigration implements OperationType<Request> {
      */
     record Survey(List<Integer> cells, long millis) {}
 
-    FleetMigration(Core core, ApplySchemaToGraphs local) {
+    FleetMigration(Core core, ApplyToGraphs local) {
         this.core = core;
         this.link = core.cells().link();
         this.local = local;
@@ -61,11 +63,17 @@ final class FleetMigration implements OperationType<Request> {
         link.serve(
                 START,
                 start ->
-                        operations.enqueue(
-                                local,
-                                start.request(),
-                                Origin.of(start.actor(), start.request().tenant())
-                                        .withIdempotencyKey("child of " + start.parent())));
+                        core.store()
+                                .transact(tx -> {
+                                    Origin origin =
+                                            Origin.of(start.actor(), start.request().tenant())
+                                                    .withIdempotencyKey(
+                                                            "child of " + start.parent());
+                                    OperationId child =
+                                            operations.enqueue(tx, local, start.request(), origin);
+                                    operations.putInput(tx, child, start.input());
+                                    return child;
+                                }));
         link.serve(
                 AWAIT,
                 id -> {
@@ -101,6 +109,11 @@ final class FleetMigration implements OperationType<Request> {
         return local.deadline();
     }
 
+    @Override
+    public RetryPolicy retry() {
+        return local.retry();
+    }
+
     private Stream<Placement> matching(Request request) {
         return GraphLocator.matching(core.cells().directory(), request.tenant(), request.pattern());
     }
@@ -112,7 +125,12 @@ final class FleetMigration implements OperationType<Request> {
             return;
         }
         Survey survey = steps.run("find cells", Survey.class, () -> survey(request));
-        var start = new Start(request, steps.origin().actor(), steps.id());
+        var start =
+                new Start(
+                        request,
+                        core.operations().input(steps.id(), ApplyInput.class),
+                        steps.origin().actor(),
+                        steps.id());
         var children =
                 FanOut.ask(
                         core.environment().threads(),
@@ -151,8 +169,8 @@ final class FleetMigration implements OperationType<Request> {
                         row ->
                                 row.state() == Placement.State.MOVING
                                         || (row.epoch() > 1 && row.changed() > survey.millis()),
-                        "It has moved meanwhile, and may have the old schema: apply it again"));
-        steps.output(ApplySchemaToGraphs.sum(reports));
+                        "It has moved meanwhile, and may not be migrated: apply it again"));
+        ApplyToGraphs.end(ApplyToGraphs.sum(reports), steps);
     }
 
     private Survey survey(Request request) {

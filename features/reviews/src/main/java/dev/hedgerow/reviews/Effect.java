@@ -21,7 +21,7 @@ import java.util.Map;
  * @param changedChecks the names of checks that the merge adds, alters or removes, or whose names
  *     or search indexes it changes
  * @param schema how the merge changes the schema
- * @param datasets how it changes what later imports do
+ * @param datasets how it changes what later imports or migrations do
  * @param brokenQueries the names of the graph's queries that run now and would fail afterwards
  * @param changes the digest of the changed rows, their captions and the schema steps; empty if it
  *     {@link #isRefused}

@@ -70,7 +70,7 @@ public record Dataset(String name, List<Table> tables) {
     }
 
     /**
-     * How a merge changes what later imports do.
+     * How a merge changes what later imports or migrations do.
      *
      * @param isRoutine whether the baseline only changes as the visible rows do, and covers no
      *     manual edit

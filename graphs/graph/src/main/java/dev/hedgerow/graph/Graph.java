@@ -23,6 +23,7 @@ import dev.hedgerow.graph.storage.BranchRecord;
 import dev.hedgerow.graph.storage.BranchSnapshot;
 import dev.hedgerow.graph.storage.GraphContext;
 import dev.hedgerow.graph.storage.GraphKeys;
+import dev.hedgerow.graph.storage.MigrationRecords;
 import dev.hedgerow.graph.storage.ResolvedView;
 import dev.hedgerow.graph.storage.RetainedBranches;
 import dev.hedgerow.graph.write.UpdateBatch;
@@ -184,9 +185,30 @@ public final class Graph {
         indexBackfill.clear(branch, dropped);
     }
 
-    /** The rules with index entries that the first schema version has and the second lacks. */
-    public List<SchemaMigrationResult.Dropped> droppedRules(int before, int after) {
-        return before == after ? List.of() : SchemaMigration.dropped(schema(before), schema(after));
+    /**
+     * The rules with index entries that the last schema change of a branch has dropped; none while
+     * another is pending.
+     */
+    public List<SchemaMigrationResult.Dropped> droppedRules(String branch) {
+        return schemas.lastDropped(branch);
+    }
+
+    /** The migrations that a branch has had, ordered by number. */
+    public List<Migration> migrations(String branch) {
+        return new MigrationRecords(graphContext, branch).list();
+    }
+
+    /**
+     * Runs a migration, and records it in the same commit. If it changes nothing, the record is a
+     * commit of its own.
+     *
+     * @param earlier the {@link #migrations} that the branch must still have at the commit
+     * @param work makes at most one commit, to this branch and on this thread
+     * @throws dev.hedgerow.kernel.HedgerowException WRONG_STATE if the branch has other migrations
+     */
+    public void migrate(
+            String branch, List<Migration> earlier, Migration next, String actor, Runnable work) {
+        new MigrationRecords(graphContext, branch).run(earlier, next, actor, work);
     }
 
     /**

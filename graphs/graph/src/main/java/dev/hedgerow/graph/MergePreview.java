@@ -21,7 +21,8 @@ import java.util.function.Predicate;
  * @param schema the schema after the merge; a new version if both branches changed it
  * @param describedSteps how that differs from the target's current schema, by the numbers of types
  *     and properties
- * @param datasets with visible changes, how the merge changes what later imports do, in sentences
+ * @param datasets with visible changes, how the merge changes what later imports or migrations do,
+ *     in sentences
  * @param counts the changes without a conflict
  * @param recreated those of the {@linkplain Page#isVisible visible} changes that are {@linkplain
  *     Change#isRecreated recreated} entities

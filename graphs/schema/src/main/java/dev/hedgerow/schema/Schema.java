@@ -40,6 +40,12 @@ public final class Schema implements HeapSize {
     /** The hidden type for the baselines of datasets. */
     public static final NodeType BASELINE = SystemTypes.BASELINE;
 
+    /** The hidden type for the records of applied migrations. */
+    public static final NodeType MIGRATION = SystemTypes.MIGRATION;
+
+    /** The types that no request can name, in the order of their numbers. */
+    public static final List<NodeType> HIDDEN = List.of(MIGRATION, BASELINE, DATASET);
+
     private final int version;
     private final int nextNumber;
     private final List<InterfaceType> interfaces;
@@ -131,8 +137,7 @@ public final class Schema implements HeapSize {
         this.nextNumber = nextNumber;
         this.interfaces = List.copyOf(interfaces);
         this.nodes = List.copyOf(nodes);
-        byNumber.put(BASELINE.number(), BASELINE);
-        byNumber.put(DATASET.number(), DATASET);
+        HIDDEN.forEach(type -> byNumber.put(type.number(), type));
         enter(SystemTypes.QUERY);
         nodes.forEach(this::enter);
         this.edges = named(edges);
@@ -333,7 +338,10 @@ public final class Schema implements HeapSize {
 
     /** Whether the type with this name belongs to the system. */
     public static boolean isSystem(String type) {
-        return type.equals(QUERIES) || type.equals(DATASET.name()) || type.equals(BASELINE.name());
+        return type.equals(QUERIES)
+                || type.equals(DATASET.name())
+                || type.equals(BASELINE.name())
+                || type.equals(MIGRATION.name());
     }
 
     public Optional<NodeType> node(String name) {

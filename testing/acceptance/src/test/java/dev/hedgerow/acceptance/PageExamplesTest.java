@@ -199,6 +199,15 @@ final class PageExamplesTest {
         assertThat(PageExamples.run(node, folder, examples)).isEmpty();
     }
 
+    @Test
+    @LongTier
+    void pageAboutMigrationsWorksAsWritten() throws IOException {
+        List<Example> examples = examples("docs/how-to/operations/migrations.md");
+
+        assertThat(examples).hasSizeGreaterThan(10);
+        assertThat(PageExamples.run(node, folder, examples)).isEmpty();
+    }
+
     /** A reader can begin with any of these guides, on an empty server. */
     @ParameterizedTest
     @ValueSource(

@@ -187,7 +187,7 @@ public final class OperationCommands implements PlainCommand.Group {
 
     /** The result of an operation that migrated many graphs. */
     private static Optional<Schema.Report> report(Operation operation) {
-        return operation.kind().equals("apply-schema-to-graphs") && operation.output() != null
+        return operation.kind().equals("apply-to-graphs") && operation.output() != null
                 ? Optional.of(
                         JsonOutput.MAPPER.convertValue(operation.output(), Schema.Report.class))
                 : Optional.empty();
@@ -203,9 +203,8 @@ public final class OperationCommands implements PlainCommand.Group {
         if (!session.json()) {
             OperationOutputs.print(session.terminal(), ended);
         }
-        boolean complete =
-                report(ended).map(report -> SchemaCommands.report(session, report)).orElse(true);
-        return complete ? exitCode(ended) : Failure.SCHEMA_INVALID.kind().exitCode();
+        report(ended).ifPresent(report -> SchemaCommands.report(session, report));
+        return exitCode(ended);
     }
 
     private static String took(Operation operation) {

@@ -113,7 +113,7 @@ public final class SchemaCommands {
             throws IOException {
         SchemaFile schema = SchemaFile.read(InputFiles.schema(file, option), erases);
         if (isPattern(graphAddress)) {
-            return planGraphs(graphAddress, schema);
+            return planGraphs(ofGraphs(graphAddress, schema));
         }
         Schema.ChangeSchema requested = wanted(graphAddress, schema, Optional.empty());
         Schema.Plan plan = session.node().graph(graphAddress.graph()).planSchema(requested);
@@ -141,7 +141,7 @@ public final class SchemaCommands {
             throws IOException {
         SchemaFile schema = SchemaFile.read(InputFiles.schema(file, option), erases);
         return isPattern(graphAddress)
-                ? applyToGraphs(graphAddress, schema, yes, noWait)
+                ? applyToGraphs(ofGraphs(graphAddress, schema), yes, noWait)
                 : apply(graphAddress, schema, yes, noWait);
     }
 
@@ -219,11 +219,16 @@ public final class SchemaCommands {
             throw UsageErrors.of("--allow-data-loss is for one graph: name it without a pattern");
         }
         return new Schema.ChangeGraphs(
-                graphAddress.graph(), file.text(), Optional.of(file.name()), Optional.empty());
+                graphAddress.graph(),
+                Optional.of(file.text()),
+                Optional.of(file.name()),
+                Optional.empty(),
+                Optional.empty(),
+                Optional.empty());
     }
 
-    private int planGraphs(GraphAddress graphAddress, SchemaFile file) {
-        List<Schema.GraphPlan> plans = plans(graphAddress, file);
+    int planGraphs(Schema.ChangeGraphs change) {
+        List<Schema.GraphPlan> plans = plans(change);
         int shown =
                 session.answer(
                         new Schema.GraphPlans(plans, Optional.empty()),
@@ -232,14 +237,14 @@ public final class SchemaCommands {
         return refused ? Failure.SCHEMA_INVALID.kind().exitCode() : shown;
     }
 
-    private List<Schema.GraphPlan> plans(GraphAddress graphAddress, SchemaFile file) {
+    private List<Schema.GraphPlan> plans(Schema.ChangeGraphs change) {
         List<Schema.GraphPlan> plans;
         try (var progressBar = new ProgressBar(session.terminal(), session.environment().clock())) {
             plans =
                     session.node()
                             .graphs()
                             .planSchema(
-                                    ofGraphs(graphAddress, file),
+                                    change,
                                     count ->
                                             progressBar.show(
                                                     "planning",
@@ -249,8 +254,7 @@ public final class SchemaCommands {
         }
         if (plans.isEmpty()) {
             throw HedgerowException.of(
-                    Failure.GRAPH_NOT_FOUND,
-                    "No graph matches '%s'".formatted(graphAddress.graph()));
+                    Failure.GRAPH_NOT_FOUND, "No graph matches '%s'".formatted(change.graphs()));
         }
         return plans;
     }
@@ -258,7 +262,7 @@ public final class SchemaCommands {
     private void print(Schema.GraphPlan plan) {
         String graphs = TextFormat.plural(plan.graphs().size(), "graph");
         if (!plan.refusals().isEmpty()) {
-            session.print("%s cannot be migrated to this schema:".formatted(graphs));
+            session.print("%s cannot be migrated:".formatted(graphs));
             plan.refusals().forEach(refusal -> session.print("  " + refusal));
         } else if (plan.steps().isEmpty()) {
             session.print("%s: nothing to do".formatted(graphs));
@@ -277,17 +281,15 @@ public final class SchemaCommands {
                 : first;
     }
 
-    private int applyToGraphs(
-            GraphAddress graphAddress, SchemaFile file, boolean yes, boolean noWait)
-            throws IOException {
+    int applyToGraphs(Schema.ChangeGraphs change, boolean yes, boolean noWait) throws IOException {
         if (!yes) {
-            List<Schema.GraphPlan> plans = plans(graphAddress, file);
+            List<Schema.GraphPlan> plans = plans(change);
             if (plans.stream().anyMatch(plan -> changes(plan.steps(), plan.refusals()))
                     && !Confirmation.toApply(session, () -> plans.forEach(this::print))) {
                 return 1;
             }
         }
-        Operation begun = session.node().graphs().applySchema(ofGraphs(graphAddress, file));
+        Operation begun = session.node().graphs().applySchema(change);
         if (noWait) {
             return session.answer(
                     begun, o -> session.print("Started %s %s".formatted(o.kind(), o.id())));
@@ -302,11 +304,11 @@ public final class SchemaCommands {
         return OperationCommands.watch(session, begun.id());
     }
 
-    /** Prints the result of a migration of many graphs. Returns whether all were migrated. */
-    static boolean report(Session session, Schema.Report report) {
+    /** Prints the result of a migration of many graphs. */
+    static void report(Session session, Schema.Report report) {
         if (!session.json()) {
             session.print(
-                    "%s changed, %s had the schema already, %s failed"
+                    "%s changed, %s already up to date, %s failed"
                             .formatted(
                                     TextFormat.plural(report.changed(), "graph"),
                                     TextFormat.count(report.unchanged()),
@@ -320,7 +322,6 @@ public final class SchemaCommands {
                 session.print("  in " + names(failed.graphs(), failed.count()));
             }
         }
-        return report.failed() == 0;
     }
 
     private int apply(GraphAddress graphAddress, SchemaFile file, boolean yes, boolean noWait)

@@ -27,7 +27,7 @@ public final class HelpLayout {
                     new Section(
                             "Graphs and data",
                             "graph schema load export backup",
-                            "mutate update dataset erase"),
+                            "apply mutate update dataset erase"),
                     new Section(
                             "Queries", "query shell search show", "find stored analyze queries"),
                     new Section(

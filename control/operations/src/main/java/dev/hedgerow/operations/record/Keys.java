@@ -34,6 +34,7 @@ public final class Keys {
 
     private static final int EVENT = 0;
     private static final int PROGRESS = 1;
+    private static final int INPUT = 2;
 
     private Keys() {}
 
@@ -64,6 +65,14 @@ public final class Keys {
 
     public static Key progress(OperationId id) {
         return SPACE.key(NEWS, id.value(), PROGRESS);
+    }
+
+    public static Key input(OperationId id, int offset) {
+        return SPACE.key(NEWS, id.value(), INPUT, offset);
+    }
+
+    public static KeyRange input(OperationId id) {
+        return below(NEWS, id.value(), INPUT);
     }
 
     public static Key step(OperationId id, String name) {

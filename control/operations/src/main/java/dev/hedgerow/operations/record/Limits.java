@@ -9,6 +9,8 @@ public final class Limits {
     public static final int KIND_CHARS_MAX = 64;
     public static final int NAME_CHARS_MAX = 255;
     public static final int REQUEST_CHARS_MAX = 64 * 1024;
+    public static final int INPUT_BYTES_MAX = 5 << 20;
+    public static final int INPUT_PART_BYTES = 512 << 10;
     public static final int RESULT_CHARS_MAX = 256 * 1024;
     public static final int SENTENCE_CHARS_MAX = 2000;
     static final int TARGETS_MAX = 64;

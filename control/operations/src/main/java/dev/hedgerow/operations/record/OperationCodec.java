@@ -111,6 +111,7 @@ public final class OperationCodec {
             case Status.Failed failed -> {
                 row.put("at", failed.at().toString());
                 fault(row.putObject("fault"), failed.fault());
+                failed.output().ifPresent(output -> row.put("output", output));
             }
             case Status.Cancelled cancelled -> row.put("at", cancelled.at().toString());
             case Status.Expired expired -> row.put("at", expired.at().toString());
@@ -217,7 +218,11 @@ public final class OperationCodec {
             case SUCCEEDED ->
                     new Status.Succeeded(
                             instant(row, "at"), optional(row, "output", JsonNode::stringValue));
-            case FAILED -> new Status.Failed(instant(row, "at"), fault(member(row, "fault")));
+            case FAILED ->
+                    new Status.Failed(
+                            instant(row, "at"),
+                            fault(member(row, "fault")),
+                            optional(row, "output", JsonNode::stringValue));
             case CANCELLED -> new Status.Cancelled(instant(row, "at"));
             case EXPIRED -> new Status.Expired(instant(row, "at"));
         };

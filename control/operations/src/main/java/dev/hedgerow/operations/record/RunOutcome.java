@@ -13,8 +13,10 @@ public sealed interface RunOutcome {
 
     /**
      * @param again the delay before the next attempt; absent if there is none
+     * @param output JSON, which is kept if there is no further attempt
      */
-    record AttemptFailed(OperationError fault, Optional<Duration> again) implements RunOutcome {}
+    record AttemptFailed(OperationError fault, Optional<Duration> again, Optional<String> output)
+            implements RunOutcome {}
 
     record Cancelled() implements RunOutcome {}
 

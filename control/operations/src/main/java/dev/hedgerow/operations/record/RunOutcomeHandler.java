@@ -138,7 +138,7 @@ public final class RunOutcomeHandler {
             return end(
                     transaction,
                     running,
-                    new Status.Failed(now, operationError),
+                    new Status.Failed(now, operationError, attemptFailed.output()),
                     Records.Change.of(worker, Event.EventType.FAILED, operationError));
         }
         Operation waiting =

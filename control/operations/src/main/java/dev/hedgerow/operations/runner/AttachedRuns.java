@@ -121,6 +121,7 @@ public final class AttachedRuns {
             end(
                     new RunOutcome.AttemptFailed(
                             new OperationError(code, sentence, Map.of(), Optional.empty()),
+                            Optional.empty(),
                             Optional.empty()));
         }
 

@@ -186,7 +186,7 @@ public final class Worker implements Runnable {
                         ? Optional.of(
                                 retry.delay(attempt, operationsContext.environment().random()))
                         : Optional.empty();
-        return new RunOutcome.AttemptFailed(operationError, again);
+        return new RunOutcome.AttemptFailed(operationError, again, steps.output());
     }
 
     private static OperationError fault(Operation operation, WorkerSteps steps, Throwable cause) {

@@ -1,58 +1,55 @@
 package dev.hedgerow.database.host;
 
-import dev.hedgerow.graph.Branch;
 import dev.hedgerow.graph.Graph;
 import dev.hedgerow.graph.Graph.CatalogEntry;
 import dev.hedgerow.graph.Graphs;
-import dev.hedgerow.graph.SchemaMigrationResult;
 import dev.hedgerow.kernel.Failure;
 import dev.hedgerow.kernel.GraphId;
 import dev.hedgerow.kernel.HedgerowException;
 import dev.hedgerow.kernel.Violation;
 import dev.hedgerow.operations.OperationType;
+import dev.hedgerow.operations.RetryPolicy;
 import dev.hedgerow.operations.Steps;
 import dev.hedgerow.operations.Target;
 import dev.hedgerow.schema.Schema;
-import dev.hedgerow.schema.Schemas;
 import dev.hedgerow.store.Store;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
+import java.util.function.BiFunction;
 import java.util.stream.Collectors;
 
 /**
- * Operation that migrates the main branches of many graphs to one schema, one after the other. A
- * graph that cannot be migrated is reported, and the others continue.
+ * Operation that makes one {@link Change} to many graphs, one after the other. A graph that rejects
+ * it does not stop the others, but the operation then fails, and keeps its report.
  *
- * <p>The graphs are processed in pages of two recorded steps: the first lists them with their
- * schema versions, the second migrates them. After a crash the second step runs again, and
- * recognizes the graphs that it has migrated by their versions. So the number of steps and the size
- * of their results are bounded, and no graph is migrated twice or left out.
+ * <p>The graphs are processed in pages of two recorded steps: the first lists them and notes which
+ * need the change, the second makes it. After a crash the second step runs again, and the change
+ * skips what a graph has already. So the number of steps and the size of their results are bounded,
+ * and no graph is migrated twice or left out.
  */
-public final class ApplySchemaToGraphs implements OperationType<ApplySchemaToGraphs.Request> {
-    public static final String KIND = "apply-schema-to-graphs";
+public final class ApplyToGraphs implements OperationType<ApplyToGraphs.Request> {
+    public static final String KIND = "apply-to-graphs";
 
     /** The maximum number of graphs: 490 pages, because an operation has at most 1,000 steps. */
     private static final int GRAPHS_MAX = 490_000;
 
     private static final int PAGE = 1_000;
 
-    /** Instead of the version of a graph that could not be opened when it was listed. */
-    private static final int UNKNOWN = 0;
-
-    private final Store store;
+    private final BiFunction<Request, Steps, Change> changes;
     private final Graphs graphs;
     private final int pageSize;
 
-    public ApplySchemaToGraphs(Store store, Graphs graphs) {
-        this(store, graphs, PAGE);
+    public ApplyToGraphs(Graphs graphs, BiFunction<Request, Steps, Change> changes) {
+        this(graphs, changes, PAGE);
     }
 
     /**
      * @param pageSize the number of graphs in two steps
      */
-    ApplySchemaToGraphs(Store store, Graphs graphs, int pageSize) {
-        this.store = store;
+    ApplyToGraphs(Graphs graphs, BiFunction<Request, Steps, Change> changes, int pageSize) {
+        this.changes = changes;
         this.graphs = graphs;
         this.pageSize = pageSize;
     }
@@ -61,15 +58,22 @@ public final class ApplySchemaToGraphs implements OperationType<ApplySchemaToGra
      * The stored request.
      *
      * @param pattern of the names of the graphs
-     * @param administers whether the caller can change protected branches
      */
-    public record Request(String tenant, String pattern, String schema, boolean administers) {}
+    public record Request(String tenant, String pattern, String branch) {}
+
+    /** What one run of the operation does to each graph. Both methods throw to reject a graph. */
+    public interface Change {
+        boolean isPending(GraphId graph);
+
+        /** Makes the parts that the graph lacks, and returns whether there were any. */
+        boolean apply(GraphId graph);
+    }
 
     /**
      * The result.
      *
      * @param changed the number of migrated graphs
-     * @param unchanged the number of graphs that had the schema already
+     * @param unchanged the number of graphs that were up to date
      * @param failed the number of graphs that could not be migrated
      * @param failures by reason
      */
@@ -79,8 +83,8 @@ public final class ApplySchemaToGraphs implements OperationType<ApplySchemaToGra
         }
     }
 
-    /** A graph with its schema version before the migration. */
-    record ListedGraph(String id, int version) {}
+    /** A graph, and whether it needed the change before the operation reached it. */
+    record ListedGraph(String id, boolean wasPending) {}
 
     /**
      * A page of graphs.
@@ -117,13 +121,34 @@ public final class ApplySchemaToGraphs implements OperationType<ApplySchemaToGra
 
     @Override
     public void run(Request request, Steps steps) {
-        steps.output(migrateAll(request, steps));
+        end(migrateAll(request, steps), steps);
+    }
+
+    /** A statement that somebody has terminated must not start again by itself. */
+    @Override
+    public RetryPolicy retry() {
+        RetryPolicy usual = RetryPolicy.STANDARD;
+        return new RetryPolicy(
+                usual.attempts(), usual.first(), usual.max(), Set.of(Failure.CANCELLED));
+    }
+
+    /** Sets the output, and fails with WRONG_STATE if a graph was left behind. */
+    public static void end(Report report, Steps steps) {
+        steps.output(report);
+        if (report.failed() > 0) {
+            throw HedgerowException.of(
+                    Failure.WRONG_STATE,
+                    "Cannot migrate %,d of %,d graphs: the output lists them with the reasons"
+                            .formatted(
+                                    report.failed(),
+                                    report.failed() + report.changed() + report.unchanged()));
+        }
     }
 
     /** Migrates the graphs of this cell. */
     public Report migrateAll(Request request, Steps steps) {
         var pattern = new GraphPattern(request.pattern());
-        Schema schema = Schemas.parse("schema", request.schema());
+        Change change = changes.apply(request, steps);
         long total = steps.run("count", Long.class, () -> count(request.tenant(), pattern));
         if (total > GRAPHS_MAX) {
             throw HedgerowException.of(
@@ -142,13 +167,13 @@ public final class ApplySchemaToGraphs implements OperationType<ApplySchemaToGra
                     steps.run(
                             "list " + number,
                             GraphPage.class,
-                            () -> page(request.tenant(), pattern, after));
+                            () -> page(request, after, change, steps));
             long done = (number - 1L) * pageSize;
             Report report =
                     steps.run(
                             "change " + number,
                             Report.class,
-                            () -> migrate(page, request, schema, steps, done, total));
+                            () -> migrate(page, change, steps, done, total));
             changed += report.changed();
             unchanged += report.unchanged();
             report.failures().forEach(failures::add);
@@ -184,28 +209,26 @@ public final class ApplySchemaToGraphs implements OperationType<ApplySchemaToGra
         return count;
     }
 
-    private GraphPage page(String tenant, GraphPattern pattern, Optional<String> after) {
-        var found = pattern.find(graphs, tenant, after, pageSize);
-        var listed = found.stream().flatMap(entry -> listed(entry.id()).stream()).toList();
+    private GraphPage page(Request request, Optional<String> after, Change change, Steps steps) {
+        var found =
+                new GraphPattern(request.pattern()).find(graphs, request.tenant(), after, pageSize);
+        var listed = found.stream().map(entry -> listed(entry.id(), change, steps)).toList();
         return new GraphPage(
                 listed,
                 found.size() < pageSize ? Optional.empty() : Optional.of(found.getLast().name()));
     }
 
-    private Optional<ListedGraph> listed(GraphId id) {
+    private static ListedGraph listed(GraphId id, Change change, Steps steps) {
+        steps.progress().check();
         try {
-            return graphs.find(id)
-                    .map(entry ->
-                            new ListedGraph(
-                                    id.value(), graphs.open(entry).schema(Branch.MAIN).version()));
+            return new ListedGraph(id.value(), change.isPending(id));
         } catch (HedgerowException e) {
-            throwIfOfTheOperation(e);
-            return Optional.of(new ListedGraph(id.value(), UNKNOWN));
+            throwIfOfTheOperation(e, steps);
+            return new ListedGraph(id.value(), false);
         }
     }
 
-    private Report migrate(
-            GraphPage page, Request request, Schema schema, Steps steps, long done, long total) {
+    private Report migrate(GraphPage page, Change change, Steps steps, long done, long total) {
         long changed = 0;
         long unchanged = 0;
         var failures = new FailedGraphs.Groups();
@@ -215,19 +238,13 @@ public final class ApplySchemaToGraphs implements OperationType<ApplySchemaToGra
             Optional<CatalogEntry> entry = graphs.find(new GraphId(listed.id()));
             if (entry.isPresent()) {
                 try {
-                    Graph graph = graphs.open(entry.get());
-                    checkProtection(graph, request);
-                    int before =
-                            listed.version() == UNKNOWN
-                                    ? graph.schema(Branch.MAIN).version()
-                                    : listed.version();
-                    if (migrate(graph, before, schema, steps)) {
+                    if (change.apply(entry.get().id()) || listed.wasPending()) {
                         changed++;
                     } else {
                         unchanged++;
                     }
                 } catch (HedgerowException e) {
-                    throwIfOfTheOperation(e);
+                    throwIfOfTheOperation(e, steps);
                     String name = entry.get().name();
                     failures.add(new FailedGraphs(reason(e), 1, List.of(name)));
                 }
@@ -236,53 +253,49 @@ public final class ApplySchemaToGraphs implements OperationType<ApplySchemaToGra
         return report(changed, unchanged, failures);
     }
 
-    private static void checkProtection(Graph graph, Request request) {
-        Branch.Rules rules = graph.branch(Branch.MAIN).rules();
-        if (rules.approvals() > 0) {
-            throw HedgerowException.of(
-                    Failure.FORBIDDEN,
-                    "The branch main needs approvals: change the schema on another branch, and open a review of it");
-        }
-        if (!request.administers() && rules.isProtected()) {
-            throw HedgerowException.of(
-                    Failure.FORBIDDEN,
-                    "The branch main is protected: this needs the right to administer");
-        }
-    }
-
-    /** Returns whether this operation has migrated the graph, also in an earlier run. */
-    private boolean migrate(Graph graph, int before, Schema schema, Steps steps) {
-        SchemaMigrationResult result =
+    /**
+     * Migrates a branch to a schema, as at most one commit. The caller then calls {@link
+     * #settleIndexes}.
+     */
+    public static void changeSchema(
+            Store store, Graph graph, String branch, Schema schema, Steps steps) {
+        String actor = steps.origin().actor();
+        int version =
                 store.transact(tx ->
-                        graph.changeSchema(
-                                tx, Branch.MAIN, schema, Optional.empty(), steps.origin().actor()));
+                                graph.changeSchema(tx, branch, schema, Optional.empty(), actor))
+                        .version();
         ApplySchema.abandonOnFailure(
                 graph,
-                Branch.MAIN,
-                result.version(),
+                branch,
+                version,
                 () ->
                         graph.completeSchema(
-                                Branch.MAIN,
-                                result.version(),
-                                steps.origin().actor(),
-                                (_, _) -> steps.progress().check()));
-        graph.dropIndexEntries(Branch.MAIN, graph.droppedRules(before, result.version()));
-        var _ = graph.fillIndexes(Branch.MAIN, _ -> steps.progress().check());
-        return result.version() != before;
+                                branch, version, actor, (_, _) -> steps.progress().check()));
+    }
+
+    /** Does the work that follows the commit of a schema, also for an interrupted run. */
+    public static void settleIndexes(Graph graph, String branch, Steps steps) {
+        graph.dropIndexEntries(branch, graph.droppedRules(branch));
+        var _ = graph.fillIndexes(branch, _ -> steps.progress().check());
     }
 
     /**
-     * A failure of one graph must not stop the others, and one of the node must not be reported.
+     * A failure of one graph must not stop the others, and one of the server must not be reported.
      */
-    private static void throwIfOfTheOperation(HedgerowException e) {
-        if (e.failure().kind() == Failure.Kind.UNAVAILABLE
+    private static void throwIfOfTheOperation(HedgerowException e, Steps steps) {
+        steps.progress().check();
+        // One graph can be too large for the time or the memory of a statement.
+        boolean isTooLarge =
+                e.failure() == Failure.DEADLINE_EXCEEDED || e.context().containsKey("memoryMax");
+        if ((e.failure().kind() == Failure.Kind.UNAVAILABLE && !isTooLarge)
                 || e.failure() == Failure.CANCELLED
                 || e.failure() == Failure.STALE_EPOCH) {
             throw e;
         }
     }
 
-    private static String reason(HedgerowException e) {
+    /** Describes a failure in one line. */
+    public static String reason(HedgerowException e) {
         // a report has a limited size, and rows differ from graph to graph
         if (e.context().containsKey("rows")) {
             return "Rows prevent the change: 'schema plan' names them for one graph";

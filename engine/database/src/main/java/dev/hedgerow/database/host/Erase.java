@@ -373,9 +373,9 @@ public final class Erase implements OperationType<Erase.Request> {
 
     /** Errors name the rows that prevent a change. */
     public static boolean quotesRows(Operation operation, String tenant, GraphId graph) {
-        if (operation.kind().equals(ApplySchemaToGraphs.KIND)) {
+        if (operation.kind().equals(ApplyToGraphs.KIND)) {
             return operation.origin().tenant().equals(tenant)
-                    && Operations.output(operation, ApplySchemaToGraphs.Report.class)
+                    && Operations.output(operation, ApplyToGraphs.Report.class)
                             .map(report -> report.failed() > 0)
                             .orElse(operation.state().ended());
         }

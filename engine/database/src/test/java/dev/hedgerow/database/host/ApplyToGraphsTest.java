@@ -1,6 +1,7 @@
 package dev.hedgerow.database.host;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.hedgerow.files.Row;
 import dev.hedgerow.files.RowOperation;
@@ -9,9 +10,11 @@ import dev.hedgerow.graph.Branch;
 import dev.hedgerow.graph.Graph;
 import dev.hedgerow.graph.Graphs;
 import dev.hedgerow.graph.Graphs.CreateGraph;
+import dev.hedgerow.graph.Migration;
 import dev.hedgerow.graph.WriteRequest;
 import dev.hedgerow.kernel.Environment;
 import dev.hedgerow.kernel.Failpoints;
+import dev.hedgerow.kernel.GraphId;
 import dev.hedgerow.kernel.Ids;
 import dev.hedgerow.kernel.InstanceId;
 import dev.hedgerow.kernel.OperationId;
@@ -21,6 +24,8 @@ import dev.hedgerow.operations.OperationsRunner;
 import dev.hedgerow.operations.Origin;
 import dev.hedgerow.operations.RunnerFailpoint;
 import dev.hedgerow.operations.State;
+import dev.hedgerow.operations.Steps;
+import dev.hedgerow.schema.Schemas;
 import dev.hedgerow.simulationruntime.MemoryDisk;
 import dev.hedgerow.store.Store;
 import dev.hedgerow.testsupport.TestStores;
@@ -34,7 +39,7 @@ import org.junit.jupiter.api.Timeout;
 
 /** Migrations of many graphs whose process is killed, or which are cancelled. */
 @Timeout(300)
-class ApplySchemaToGraphsTest {
+class ApplyToGraphsTest {
     private static final String NARROW = "node Person { name: String @key  age: I32? }";
     private static final String OTHER = "node Person { name: String @key  age: String? }";
     private static final String WIDE =
@@ -43,6 +48,42 @@ class ApplySchemaToGraphsTest {
     private static final int PAGE = 2;
 
     private final Environment environment = Environment.system();
+
+    private ApplyToGraphs type(Store store) {
+        var graphs = new Graphs(store, environment);
+        return new ApplyToGraphs(graphs, (_, steps) -> new WideSchema(store, graphs, steps), PAGE);
+    }
+
+    /** One recorded migration. A record in a commit of its own would show in the log. */
+    private record WideSchema(Store store, Graphs graphs, Steps steps)
+            implements ApplyToGraphs.Change {
+        @Override
+        public boolean isPending(GraphId id) {
+            return graphs.open(id).migrations(Branch.MAIN).isEmpty();
+        }
+
+        @Override
+        public boolean apply(GraphId id) {
+            Graph graph = graphs.open(id);
+            boolean isPending = isPending(id);
+            if (isPending) {
+                graph.migrate(
+                        Branch.MAIN,
+                        List.of(),
+                        new Migration(1, "1.pg", "sum"),
+                        "ann",
+                        () ->
+                                ApplyToGraphs.changeSchema(
+                                        store,
+                                        graph,
+                                        Branch.MAIN,
+                                        Schemas.parse("1.pg", WIDE),
+                                        steps));
+            }
+            ApplyToGraphs.settleIndexes(graph, Branch.MAIN, steps);
+            return isPending;
+        }
+    }
 
     /**
      * Five graphs that match, of which one needs a conversion and one cannot have it, and one that
@@ -77,19 +118,15 @@ class ApplySchemaToGraphsTest {
         }
 
         OperationId begin() {
-            return begin(false);
-        }
-
-        OperationId begin(boolean administers) {
             return operations.enqueue(
-                    new ApplySchemaToGraphs(store, graphs, PAGE),
-                    new ApplySchemaToGraphs.Request("default", "cust/*", WIDE, administers),
+                    type(store),
+                    new ApplyToGraphs.Request("default", "cust/*", Branch.MAIN),
                     Origin.of("ann", "default"));
         }
 
         /** Starts a process on the store. */
         OperationsRunner start(Store mortal, Failpoints<RunnerFailpoint> failpoints) {
-            var type = new ApplySchemaToGraphs(mortal, new Graphs(mortal, environment), PAGE);
+            var type = type(mortal);
             var runner =
                     new OperationsRunner(
                             new Operations(mortal, environment), List.of(type), 1, failpoints);
@@ -144,7 +181,7 @@ class ApplySchemaToGraphsTest {
 
                 Operation ended = site.complete(id);
 
-                assertThat(ended.state()).as("killed at %d", write).isEqualTo(State.SUCCEEDED);
+                assertThat(ended.state()).as("killed at %d", write).isEqualTo(State.FAILED);
                 assertThat(ended.output().orElseThrow())
                         .as("killed at %d", write)
                         .startsWith("{\"changed\":4,\"unchanged\":0,\"failed\":1,")
@@ -156,20 +193,25 @@ class ApplySchemaToGraphsTest {
     }
 
     @Test
-    void protectedBranchIsOnlyMigratedForAnAdministrator() {
+    void staleWorkerCannotCommitAMigrationAgain() {
         try (var site = new Site()) {
-            var first = site.graphs.list("default", Optional.empty(), 1).getFirst();
-            Graph graph = site.graphs.open(first.id());
-            site.store.transact(tx -> {
-                graph.protect(tx, Branch.MAIN, true, false, 0);
-                return true;
-            });
+            Graph graph =
+                    site.graphs.open(site.graphs.list("default", Optional.empty(), 1).getFirst());
+            var migration = new Migration(1, "1.pg", "sum");
+            graph.migrate(Branch.MAIN, List.of(), migration, "ann", () -> {});
+            Runnable work =
+                    () ->
+                            site.store.transact(tx ->
+                                    graph.changeSchema(
+                                            tx,
+                                            Branch.MAIN,
+                                            Schemas.parse("1.pg", WIDE),
+                                            Optional.empty(),
+                                            "bob"));
 
-            assertThat(site.complete(site.begin(false)).output().orElseThrow())
-                    .startsWith("{\"changed\":3,\"unchanged\":0,\"failed\":2,")
-                    .contains("protected");
-            assertThat(site.complete(site.begin(true)).output().orElseThrow())
-                    .startsWith("{\"changed\":1,\"unchanged\":3,\"failed\":1,");
+            assertThatThrownBy(() -> graph.migrate(Branch.MAIN, List.of(), migration, "bob", work))
+                    .hasMessageContaining("changed the applied migrations");
+            assertThat(graph.schema(Branch.MAIN).version()).isEqualTo(1);
         }
     }
 

@@ -392,7 +392,7 @@ public final class GraphResource {
      *
      * @param pattern of their names, in which {@code *} stands for any characters
      */
-    List<CatalogEntry> list(
+    public List<CatalogEntry> list(
             Principal principal, String pattern, Optional<String> after, int limit) {
         authorizer.check(principal, Privilege.READ, LIST_GRAPHS);
         var matching = new GraphPattern(pattern);

@@ -1,7 +1,6 @@
 package dev.hedgerow.core.catalog;
 
-import static dev.hedgerow.schema.Schema.BASELINE;
-import static dev.hedgerow.schema.Schema.DATASET;
+import static dev.hedgerow.schema.Schema.HIDDEN;
 
 import dev.hedgerow.api.Counts;
 import dev.hedgerow.api.Graph;
@@ -233,7 +232,7 @@ public final class GraphViews {
                                 type,
                                 new Counts(count.inserted(), count.updated(), count.deleted())));
         view.remove(OpenRow.RETIRED);
-        view.keySet().removeAll(List.of(DATASET.name(), BASELINE.name()));
+        HIDDEN.forEach(type -> view.remove(type.name()));
         return view;
     }
 }

@@ -1,10 +1,6 @@
 package dev.hedgerow.core.catalog;
 
-import dev.hedgerow.api.Operation;
-import dev.hedgerow.api.Schema.ChangeGraphs;
 import dev.hedgerow.api.Schema.ChangeSchema;
-import dev.hedgerow.api.Schema.GraphPlan;
-import dev.hedgerow.api.Schema.GraphPlans;
 import dev.hedgerow.api.Schema.Plan;
 import dev.hedgerow.api.Schema.Step;
 import dev.hedgerow.api.SchemaEndpoints;
@@ -22,13 +18,10 @@ import dev.hedgerow.core.route.Reply;
 import dev.hedgerow.core.route.Route;
 import dev.hedgerow.core.stored.GraphQueries;
 import dev.hedgerow.database.host.ApplySchema;
-import dev.hedgerow.database.host.ApplySchemaToGraphs;
 import dev.hedgerow.database.host.Engine;
 import dev.hedgerow.database.host.TypeCounts;
 import dev.hedgerow.database.host.UnfinishedChange;
-import dev.hedgerow.graph.Branch;
 import dev.hedgerow.graph.Graph;
-import dev.hedgerow.graph.Graph.CatalogEntry;
 import dev.hedgerow.graph.GraphView;
 import dev.hedgerow.graph.SchemaMigrationResult;
 import dev.hedgerow.graph.ViewAddress;
@@ -51,15 +44,10 @@ import java.util.Optional;
 import java.util.concurrent.atomic.AtomicReference;
 import org.jspecify.annotations.Nullable;
 
-/** Shows, plans and applies the schemas of one graph or many. */
+/** Shows, plans and applies the schema of one graph. */
 public final class SchemaResource {
     private static final String CHANGE_SCHEMA = "change the schema";
     private static final String ERASE_DROPPED_VALUES = "erase dropped values";
-
-    private static final String CHANGE_MANY = "change the schema of many graphs";
-
-    /** The number of graphs that one request plans. */
-    private static final int GRAPHS_PAGE = 500;
 
     /** The rows that a plan searches for obstacles; it also has a time limit. */
     private static final long PLANNED_ROWS = 10_000_000;
@@ -75,21 +63,20 @@ public final class SchemaResource {
     private final Engine engine;
     private final Authorizer authorizer;
     private final IdempotentExecutor once;
-    private final GraphResource graphs;
+
     private final OperationResource operations;
     private final ApplySchema applySchema;
-    private final ApplySchemaToGraphs applySchemaToGraphs;
+
     private final UnfinishedChange unfinished;
 
     public SchemaResource(
             Engine engine,
             Authorizer authorizer,
             IdempotentExecutor once,
-            GraphResource graphs,
             OperationResource operations) {
-        this.graphs = graphs;
+
         this.operations = operations;
-        this.applySchemaToGraphs = new ApplySchemaToGraphs(engine.store(), engine.graphs());
+
         this.unfinished = new UnfinishedChange(engine.operations());
         this.engine = engine;
         this.authorizer = authorizer;
@@ -212,11 +199,7 @@ public final class SchemaResource {
                 Route.of(SchemaEndpoints.PLAN_SCHEMA, this::plan),
                 Route.replying(SchemaEndpoints.APPLY_SCHEMA, this::apply)
                         .needs(Privilege.SCHEMA, CHANGE_SCHEMA)
-                        .onlyCommits(),
-                Route.of(SchemaEndpoints.PLAN_SCHEMAS, this::planGraphs),
-                Route.of(SchemaEndpoints.APPLY_SCHEMAS, this::applyToGraphs)
-                        .needs(Privilege.SCHEMA, CHANGE_SCHEMA)
-                        .auditedByItself());
+                        .onlyCommits());
     }
 
     private Reply show(Call call, ShowSchemaRequest request) {
@@ -378,55 +361,9 @@ public final class SchemaResource {
         }
     }
 
-    /** Plans a page of graphs, so that a request is short whatever their number. */
-    private GraphPlans planGraphs(Call call, ChangeGraphs body) {
-        var entries = graphs.list(call.principal(), body.graphs(), body.after(), GRAPHS_PAGE);
-        var change = new Change(Branch.MAIN, body.schema(), body.source());
-        var groups = new GraphPlans.Groups();
-        for (CatalogEntry entry : entries) {
-            Plan plan = plan(call.principal(), entry.id().value(), change, SAMPLED_ROWS);
-            groups.add(
-                    new GraphPlan(
-                            plan.steps(),
-                            plan.refusals(),
-                            plan.brokenQueries(),
-                            List.of(entry.name())));
-        }
-        return new GraphPlans(
-                groups.plans(),
-                entries.size() == GRAPHS_PAGE
-                        ? Optional.of(entries.getLast().name())
-                        : Optional.empty());
-    }
-
-    /** Starts the migration of all graphs whose names match, as one operation. */
-    private Operation applyToGraphs(Call call, ChangeGraphs body) {
-        Principal principal = call.principal();
-        String pattern = body.graphs();
-        authorizer.checkTenant(principal, Privilege.SCHEMA, CHANGE_MANY);
-        var _ = Schemas.parse(body.source(), body.schema());
-        if (GraphLocator.matching(engine.cells().directory(), principal.tenant(), pattern)
-                .findAny()
-                .isEmpty()) {
-            throw HedgerowException.of(
-                    Failure.GRAPH_NOT_FOUND, "No graph matches '%s'".formatted(pattern));
-        }
-        var request =
-                new ApplySchemaToGraphs.Request(
-                        principal.tenant(),
-                        pattern,
-                        body.schema(),
-                        Authorizer.allowsInTenant(principal, Privilege.ADMINISTER));
-        return operations.start(
-                call,
-                "apply schema to %s\n%s".formatted(pattern, body.schema()),
-                tx -> {
-                    OperationId id =
-                            engine.operations()
-                                    .enqueue(tx, applySchemaToGraphs, request, principal.origin());
-                    authorizer.audit().record(tx, principal, CHANGE_MANY, "", pattern, id.value());
-                    return id;
-                });
+    /** Previews a change for one of many graphs, so it searches only a sample of the rows. */
+    public Plan sample(Principal principal, String graph, Change change) {
+        return plan(principal, graph, change, SAMPLED_ROWS);
     }
 
     private Reply apply(Call call, SchemaRequest request) {

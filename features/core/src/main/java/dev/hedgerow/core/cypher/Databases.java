@@ -320,7 +320,7 @@ public final class Databases {
     }
 
     /** The rights of a token, as the database asks for them. */
-    Access access(Principal principal) {
+    public Access access(Principal principal) {
         return new TokenAccess(principal, Optional.empty());
     }
 

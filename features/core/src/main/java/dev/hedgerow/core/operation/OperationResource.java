@@ -15,7 +15,7 @@ import dev.hedgerow.core.route.IdempotentExecutor;
 import dev.hedgerow.core.route.Reply;
 import dev.hedgerow.core.route.Route;
 import dev.hedgerow.database.host.ApplySchema;
-import dev.hedgerow.database.host.ApplySchemaToGraphs;
+import dev.hedgerow.database.host.ApplyToGraphs;
 import dev.hedgerow.database.host.ChangeRule;
 import dev.hedgerow.database.host.CompactGraph;
 import dev.hedgerow.database.host.Engine;
@@ -31,6 +31,7 @@ import dev.hedgerow.kernel.Page;
 import dev.hedgerow.operations.Operation;
 import dev.hedgerow.operations.OperationType;
 import dev.hedgerow.operations.Operations;
+import dev.hedgerow.operations.Origin;
 import dev.hedgerow.operations.Selection;
 import dev.hedgerow.operations.State;
 import dev.hedgerow.operations.Target;
@@ -65,7 +66,6 @@ public final class OperationResource {
     private final IdempotentExecutor once;
     private final ApplySchema applySchema;
     private final ChangeRule changeRule;
-    private final ApplySchemaToGraphs applySchemaToGraphs;
 
     /** The kinds that affect all branches of a graph. */
     private final Set<String> ofAllBranches =
@@ -74,7 +74,7 @@ public final class OperationResource {
     public OperationResource(Engine engine, Authorizer authorizer, IdempotentExecutor once) {
         this.applySchema = engine.applySchema();
         this.changeRule = engine.changeRule();
-        this.applySchemaToGraphs = new ApplySchemaToGraphs(engine.store(), engine.graphs());
+
         this.operations = engine.operations();
         this.authorizer = authorizer;
         this.once = once;
@@ -332,7 +332,7 @@ public final class OperationResource {
                                 call,
                                 "retry " + id,
                                 tx -> {
-                                    String again = operations.retry(tx, id, origin).value();
+                                    String again = repeat(tx, principal, failed, origin).value();
                                     authorizer
                                             .audit()
                                             .record(
@@ -346,6 +346,17 @@ public final class OperationResource {
                                 })
                         .text();
         return seen(principal, require(principal, new OperationId(made)));
+    }
+
+    private OperationId repeat(
+            Transaction tx, Principal principal, Operation failed, Origin origin) {
+        OperationId again = operations.retry(tx, failed.id(), origin);
+        if (failed.kind().equals(ApplyToGraphs.KIND)) {
+            // It gets the rights of whoever retries it.
+            var change = operations.input(failed.id(), ApplyInput.class).change();
+            operations.putInput(tx, again, new ApplyInput(principal, change));
+        }
+        return again;
     }
 
     /**
@@ -417,9 +428,10 @@ public final class OperationResource {
                             Branch.MAIN));
         } else if (operation.kind().equals(RequestOperation.FORK)) {
             authorizer.checkTenant(principal, Privilege.CREATE, action);
-        } else if (Operations.request(operation, applySchemaToGraphs)
-                .filter(request -> !request.administers())
-                .isPresent()) {
+        } else if (operation.kind().equals(ApplyToGraphs.KIND)
+                && !Authorizer.allowsInTenant(
+                        operations.input(operation.id(), ApplyInput.class).caller(),
+                        Privilege.ADMINISTER)) {
             authorizer.checkTenant(principal, Privilege.SCHEMA, action);
         } else if (ofAllBranches.contains(operation.kind())
                 && !graphs.isEmpty()

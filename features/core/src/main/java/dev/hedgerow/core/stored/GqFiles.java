@@ -13,7 +13,7 @@ import java.util.Map;
 import java.util.Optional;
 
 /** Turns the declarations of {@code .gq} files into queries of a graph. */
-final class GqFiles {
+public final class GqFiles {
     private GqFiles() {}
 
     /**

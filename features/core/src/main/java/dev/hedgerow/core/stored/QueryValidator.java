@@ -16,7 +16,7 @@ import java.util.List;
 import java.util.Map;
 
 /** Decides whether a query can be stored on a branch. */
-final class QueryValidator {
+public final class QueryValidator {
     private static final int TEXT_MAX = 65_536;
     private static final int DESCRIPTION_MAX = 2_000;
     private static final int PARAMETERS_MAX = 100;
@@ -25,7 +25,7 @@ final class QueryValidator {
 
     private final Queries queries;
 
-    QueryValidator(Queries queries) {
+    public QueryValidator(Queries queries) {
         this.queries = queries;
     }
 

@@ -72,7 +72,7 @@ public final class StagedFork extends StagedGraph {
                             "fork %s@%s".formatted(name, open.layers().head()));
             staged.fill(() -> {
                 for (TypeRowCodec type : stored.stored()) {
-                    if (type.type().number() >= 0) {
+                    if (type.type().number() >= 0 || type.type().equals(Schema.MIGRATION)) {
                         for (Entry entry : open.layers().scan(each -> each.rows(type.type()))) {
                             staged.copy(
                                     GraphKeys.ref(type.type(), entry.key()),

@@ -2,6 +2,7 @@ package dev.hedgerow.graph.merge;
 
 import dev.hedgerow.graph.Change;
 import dev.hedgerow.graph.Counts;
+import dev.hedgerow.graph.Dataset;
 import dev.hedgerow.graph.MergeOutcome;
 import dev.hedgerow.graph.MergePreview;
 import dev.hedgerow.graph.Node;
@@ -14,6 +15,7 @@ import dev.hedgerow.graph.storage.BranchOverlay;
 import dev.hedgerow.graph.storage.GraphContext;
 import dev.hedgerow.graph.storage.GraphKeys;
 import dev.hedgerow.graph.storage.IdempotencyRecord;
+import dev.hedgerow.graph.storage.MigrationRecords;
 import dev.hedgerow.graph.storage.Ref;
 import dev.hedgerow.graph.storage.RowMapper;
 import dev.hedgerow.kernel.CommitTimestamp;
@@ -73,6 +75,7 @@ final class PreviewedChanges implements ChangePage.Sink, AutoCloseable {
     private final RowMapper after;
     private final ChangePage page;
     private final DatasetChanges datasets;
+    private final Map<Long, Dataset.Consequence> migrations = new TreeMap<>();
     private final Counts.Tally tally = new Counts.Tally();
     private final Counts.Tally recreated = new Counts.Tally();
 
@@ -158,14 +161,28 @@ final class PreviewedChanges implements ChangePage.Sink, AutoCloseable {
         }
         ResourceAccount.current().checkpoint();
         Change change = stored.get();
-        if (datasets.add(
-                ref,
-                change,
-                row ->
-                        new DatasetChanges.Visible(
-                                sides.base(row),
-                                sides.read(ours, row),
-                                sides.read(sides.theirs(), row)))) {
+        boolean isMigration = ref.type() == Schema.MIGRATION.number();
+        if (isMigration) {
+            String file =
+                    MigrationRecords.decode(
+                                    ref, change.newValues().or(change::oldValues).orElseThrow())
+                            .file();
+            String sentence =
+                    change.newValues().isPresent()
+                            ? "Migration %s counts as applied, so 'apply' skips it."
+                            : "Migration %s no longer counts as applied, so 'apply' runs it again.";
+            migrations.put(
+                    ref.key().number(0), new Dataset.Consequence(sentence.formatted(file), false));
+        }
+        if (isMigration
+                || datasets.add(
+                        ref,
+                        change,
+                        row ->
+                                new DatasetChanges.Visible(
+                                        sides.base(row),
+                                        sides.read(ours, row),
+                                        sides.read(sides.theirs(), row)))) {
             Tuple row =
                     Tuple.of(
                             ref.type(),
@@ -237,7 +254,8 @@ final class PreviewedChanges implements ChangePage.Sink, AutoCloseable {
                 ours.head(),
                 after.schema(),
                 steps,
-                datasets.consequences(),
+                Stream.concat(datasets.consequences().stream(), migrations.values().stream())
+                        .toList(),
                 tally.counts(),
                 recreated.counts(),
                 page.changes(),

@@ -444,7 +444,12 @@ final class ThreeWayMerge {
                 yield values.base();
             }
             case Resolution.Value _ when row.ref().isHidden() -> {
-                violations.add(id, "only imports can write a mapping", "choose ours or theirs");
+                violations.add(
+                        id,
+                        row.ref().type() == Schema.MIGRATION.number()
+                                ? "only apply can record a migration"
+                                : "only imports can write a mapping",
+                        "choose ours or theirs");
                 yield values.ours();
             }
             case Resolution.Value(Object raw) when part.isInMap() ->

@@ -319,6 +319,20 @@ public final class SchemaMigration {
                 .toList();
     }
 
+    /** See {@code Graph.droppedRules}. */
+    public List<SchemaMigrationResult.Dropped> lastDropped(String name) {
+        try (var now = context.store().snapshot()) {
+            BranchRecord branch = BranchRecord.read(now, context.id(), name);
+            Schema current = context.rows(branch.schemaVersion()).schema();
+            return branch.pendingVersion() != 0
+                    ? List.of()
+                    : SchemaVersions.parents(now, context.id(), current.version()).stream()
+                            .flatMap(before ->
+                                    dropped(context.rows(before).schema(), current).stream())
+                            .toList();
+        }
+    }
+
     /** The rules with entries that the first schema has, and the second does not. */
     public static List<SchemaMigrationResult.Dropped> dropped(Schema before, Schema after) {
         var dropped = new ArrayList<SchemaMigrationResult.Dropped>();

@@ -50,6 +50,9 @@ public final class CommitCodec {
 
     private static final int PROVENANCE = 8;
 
+    /** Follows all chunks of a bulk load, and fits into a position of the change feed. */
+    private static final int MIGRATION_CHUNK = 999_999_999;
+
     private CommitCodec() {}
 
     /** A changed key. */
@@ -84,12 +87,24 @@ public final class CommitCodec {
         }
     }
 
-    /** Writes the log entry of the transaction's own commit, without a read. */
+    /**
+     * Writes the log entry of the transaction's own commit. Only a migration reads anything here.
+     */
     public static void write(
             Transaction tx, BranchKeys space, Head head, Counts counts, List<ChangedKey> changed) {
-        var chunks = chunks(changed);
+        Optional<ChangedKey> migration = MigrationRecords.joinCommit(tx, space, counts);
+        var chunks =
+                chunks(
+                        migration.isEmpty()
+                                ? changed
+                                : Stream.concat(migration.stream(), changed.stream()).toList());
         boolean inline = chunks.size() == 1 && chunks.getFirst().length <= INLINE_MAX;
-        write(tx, space, head, counts, inline ? chunks.getFirst() : null);
+        write(
+                tx,
+                space,
+                head,
+                migration.isEmpty() ? counts : counts.plus(MigrationRecords.ONE),
+                inline ? chunks.getFirst() : null);
         for (int i = 0; !inline && i < chunks.size(); i++) {
             tx.putVersionstamped(
                     GraphKeys.GRAPH, space.chunkTuple(i), Tuple.of((Object) chunks.get(i)));
@@ -102,7 +117,17 @@ public final class CommitCodec {
      */
     public static void writeLoaded(
             Transaction tx, BranchKeys space, Head head, Counts counts, CommitTimestamp load) {
-        write(tx, space, head, counts, load);
+        Optional<ChangedKey> migration = MigrationRecords.joinCommit(tx, space, counts);
+        migration.ifPresent(key ->
+                tx.put(
+                        space.chunk(load, MIGRATION_CHUNK),
+                        Tuple.of((Object) encode(List.of(key)))));
+        write(
+                tx,
+                space,
+                head,
+                migration.isEmpty() ? counts : counts.plus(MigrationRecords.ONE),
+                load);
     }
 
     private static void write(

@@ -10,7 +10,10 @@ import dev.hedgerow.store.Tuple;
 public sealed interface Ref {
     int type();
 
-    /** Whether it is a row of a dataset, which no reader of changes may see. */
+    /**
+     * Whether it is a row of a dataset or the record of a migration, which no reader of changes may
+     * see.
+     */
     default boolean isHidden() {
         return type() < 0;
     }

@@ -30,17 +30,14 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.UUID;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Converts stored rows and keys to the form that users see, for one version of a schema. */
 public final class RowMapper {
     private static final Map<Integer, TypeRowCodec> HIDDEN =
-            Map.of(
-                    Schema.DATASET.number(),
-                    new TypeRowCodec(Schema.DATASET),
-                    Schema.BASELINE.number(),
-                    new TypeRowCodec(Schema.BASELINE));
+            Schema.HIDDEN.stream().collect(Collectors.toMap(EntityType::number, TypeRowCodec::new));
 
     private final Schema schema;
     private final Map<Integer, TypeRowCodec> types = new HashMap<>(HIDDEN);

@@ -210,7 +210,7 @@ public final class SchemaVersions {
         return ancestors;
     }
 
-    static List<Integer> parents(Reader reader, GraphId graph, int version) {
+    public static List<Integer> parents(Reader reader, GraphId graph, int version) {
         return reader.get(GraphKeys.schemaParent(graph, version)).stream()
                 .flatMap(entry -> entry.tuple().elements().stream())
                 .map(parent -> Math.toIntExact((Long) Objects.requireNonNull(parent)))

@@ -60,8 +60,7 @@ public final class SchemaSize {
         List<EntityType> types =
                 Stream.<EntityType>concat(schema.storedNodes().stream(), schema.edges().stream())
                         // All schemas share the hidden types and their codecs.
-                        .filter(type ->
-                                !type.equals(Schema.DATASET) && !type.equals(Schema.BASELINE))
+                        .filter(type -> !Schema.HIDDEN.contains(type))
                         .toList();
         // Equal patterns share one program.
         var patterns = new HashMap<String, Long>();

@@ -18,8 +18,8 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * Types that no schema text declares: those of saved queries and datasets, which every schema has,
- * and those of open graphs.
+ * Types that no schema text declares: those of saved queries, datasets and migrations, which every
+ * schema has, and those of open graphs.
  */
 public final class SystemTypes {
     /** The most rules of an open schema. */
@@ -71,6 +71,7 @@ public final class SystemTypes {
             hidden(
                     -1,
                     "_Dataset",
+                    List.of(1, 2, 3),
                     property(1, "dataset", Scalar.STRING, true),
                     property(2, "ofNodes", Scalar.BOOL, true),
                     property(3, "table", Scalar.STRING, true),
@@ -88,6 +89,7 @@ public final class SystemTypes {
             hidden(
                     -2,
                     "_Baseline",
+                    List.of(1, 2, 3),
                     property(1, "dataset", Scalar.STRING, true),
                     property(2, "type", Scalar.I64, true),
                     property(3, "row", Scalar.BLOB, true),
@@ -95,6 +97,17 @@ public final class SystemTypes {
                     property(5, "version", Scalar.I64, true),
                     property(6, "owned", Scalar.BOOL, true),
                     property(7, "table", Scalar.STRING, true));
+
+    /** A migration that a branch has had. */
+    public static final NodeType MIGRATION =
+            hidden(
+                    -3,
+                    "_Migration",
+                    List.of(1),
+                    property(1, "number", Scalar.I64, true),
+                    property(2, "file", Scalar.STRING, true),
+                    property(3, "checksum", Scalar.STRING, true),
+                    property(4, "execution", Scalar.STRING, true));
 
     private SystemTypes() {}
 
@@ -109,14 +122,15 @@ public final class SystemTypes {
                 List.of(new Annotation("merge", Optional.of("union"), Map.of())));
     }
 
-    private static NodeType hidden(int number, String name, Property... properties) {
+    private static NodeType hidden(
+            int number, String name, List<Integer> key, Property... properties) {
         return new NodeType(
                 number,
                 name,
                 List.of(),
                 new RowDefinition(
                         List.of(properties),
-                        List.of(1, 2, 3),
+                        key,
                         List.of(),
                         new RowDefinition.NextNumbers(properties.length + 1, 1)),
                 List.of());

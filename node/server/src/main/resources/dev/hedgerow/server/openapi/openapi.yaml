@@ -182,7 +182,7 @@ paths:
     post:
       tags: [Schema]
       operationId: planSchemas
-      description: "Plans the migration of the main branches of many graphs, a page at a time, and groups them by plan. Changes nothing."
+      description: "Plans a schema or a directory of migrations for many graphs, a page at a time, and groups them by plan. Changes nothing."
       requestBody: {required: true, content: {"application/json": {schema: {$ref: "#/components/schemas/ChangeGraphs"}}}}
       responses:
         "200": {description: Success, content: {"application/json": {schema: {$ref: "#/components/schemas/GraphPlans"}}}}
@@ -191,7 +191,7 @@ paths:
     post:
       tags: [Schema]
       operationId: applySchemas
-      description: "Migrates the main branches of all graphs whose names match, one after the other, as one operation. A graph that cannot be migrated does not stop the others. The output of the operation has the numbers of graphs, and the failures by reason. After a cancellation, a further request continues with the remaining graphs."
+      description: "Applies a schema, or a directory of migrations and stored queries, to all graphs whose names match, as one operation. Each graph gets each migration once. A graph that cannot be migrated does not stop the others, but the operation then fails. Its output has the numbers of graphs, and the failures by reason. After a failure or a cancellation, the same request continues."
       parameters:
         - {$ref: "#/components/parameters/idempotencyKey"}
       requestBody: {required: true, content: {"application/json": {schema: {$ref: "#/components/schemas/ChangeGraphs"}}}}
@@ -2760,13 +2760,15 @@ components:
         approvals: {type: integer, minimum: 0, maximum: 10, description: "How many users who are not its authors must approve a review. Then administrators cannot commit directly either. Default: as before."}
       additionalProperties: false
     ChangeGraphs:
-      description: "A request to change the schemas of many graphs."
+      description: "A request to change many graphs. It has either `schema` or `files`."
       type: object
-      required: [graphs, schema]
+      required: [graphs]
       properties:
         graphs: {type: string, maxLength: 100, examples: ["cust/*"], description: "A pattern of names, in which `*` stands for any characters"}
         schema: {type: string, description: "The text of a .pg file"}
         file: {type: string, description: "The file name in error messages"}
+        files: {type: object, additionalProperties: {type: string}, description: "The texts of a directory by relative path, such as `001_shop.pg`, `002_fill.cypher` and `checks/priced.cypher`; at most 2,000 files and 2 MiB"}
+        "on": {type: string, description: "The branch of each graph. Default: `main`."}
         after: {type: string, description: "For a plan, `next` of the previous page"}
       additionalProperties: false
     ChangeGroup:
@@ -3501,7 +3503,7 @@ components:
         offline: {type: array, items: {$ref: "#/components/schemas/OfflineGraph"}, description: "In the order by name: further graphs of this page"}
         silentCells: {type: array, items: {type: string}, description: "In other orders: they did not answer, so their graphs are missing"}
     GraphPlan:
-      description: "The graphs with the same plan. Without steps and refusals, they have the schema already."
+      description: "The graphs with the same plan. Without steps and refusals, they are up to date."
       type: object
       required: [steps, refusals, graphs]
       properties:
@@ -4720,7 +4722,7 @@ components:
         changedChecks: {type: array, items: {type: string}, description: "Checks that the merge adds, alters or removes, or whose names or search indexes it changes"}
         objection: {type: string, description: "Why the protection of `into` does not let the caller merge"}
         schema: {type: array, items: {$ref: "#/components/schemas/SchemaChange"}, description: "How the merge changes the schema"}
-        datasets: {type: array, items: {type: string}, description: "How the merge changes what later imports do, one sentence for each change"}
+        datasets: {type: array, items: {type: string}, description: "How the merge changes what later imports or migrations do, one sentence for each change"}
         brokenQueries: {type: array, items: {type: string}, description: "Names of the graph's queries that run now, and would fail after the merge"}
         otherBranches: {type: array, items: {type: string}, description: "The first 100 branches besides `from`, live or deleted, whose commits the merge brings"}
         otherBranchCount: {type: integer, description: "The number of all such branches"}

@@ -140,7 +140,7 @@ final class FinalStateChecker {
                             recorded == job.steps()
                                     && job.trouble() != Job.InjectedFault.ALWAYS
                                     && operation.output().equals(Optional.of("" + job.steps()));
-                    case Status.Failed(var _, var operationError) ->
+                    case Status.Failed(var _, var operationError, var _) ->
                             job.trouble() == Job.InjectedFault.ALWAYS
                                     && operationError.code()
                                             == dev.hedgerow.kernel.Failure.ROWS_INVALID;

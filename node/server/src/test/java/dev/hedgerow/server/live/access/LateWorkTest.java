@@ -8,7 +8,6 @@ import dev.hedgerow.bolt.BoltLimits;
 import dev.hedgerow.core.Core;
 import dev.hedgerow.core.access.AccessTokens;
 import dev.hedgerow.database.host.ApplySchema;
-import dev.hedgerow.database.host.ApplySchemaToGraphs;
 import dev.hedgerow.kernel.OperationId;
 import dev.hedgerow.operations.OperationType;
 import dev.hedgerow.operations.Operations;
@@ -202,9 +201,16 @@ final class LateWorkTest {
         Core core = server.node().core();
         String schema = LiveServer.TOWNS + "node More { code: String @key }";
         String ofMany =
-                cancelled(
-                        new ApplySchemaToGraphs(core.store(), core.graphs()),
-                        new ApplySchemaToGraphs.Request(AccessTokens.TENANT, "g", schema, true));
+                "/v1/operations/"
+                        + server.ended(
+                                        server.post(
+                                                        "/v1/schema/apply",
+                                                        Map.of(
+                                                                "graphs", "g", "schema", schema,
+                                                                "on", "missing"))
+                                                .text("id"))
+                                .get("id")
+                                .asString();
         String erasing =
                 cancelled(
                         core.engine().applySchema(),

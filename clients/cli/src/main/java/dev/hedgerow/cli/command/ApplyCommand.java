@@ -1,0 +1,89 @@
+package dev.hedgerow.cli.command;
+
+import dev.hedgerow.api.Schema;
+import dev.hedgerow.cli.session.GraphAddress;
+import dev.hedgerow.cli.session.InputFiles;
+import dev.hedgerow.cli.session.Session;
+import dev.hedgerow.cli.session.UsageErrors;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+/** The command {@code apply}. The server interprets the files. */
+public final class ApplyCommand {
+    /** More than a server accepts. It keeps a wrong directory out of memory. */
+    private static final long BYTES_MAX = 16 << 20;
+
+    private final Session session;
+    private final Map<String, String> files = new TreeMap<>();
+    private long bytes;
+
+    public ApplyCommand(Session session) {
+        this.session = session;
+    }
+
+    @Command(
+            name = "apply",
+            description = {
+                "Deploy a directory of migrations, stored queries and checks",
+                "Each graph gets each migration once. After a failure, the same command continues."
+            })
+    int apply(
+            @Parameters(
+                            paramLabel = "PATTERN[@BRANCH]",
+                            description = "A graph, or with * all that match, such as 'cust/*'")
+                    GraphAddress address,
+            @Parameters(
+                            paramLabel = "DIR",
+                            description =
+                                    "With files such as 001_shop.pg, 002_fill.cypher and checks/priced.cypher")
+                    Path directory,
+            @Option(names = "--dry-run", description = "Show the plan, and change nothing")
+                    boolean dryRun,
+            @Option(names = "--no-wait", description = "Only start it") boolean noWait)
+            throws IOException {
+        if (dryRun && noWait) {
+            throw UsageErrors.of("--dry-run starts nothing: leave out --no-wait");
+        }
+        if (!Files.isDirectory(directory)) {
+            throw UsageErrors.of(
+                    "%s is not a directory. For one schema file, use 'hedgerow schema apply'"
+                            .formatted(directory));
+        }
+        read(directory, "");
+        var change =
+                new Schema.ChangeGraphs(
+                        address.graph(),
+                        Optional.empty(),
+                        Optional.empty(),
+                        Optional.of(files),
+                        Optional.of(address.branch()),
+                        Optional.empty());
+        var commands = new SchemaCommands(session);
+        return dryRun ? commands.planGraphs(change) : commands.applyToGraphs(change, true, noWait);
+    }
+
+    private void read(Path directory, String prefix) throws IOException {
+        try (var visible = Files.newDirectoryStream(directory, "[!.]*")) {
+            for (Path each : visible) {
+                bytes += Files.size(each);
+                if (bytes > BYTES_MAX) {
+                    throw UsageErrors.of(
+                            "The directory is too large at %s: it must contain only migrations and queries"
+                                    .formatted(each));
+                }
+                if (Files.isDirectory(each)) {
+                    read(each, prefix + each.getFileName() + "/");
+                } else {
+                    files.put(prefix + each.getFileName(), InputFiles.text(each));
+                }
+            }
+        }
+    }
+}

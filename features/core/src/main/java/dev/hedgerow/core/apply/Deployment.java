@@ -1,0 +1,228 @@
+package dev.hedgerow.core.apply;
+
+import dev.hedgerow.core.access.Authorizer;
+import dev.hedgerow.core.access.Principal;
+import dev.hedgerow.core.access.Privilege;
+import dev.hedgerow.core.operation.ApplyInput;
+import dev.hedgerow.core.stored.GraphQueries;
+import dev.hedgerow.core.stored.QueryValidator;
+import dev.hedgerow.core.stored.SavedQuery;
+import dev.hedgerow.cypher.Cancellation;
+import dev.hedgerow.database.host.Access;
+import dev.hedgerow.database.host.ApplyToGraphs;
+import dev.hedgerow.database.host.CheckedTransaction;
+import dev.hedgerow.database.host.Engine;
+import dev.hedgerow.files.CypherScript;
+import dev.hedgerow.graph.CommitCondition;
+import dev.hedgerow.graph.Graph;
+import dev.hedgerow.graph.ViewAddress;
+import dev.hedgerow.graph.WriteRequest;
+import dev.hedgerow.kernel.Failure;
+import dev.hedgerow.kernel.GraphId;
+import dev.hedgerow.kernel.HedgerowException;
+import dev.hedgerow.operations.Operation;
+import dev.hedgerow.operations.Steps;
+import dev.hedgerow.schema.Schema;
+import dev.hedgerow.schema.Schemas;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/**
+ * Brings the branches of graphs up to date, with the checks that the caller's own requests would
+ * pass.
+ */
+final class Deployment implements ApplyToGraphs.Change {
+    private static final String WHAT = "apply migrations";
+    private static final Duration STATEMENT_MAX = Duration.ofHours(1);
+    private static final Duration POLL = Duration.ofMillis(250);
+    private static final int ATTEMPTS = 5;
+
+    private final Engine engine;
+    private final Authorizer authorizer;
+    private final Access access;
+    private final Principal caller;
+    private final String branch;
+    private final Steps steps;
+    private final SourceTree tree;
+
+    /** The schema of {@code schema apply}, which has no number and leaves no record. */
+    private final Optional<Schema> schema;
+
+    Deployment(
+            Engine engine,
+            Authorizer authorizer,
+            Access access,
+            ApplyInput input,
+            String branch,
+            Steps steps) {
+        this.engine = engine;
+        this.authorizer = authorizer;
+        this.access = access;
+        this.caller = input.caller();
+        this.branch = branch;
+        this.steps = steps;
+        tree = new SourceTree(input.change().files().orElse(Map.of()));
+        schema = input.change().schema().map(text -> Schemas.parse(input.change().source(), text));
+    }
+
+    private Graph open(GraphId id) {
+        while (true) {
+            try {
+                return authorizer.graph(caller, Privilege.SCHEMA, WHAT, id.value());
+            } catch (HedgerowException e) {
+                // A large graph takes longer to wake from hibernation than a request waits.
+                if (!e.context().containsKey("waking")) {
+                    throw e;
+                }
+                steps.progress().check();
+            }
+        }
+    }
+
+    @Override
+    public boolean isPending(GraphId id) {
+        return isPending(open(id));
+    }
+
+    private boolean isPending(Graph graph) {
+        return schema.map(each -> !graph.planSchema(branch, each, 0).steps().isEmpty())
+                .orElseGet(() ->
+                        !tree.after(graph.migrations(branch)).isEmpty()
+                                || !tree.changedQueries(graph, branch).isEmpty());
+    }
+
+    @Override
+    public boolean apply(GraphId id) {
+        Graph graph = open(id);
+        // It fails for a tag.
+        var _ = graph.branch(branch);
+        ApplyToGraphs.settleIndexes(graph, branch, steps);
+        return isPending(graph)
+                && new CommitCondition(
+                                id,
+                                tx -> {
+                                    steps.progress().check();
+                                    access.confirmCommit(tx, graph, branch);
+                                })
+                        .during(() -> {
+                            schema.ifPresentOrElse(
+                                    each -> changeSchema(graph, each), () -> deploy(graph));
+                            return true;
+                        });
+    }
+
+    private void deploy(Graph graph) {
+        var applied = new ArrayList<>(graph.migrations(branch));
+        for (SourceTree.Step step : tree.after(applied)) {
+            Runnable work =
+                    step.isSchema()
+                            ? () -> changeSchema(graph, step.schema())
+                            : () -> execute(graph, step);
+            SourceTree.at(
+                    step.file(),
+                    () -> graph.migrate(branch, applied, step.migration(), caller.actor(), work));
+            applied.add(step.migration());
+        }
+        List<SavedQuery> changed = tree.changedQueries(graph, branch);
+        if (!changed.isEmpty()) {
+            var _ = authorizer.commit(caller, "save a query", graph.id().value(), branch);
+            QueryValidator.checkRoom(graph, branch, changed);
+            var validator = new QueryValidator(engine.queries());
+            for (SavedQuery query : changed) {
+                SourceTree.at(
+                        "query '%s'".formatted(query.name()),
+                        () -> validator.check(caller, graph, branch, query));
+            }
+            var rows = changed.stream().map(GraphQueries::upsert).toList();
+            var _ =
+                    graph.write(
+                                    new WriteRequest(
+                                            branch,
+                                            rows,
+                                            Optional.empty(),
+                                            "apply stored queries",
+                                            caller.actor(),
+                                            Optional.empty()))
+                            .orThrow();
+        }
+    }
+
+    private void changeSchema(Graph graph, Schema requested) {
+        access.checkSchemaChange(graph.id(), branch, true);
+        ApplyToGraphs.changeSchema(engine.store(), graph, branch, requested, steps);
+        ApplyToGraphs.settleIndexes(graph, branch, steps);
+    }
+
+    /** Runs a Cypher migration as one serializable transaction. */
+    private void execute(Graph graph, SourceTree.Step step) {
+        access.checkCommit(graph.id(), branch);
+        List<CypherScript.Statement> statements = CypherScript.read(step.text());
+        for (int attempt = 1; ; attempt++) {
+            Cancellation cancellation = cancellationOfOperation();
+            // A lone statement commits itself, and so queues behind conflicting writers.
+            var settings =
+                    new CheckedTransaction.Settings(
+                            statements.size() == 1,
+                            false,
+                            true,
+                            Optional.of("apply " + step.file()),
+                            Optional.empty(),
+                            cancellation,
+                            Optional.of(
+                                    new CheckedTransaction.OfRequest(
+                                            Optional.empty(), false, true, Optional.empty())));
+            try (var transaction =
+                    new CheckedTransaction(
+                            engine, access, graph, new ViewAddress.Head(branch), settings)) {
+                for (CypherScript.Statement statement : statements) {
+                    var _ =
+                            transaction.read(
+                                    transaction.run(statement.text(), Map.of(), STATEMENT_MAX),
+                                    _ -> {});
+                }
+                transaction.commit(STATEMENT_MAX);
+                return;
+            } catch (HedgerowException e) {
+                if (e.failure() != Failure.TRANSACTION_CONFLICT || attempt == ATTEMPTS) {
+                    throw e;
+                }
+            } finally {
+                cancellation.request();
+            }
+        }
+    }
+
+    /** A thread passes on the cancellation of the operation, until the result is cancelled. */
+    private Cancellation cancellationOfOperation() {
+        var cancellation = new Cancellation();
+        var _ =
+                engine.environment()
+                        .threads()
+                        .start(
+                                "apply-cancellation",
+                                () -> {
+                                    while (!cancellation.isRequested()) {
+                                        engine.environment().clock().sleep(POLL);
+                                        if (!cancellation.isRequested() && isCancelled()) {
+                                            cancellation.request();
+                                        }
+                                    }
+                                });
+        return cancellation;
+    }
+
+    private boolean isCancelled() {
+        try {
+            return engine.operations()
+                    .find(steps.id())
+                    .flatMap(Operation::cancelRequest)
+                    .isPresent();
+        } catch (HedgerowException _) {
+            // The next poll follows the outage.
+            return false;
+        }
+    }
+}

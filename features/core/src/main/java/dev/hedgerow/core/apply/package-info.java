@@ -1,0 +1,12 @@
+/**
+ * {@code hedgerow apply}: deploys a directory of migrations and stored queries, or one schema, to
+ * many graphs (decision 0162).
+ *
+ * <p>{@link SourceTree} parses the files, and finds what a branch lacks. {@link Deployment} commits
+ * that with the caller's rights. {@link dev.hedgerow.database.host.ApplyToGraphs} pages through the
+ * graphs and reports. The only state is the record of applied migrations in each branch.
+ */
+@NullMarked
+package dev.hedgerow.core.apply;
+
+import org.jspecify.annotations.NullMarked;
