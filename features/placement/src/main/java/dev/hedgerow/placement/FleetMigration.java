@@ -12,6 +12,8 @@ import dev.hedgerow.database.host.ApplyToGraphs;
 import dev.hedgerow.database.host.ApplyToGraphs.Report;
 import dev.hedgerow.database.host.ApplyToGraphs.Request;
 import dev.hedgerow.database.host.FailedGraphs;
+import dev.hedgerow.kernel.Clock;
+import dev.hedgerow.kernel.Deadline;
 import dev.hedgerow.kernel.Failure;
 import dev.hedgerow.kernel.HedgerowException;
 import dev.hedgerow.kernel.OperationId;
@@ -24,6 +26,7 @@ import dev.hedgerow.operations.Steps;
 import dev.hedgerow.operations.Target;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
@@ -42,6 +45,10 @@ final class FleetMigration implements OperationType<Request> {
     private static final Method<OperationId, OperationId> CANCEL =
             new Method<>("schema.cancel", OperationId.class, OperationId.class);
     private static final Duration POLL = Duration.ofSeconds(1);
+
+    /** How long a cell with a running child can be silent, for example during a restart. */
+    private static final Duration SILENCE_MAX = Duration.ofMinutes(2);
+
     private final Core core;
     private final CellLink link;
     private final ApplyToGraphs local;
@@ -54,6 +61,8 @@ final class FleetMigration implements OperationType<Request> {
      * @param millis of the registry, before it was read
      */
     record Survey(List<Integer> cells, long millis) {}
+
+    record Children(List<OperationId> ids, Report unreached) {}
 
     FleetMigration(Core core, ApplyToGraphs local) {
         this.core = core;
@@ -125,21 +134,24 @@ final class FleetMigration implements OperationType<Request> {
             return;
         }
         Survey survey = steps.run("find cells", Survey.class, () -> survey(request));
-        var start =
-                new Start(
-                        request,
-                        core.operations().input(steps.id(), ApplyInput.class),
-                        steps.origin().actor(),
-                        steps.id());
-        var children =
-                FanOut.ask(
-                        core.environment().threads(),
-                        survey.cells(),
-                        cell -> link.call(cell, START, start));
+        var children = new LinkedHashSet<OperationId>();
         var reports = new ArrayList<Report>();
         try {
+            // It is recorded, so that a cell which is silent after a restart is still awaited.
+            Children started =
+                    steps.run(
+                            "start cells",
+                            Children.class,
+                            () -> {
+                                Children made = start(request, survey, steps);
+                                // A cancellation can prevent the record.
+                                children.addAll(made.ids());
+                                return made;
+                            });
+            children.addAll(started.ids());
+            reports.add(started.unreached());
             reports.add(local.migrateAll(request, steps));
-            for (OperationId child : children.answers().values()) {
+            for (OperationId child : children) {
                 reports.add(
                         steps.run(
                                 "wait for " + child,
@@ -151,18 +163,12 @@ final class FleetMigration implements OperationType<Request> {
                 var _ =
                         FanOut.ask(
                                 core.environment().threads(),
-                                children.answers().values(),
+                                children,
                                 child -> link.call(child.cell(), CANCEL, child));
             }
             throw e;
         }
-        children.failures()
-                .forEach((cell, e) ->
-                        reports.add(
-                                failed(
-                                        request,
-                                        row -> row.cell() == cell,
-                                        String.valueOf(e.getMessage()))));
+
         reports.add(
                 failed(
                         request,
@@ -171,6 +177,25 @@ final class FleetMigration implements OperationType<Request> {
                                         || (row.epoch() > 1 && row.changed() > survey.millis()),
                         "It has moved meanwhile, and may not be migrated: apply it again"));
         ApplyToGraphs.end(ApplyToGraphs.sum(reports), steps);
+    }
+
+    private Children start(Request request, Survey survey, Steps steps) {
+        ApplyInput input = core.operations().input(steps.id(), ApplyInput.class);
+        var start = new Start(request, input, steps.origin().actor(), steps.id());
+        var asked =
+                FanOut.ask(
+                        core.environment().threads(),
+                        survey.cells(),
+                        cell -> link.call(cell, START, start));
+        var unreached = new ArrayList<Report>();
+        asked.failures()
+                .forEach((cell, e) ->
+                        unreached.add(
+                                failed(
+                                        request,
+                                        row -> row.cell() == cell,
+                                        String.valueOf(e.getMessage()))));
+        return new Children(List.copyOf(asked.answers().values()), ApplyToGraphs.sum(unreached));
     }
 
     private Survey survey(Request request) {
@@ -185,10 +210,23 @@ final class FleetMigration implements OperationType<Request> {
     }
 
     private Report await(Request request, OperationId child, Steps steps) {
-        Outcome outcome;
+        Clock clock = core.environment().clock();
+        Deadline silence = clock.deadline(SILENCE_MAX);
+        var outcome = new Outcome(false, Optional.empty());
         do {
             steps.progress().check();
-            outcome = link.call(child.cell(), AWAIT, child);
+            try {
+                outcome = link.call(child.cell(), AWAIT, child);
+                silence = clock.deadline(SILENCE_MAX);
+            } catch (HedgerowException e) {
+                if (e.failure().kind() != Failure.Kind.UNAVAILABLE || silence.passed(clock)) {
+                    return failed(
+                            request,
+                            row -> row.cell() == child.cell(),
+                            "The outcome of %s is unknown. %s".formatted(child, e.getMessage()));
+                }
+                clock.sleep(POLL);
+            }
         } while (!outcome.ended());
         return outcome.report()
                 .orElseGet(() ->
@@ -206,6 +244,10 @@ final class FleetMigration implements OperationType<Request> {
                 names.size(),
                 names.isEmpty()
                         ? List.of()
-                        : List.of(new FailedGraphs(reason, names.size(), names)));
+                        : List.of(
+                                new FailedGraphs(
+                                        reason,
+                                        names.size(),
+                                        names.stream().limit(FailedGraphs.NAMES_MAX).toList())));
     }
 }

@@ -26,6 +26,11 @@ public final class PackagedNode extends NodeProcess {
         addFlags(flags);
     }
 
+    /** A server that keeps its address when it restarts, as the cells of a fleet need. */
+    public PackagedNode(Path data, int port) {
+        super(distribution().resolve("bin/hedgerow"), data, port, Environment.system());
+    }
+
     /** The folder of the packaged node from the build. */
     public static Path distribution() {
         return Repository.file("dist/target/hedgerow");

@@ -12,6 +12,9 @@ import java.util.Map;
  * @param graphs the names of the first ones
  */
 public record FailedGraphs(String reason, long count, List<String> graphs) {
+    /** The most names in a report. */
+    public static final int NAMES_MAX = 1_000;
+
     public FailedGraphs {
         graphs = List.copyOf(graphs);
     }
@@ -23,7 +26,7 @@ public record FailedGraphs(String reason, long count, List<String> graphs) {
     static final class Groups {
         private static final int REASONS_MAX = 50;
         private static final int REASON_CHARS_MAX = 1_000;
-        private static final int NAMES_MAX = 1_000;
+
         private static final String OTHERS = "other reasons";
 
         private final Map<String, FailedGraphs> byReason = new LinkedHashMap<>();

@@ -13,6 +13,7 @@ import dev.hedgerow.kernel.Failure;
 import dev.hedgerow.kernel.HedgerowException;
 import dev.hedgerow.schema.EntityType;
 import dev.hedgerow.schema.NodeType;
+import dev.hedgerow.schema.Schema;
 import dev.hedgerow.store.Key;
 import dev.hedgerow.store.KeyRange;
 import dev.hedgerow.store.Reader;
@@ -21,6 +22,7 @@ import dev.hedgerow.store.Transaction;
 import dev.hedgerow.store.Tuple;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.Function;
@@ -53,7 +55,25 @@ public final class CommitCodec {
     /** Follows all chunks of a bulk load, and fits into a position of the change feed. */
     private static final int MIGRATION_CHUNK = 999_999_999;
 
+    private static final Counts ONE_MIGRATION =
+            new Counts(Map.of(Schema.MIGRATION.name(), new Counts.OfType(1, 0, 0)));
+
+    /** Bound while the thread runs a migration. */
+    static final ScopedValue<MigrationWriter> MIGRATION = ScopedValue.newInstance();
+
     private CommitCodec() {}
+
+    /** Adds the record of a migration to a commit with these counts. */
+    interface MigrationWriter {
+        ChangedKey write(Transaction tx, BranchKeys space, Counts counts);
+    }
+
+    private static Optional<ChangedKey> recordMigration(
+            Transaction tx, BranchKeys space, Counts counts) {
+        return MIGRATION.isBound()
+                ? Optional.of(MIGRATION.get().write(tx, space, counts))
+                : Optional.empty();
+    }
 
     /** A changed key. */
     public record ChangedKey(Change.Kind kind, Ref ref) {}
@@ -92,7 +112,7 @@ public final class CommitCodec {
      */
     public static void write(
             Transaction tx, BranchKeys space, Head head, Counts counts, List<ChangedKey> changed) {
-        Optional<ChangedKey> migration = MigrationRecords.joinCommit(tx, space, counts);
+        Optional<ChangedKey> migration = recordMigration(tx, space, counts);
         var chunks =
                 chunks(
                         migration.isEmpty()
@@ -103,7 +123,7 @@ public final class CommitCodec {
                 tx,
                 space,
                 head,
-                migration.isEmpty() ? counts : counts.plus(MigrationRecords.ONE),
+                migration.isEmpty() ? counts : counts.plus(ONE_MIGRATION),
                 inline ? chunks.getFirst() : null);
         for (int i = 0; !inline && i < chunks.size(); i++) {
             tx.putVersionstamped(
@@ -117,17 +137,12 @@ public final class CommitCodec {
      */
     public static void writeLoaded(
             Transaction tx, BranchKeys space, Head head, Counts counts, CommitTimestamp load) {
-        Optional<ChangedKey> migration = MigrationRecords.joinCommit(tx, space, counts);
+        Optional<ChangedKey> migration = recordMigration(tx, space, counts);
         migration.ifPresent(key ->
                 tx.put(
                         space.chunk(load, MIGRATION_CHUNK),
                         Tuple.of((Object) encode(List.of(key)))));
-        write(
-                tx,
-                space,
-                head,
-                migration.isEmpty() ? counts : counts.plus(MigrationRecords.ONE),
-                load);
+        write(tx, space, head, migration.isEmpty() ? counts : counts.plus(ONE_MIGRATION), load);
     }
 
     private static void write(

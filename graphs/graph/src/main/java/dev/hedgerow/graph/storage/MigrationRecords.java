@@ -26,19 +26,13 @@ import java.util.Optional;
  * commit.
  */
 public record MigrationRecords(GraphContext context, String branch) {
-    private static final ScopedValue<Pending> PENDING = ScopedValue.newInstance();
+
     private static final TypeRowCodec CODEC = new TypeRowCodec(Schema.MIGRATION);
 
     // The properties of Schema.MIGRATION beside its key.
     private static final int FILE = 2;
     private static final int CHECKSUM = 3;
     private static final int EXECUTION = 4;
-
-    /** What a record adds to the counts of its commit. */
-    static final Counts ONE =
-            new Counts(Map.of(Schema.MIGRATION.name(), new Counts.OfType(1, 0, 0)));
-
-    private record Pending(MigrationRecords records, List<Migration> earlier, Migration next) {}
 
     /** The migrations at the head of the branch, ordered by number. */
     public List<Migration> list() {
@@ -64,9 +58,11 @@ public record MigrationRecords(GraphContext context, String branch) {
 
     /** See {@code Graph.migrate}. */
     public void run(List<Migration> earlier, Migration next, String actor, Runnable work) {
-        var pending = new Pending(this, earlier, next);
+
         var _ =
-                ScopedValue.where(PENDING, pending)
+                ScopedValue.where(
+                                CommitCodec.MIGRATION,
+                                (tx, space, counts) -> put(tx, space, counts, earlier, next))
                         .call(() -> {
                             work.run();
                             return context.store().transact(tx -> commitIfMissing(tx, next, actor));
@@ -86,20 +82,18 @@ public record MigrationRecords(GraphContext context, String branch) {
         return isMissing;
     }
 
-    /** Writes the record of the thread's migration, if it runs one, and returns its key. */
-    static Optional<ChangedKey> joinCommit(Transaction tx, BranchKeys space, Counts counts) {
-        return PENDING.isBound()
-                ? Optional.of(PENDING.get().records().put(tx, space, counts, PENDING.get()))
-                : Optional.empty();
-    }
-
-    private ChangedKey put(Transaction tx, BranchKeys space, Counts counts, Pending pending) {
+    private ChangedKey put(
+            Transaction tx,
+            BranchKeys space,
+            Counts counts,
+            List<Migration> earlier,
+            Migration next) {
         BranchRecord now = BranchRecord.read(tx, context.id(), branch);
         assert space.isOf(context.id()) && space.branch() == now.number()
                 : "a migration commits only to its branch";
-        Migration next = pending.next();
+
         // This read also fences a worker that has lost its lease.
-        if (!list(BranchOverlay.of(context, now, tx)).equals(pending.earlier())) {
+        if (!list(BranchOverlay.of(context, now, tx)).equals(earlier)) {
             throw HedgerowException.of(
                     Failure.WRONG_STATE,
                     "Another commit has changed the applied migrations of '%s' meanwhile: apply the directory again"

@@ -10,7 +10,6 @@ import dev.hedgerow.api.Operation;
 import dev.hedgerow.api.Query;
 import dev.hedgerow.client.HedgerowClient;
 import dev.hedgerow.harness.LongTier;
-import dev.hedgerow.kernel.Environment;
 import dev.hedgerow.packagednode.PackagedCommand;
 import dev.hedgerow.packagednode.PackagedNode;
 import java.io.IOException;
@@ -39,7 +38,7 @@ final class ApplyKillTest {
         writeMigrations(Files.createDirectory(folder.resolve("db")));
         try (var control = node("control");
                 var east = node("east")) {
-            HedgerowClient first = control.startReady(Duration.ofMinutes(1));
+            HedgerowClient client = control.startReady(Duration.ofMinutes(1));
             east.addFlags(
                     List.of(
                             "--cell-token",
@@ -49,25 +48,26 @@ final class ApplyKillTest {
                                     .token()
                                     .orElseThrow()));
             east.start();
-            createGraphs(first);
+            createGraphs(client);
             var command = new PackagedCommand(PackagedNode.distribution(), folder);
             String started =
                     command.run(control, "apply", "cust/*", "db", "--no-wait").out().strip();
             String id = started.substring(started.indexOf("op_"));
 
             Programs.await(() ->
-                    !rows(first, name(10), STATE).equals("[[0]]")
-                            && !rows(first, name(11), STATE).equals("[[0]]"));
+                    !rows(client, name(10), STATE).equals("[[0]]")
+                            && !rows(client, name(11), STATE).equals("[[0]]"));
             assertThat(
                             List.of(
-                                    rows(first, name(GRAPHS - 2), STATE),
-                                    rows(first, name(GRAPHS - 1), STATE)))
+                                    rows(client, name(GRAPHS - 2), STATE),
+                                    rows(client, name(GRAPHS - 1), STATE)))
                     .as("both cells are under way")
                     .containsOnly("[[0]]");
             control.kill();
             east.kill();
+            // The operation resumes while its other cell is still down.
+            control.start();
             east.start();
-            HedgerowClient client = control.startReady(Duration.ofMinutes(1));
 
             Operation ended = client.operations().watch(id, _ -> {});
             assertThat(ended.state()).isEqualTo("failed");
@@ -141,8 +141,7 @@ final class ApplyKillTest {
         return client.graph(graph).query(Query.of(cypher)).rows().toString();
     }
 
-    private PackagedNode node(String name) {
-        return new PackagedNode(
-                PackagedNode.distribution(), folder.resolve(name), Environment.system());
+    private PackagedNode node(String name) throws IOException {
+        return new PackagedNode(folder.resolve(name), Programs.freePort());
     }
 }

@@ -374,9 +374,12 @@ final class ApplyTest {
 
     @Test
     @LongTier
-    void recordsSurviveHibernationBackupsAndDumps() {
+    void recordsSurviveErasureHibernationBackupsAndDumps() {
         create("kept", TYPED);
+        rows("kept", "CREATE (:Item {code: 'b', n: 0})");
         apply("kept");
+        assertThat(outcome(post("kept/erase", Map.of("type", "Item", "key", List.of("b")))))
+                .startsWith("succeeded");
         assertThat(outcome(server.post("/v1/graphs/kept/backup", null))).startsWith("succeeded");
         String dump = server.get("/v1/graphs/kept/dump").body();
         assertThat(outcome(server.post("/v1/graphs/kept/hibernate", null))).startsWith("succeeded");
