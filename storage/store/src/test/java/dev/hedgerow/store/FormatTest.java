@@ -108,7 +108,7 @@ final class FormatTest {
     private void assertRefused(int format) {
         assertThatThrownBy(() -> Stores.open(folder, environment))
                 .hasMessageContaining(
-                        "has format %d, and this release reads format 9".formatted(format))
+                        "has format %d, and this release reads format 10".formatted(format))
                 .isInstanceOfSatisfying(
                         HedgerowException.class,
                         e -> assertThat(e.failure()).isEqualTo(Failure.INVALID_CONFIGURATION));

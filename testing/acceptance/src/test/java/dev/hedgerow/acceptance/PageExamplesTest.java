@@ -141,6 +141,17 @@ final class PageExamplesTest {
     }
 
     @Test
+    @LongTier
+    void pageAboutCustomersWorksAsWritten(@TempDir Path archive) throws IOException {
+        node.close();
+        node.addFlags(List.of("--archive-location", archive.toString()));
+        node.start();
+        List<Example> examples = examples("docs/how-to/operations/customers.md");
+        assertThat(examples).hasSizeGreaterThan(15);
+        assertThat(PageExamples.run(node, folder, examples)).isEmpty();
+    }
+
+    @Test
     void tutorialForTeamsWorksAsWritten() throws IOException {
         var examples = new ArrayList<Example>();
         for (Example each : examples("docs/tutorial/team.md")) {

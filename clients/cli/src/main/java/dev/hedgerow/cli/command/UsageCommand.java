@@ -66,6 +66,10 @@ public final class UsageCommand {
                                         .thenComparing(Usage::tenant)
                                         .thenComparing(each -> each.graph().orElse("")))
                         .toList();
+        return session.answer(new Usage.Page(all, Optional.empty()), _ -> print(all, pattern));
+    }
+
+    private void print(List<Usage> all, Optional<String> pattern) {
         Table table =
                 Table.of(
                         "DAY",
@@ -84,8 +88,6 @@ public final class UsageCommand {
                         String.format(Locale.ROOT, "%,.3f s", each.executionMs() / 1e3),
                         TextFormat.count(each.rowsWritten()),
                         TextFormat.bytes(each.storedBytes())));
-        return session.answer(
-                new Usage.Page(all, Optional.empty()),
-                _ -> session.table(table, "No usage is recorded for these graphs and days."));
+        session.table(table, "No usage is recorded for these graphs and days.");
     }
 }

@@ -22,7 +22,7 @@ import java.util.zip.InflaterInputStream;
 
 /** The lines of a dump, as the package page specifies them. */
 final class DumpLines {
-    private static final int FORMAT = 3;
+    private static final int FORMAT = 4;
     private static final int PAGE_BYTES = 512 << 10;
 
     /** A page ends with the record that fills it, which can be as large as a value of the store. */

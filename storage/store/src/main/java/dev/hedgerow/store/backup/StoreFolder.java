@@ -21,7 +21,7 @@ import java.util.stream.Stream;
  */
 public final class StoreFolder {
     /** The only format that this release reads and writes. It covers the rows of all layers. */
-    public static final int FORMAT = 9;
+    public static final int FORMAT = 10;
 
     private static final String FORMAT_FILE = RocksStorage.MARK;
     private static final String RESTORING_FILE = "RESTORING";
