@@ -88,8 +88,9 @@ public final class UsageCounters {
     void committed(GraphId graph, Counts counts) {
         long hidden =
                 counts.of(OpenRow.RETIRED).total()
-                        + counts.of(Schema.DATASET.name()).total()
-                        + counts.of(Schema.BASELINE.name()).total();
+                        + Schema.HIDDEN.stream()
+                                .mapToLong(type -> counts.of(type.name()).total())
+                                .sum();
         add(graph, new Totals(0, 0, counts.total() - hidden));
     }
 

@@ -163,18 +163,17 @@ public final class ApplyResource {
         Graph graph =
                 authorizer.graph(principal, Privilege.READ, "plan a schema", entry.id().value());
         var lines = new ArrayList<String>();
+        var broken = new ArrayList<Violation>();
         var refusals = new ArrayList<Violation>();
         Schema schema = graph.schema(graph.branch(branch).schemaVersion());
-        for (SourceTree.Step step : tree.after(graph.migrations(branch))) {
+        for (SourceTree.Step step : tree.pending(graph.migrations(branch), schema)) {
             ResourceAccount.current().checkpoint();
             if (step.isSchema() && lines.isEmpty()) {
                 // Later steps will find other rows.
-                refusals.addAll(
-                        planSchema(
-                                        principal,
-                                        entry,
-                                        new SchemaResource.Change(branch, step.text(), step.file()))
-                                .refusals());
+                var change = new SchemaResource.Change(branch, step.text(), step.file());
+                GraphPlan next = planSchema(principal, entry, change);
+                refusals.addAll(next.refusals());
+                next.brokenQueries().ifPresent(broken::addAll);
             }
             lines.add(step.file());
             if (step.isSchema()) {
@@ -187,7 +186,10 @@ public final class ApplyResource {
             }
         }
         tree.changedQueries(graph, branch)
-                .forEach(query -> lines.add("store '%s'".formatted(query.name())));
+                .forEach(query -> {
+                    lines.add("store '%s'".formatted(query.name()));
+                    broken.removeIf(each -> each.place().equals(query.name()));
+                });
         // A caller that only reads plans for somebody else.
         if (!lines.isEmpty()
                 && Authorizer.has(principal, Privilege.SCHEMA)
@@ -198,7 +200,11 @@ public final class ApplyResource {
                             "it is protected",
                             "apply to another branch, and open a review of it"));
         }
-        return new GraphPlan(lines, refusals, Optional.empty(), List.of(entry.name()));
+        return new GraphPlan(
+                lines,
+                refusals,
+                broken.isEmpty() ? Optional.empty() : Optional.of(broken),
+                List.of(entry.name()));
     }
 
     /** Starts the migration of all graphs whose names match, as one operation. */

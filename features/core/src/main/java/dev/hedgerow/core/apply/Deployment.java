@@ -99,7 +99,9 @@ final class Deployment implements ApplyToGraphs.Change {
         Graph graph = open(id);
         // It fails for a tag.
         var _ = graph.branch(branch);
-        ApplyToGraphs.settleIndexes(graph, branch, steps);
+        if (Authorizer.mayCommit(caller, graph, branch)) {
+            ApplyToGraphs.settleIndexes(graph, branch, steps);
+        }
         return isPending(graph)
                 && new CommitCondition(
                                 id,
@@ -116,7 +118,7 @@ final class Deployment implements ApplyToGraphs.Change {
 
     private void deploy(Graph graph) {
         var applied = new ArrayList<>(graph.migrations(branch));
-        for (SourceTree.Step step : tree.after(applied)) {
+        for (SourceTree.Step step : tree.pending(applied, graph.schema(branch))) {
             Runnable work =
                     step.isSchema()
                             ? () -> changeSchema(graph, step.schema())
@@ -186,6 +188,11 @@ final class Deployment implements ApplyToGraphs.Change {
                 transaction.commit(STATEMENT_MAX);
                 return;
             } catch (HedgerowException e) {
+                if (e.failure() == Failure.CANCELLED && !isCancelled()) {
+                    // The administrator of one graph must not end the rollout for the others.
+                    throw HedgerowException.of(
+                            Failure.WRONG_STATE, "Somebody has terminated its statement");
+                }
                 if (e.failure() != Failure.TRANSACTION_CONFLICT || attempt == ATTEMPTS) {
                     throw e;
                 }

@@ -19,6 +19,7 @@ import dev.hedgerow.kernel.HedgerowException;
 import dev.hedgerow.kernel.ResourceAccount;
 import dev.hedgerow.query.Queries;
 import dev.hedgerow.schema.Schema;
+import dev.hedgerow.schema.SchemaStep;
 import dev.hedgerow.schema.Schemas;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
@@ -279,5 +280,28 @@ final class SourceTree {
                                 query.text(),
                                 query.parameters(),
                                 query.description())));
+    }
+
+    /**
+     * The steps that a branch lacks.
+     *
+     * @throws HedgerowException WRONG_STATE if it has had none, and the first one drops something:
+     *     the graph was probably created from a later schema
+     */
+    List<Step> pending(List<Migration> applied, Schema current) {
+        List<Step> pending = after(applied);
+        if (applied.isEmpty()
+                && !pending.isEmpty()
+                && pending.getFirst().isSchema()
+                && Schemas.evolve(current, pending.getFirst().schema()).steps().stream()
+                        .anyMatch(each ->
+                                each instanceof SchemaStep.DropType
+                                        || each instanceof SchemaStep.DropProperty)) {
+            throw HedgerowException.of(
+                    Failure.WRONG_STATE,
+                    "%s would drop data of a graph that has had no migration: make the first file its current schema, or fork a migrated graph"
+                            .formatted(pending.getFirst().file()));
+        }
+        return pending;
     }
 }

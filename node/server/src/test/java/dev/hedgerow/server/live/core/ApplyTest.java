@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.hedgerow.harness.Eventually;
 import dev.hedgerow.harness.LongTier;
 import dev.hedgerow.harness.SystemTier;
+import dev.hedgerow.server.live.GraphTour;
 import dev.hedgerow.server.live.LiveServer;
 import dev.hedgerow.server.live.LiveServer.Answer;
 import java.io.IOException;
@@ -391,5 +392,28 @@ final class ApplyTest {
         assertThat(apply("kept*")).startsWith("succeeded 2/1/0");
         assertThat(List.of(counter("kept"), counter("kept-restored"), counter("kept-dumped")))
                 .containsOnly("[[2]]");
+    }
+
+    @Test
+    void graphCreatedFromALaterSchemaKeepsItsData() {
+        create("late", TYPED);
+        files.putAll(Map.of("1_first.pg", "node Item { code: String @key }", "2_more.pg", TYPED));
+        assertThat(plan("late")).contains("would drop data");
+        assertThat(apply("late")).startsWith("failed 0/0/1").contains("would drop data");
+        assertThat(counter("late")).isEqualTo("[[0]]");
+    }
+
+    @Test
+    void terminatedStatementFailsOnlyItsGraph() {
+        List.of("term-1", "term-2").forEach(graph -> create(graph, TYPED));
+        rows("term-2", "MATCH (i:Item) DELETE i");
+        files.put("10_count.cypher", "MATCH (:Item) " + ENDLESS);
+        Answer begun = begin(server.token(), "term-*", "main");
+        GraphTour.await(server, () -> server.get("/v1/queries").body().contains("endless"));
+        ok(
+                server.delete(
+                        "/v1/queries/"
+                                + server.get("/v1/queries").json().at("/queries/0/id").asString()));
+        assertThat(outcome(begun)).startsWith("failed 1/0/1").contains("terminated");
     }
 }
