@@ -20,7 +20,7 @@ WITHOUT_METHOD = {
     "for the console": "beginSession endSession checkQuery compare slowQueries",
     "`branches` has the parent of each branch": "showBranchTree",
     "only `hedgerow import` writes skipped rows to a file": "skippedImportRows",
-    "for the commands that serve an agent": "showMemory brief checkMerge",
+    "for the commands that serve an agent": "brief checkMerge",
     "for nodes that join a cluster": "joinCluster",
     "an operator's task, which has a command": """
         changeLeader changeRetention checksumMember createJoinToken listInstances

@@ -65,6 +65,24 @@ def test_agents_share_reviewed_facts_of_their_scope(db: hedgerow.Client, node: N
     db.revoke_token(token)
 
 
+def test_bound_token_lists_its_scope_until_that_is_erased(db: hedgerow.Client) -> None:
+    db.create_graph("users")
+    db.memory("users").remember("The shop opens at nine.")
+    token = db.create_token("bot", "write", memory="users", scope="ann")
+    assert token.scope == "ann"
+    with hedgerow.connect(db.urls, token=token.secret) as ann:
+        ann.memory("users").remember("Ann keeps bees.")
+        assert [(x.text, x.scope) for x in ann.memory("users").facts()] == [
+            ("Ann keeps bees.", "ann")
+        ]
+        with pytest.raises(hedgerow.AccessError, match="bound"):
+            ann.memory("users", scope="bob").recall()
+
+        db.memory("users").erase_scope("ann").wait()
+        assert texts(ann.memory("users").recall()) == ["The shop opens at nine."]
+    db.revoke_token(token)
+
+
 def test_directory_gets_its_memory_at_first_use(
     tmp_path: Path, monkeypatch: pytest.MonkeyPatch
 ) -> None:

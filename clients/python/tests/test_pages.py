@@ -30,6 +30,7 @@ LISTS: dict[str, Lister] = {
     "listOperations": lambda db, _: [each.targets for each in db.operations()],
     "listTenants": lambda db, _: db.fleet.tenants(),
     "listTokens": lambda db, _: db.tokens(),
+    "listFacts": lambda db, _: db.memory("m", scope="ann").facts(),
     "listUsers": lambda db, _: db.access.users(),
     "listAudit": lambda db, _: db.access.audit(),
     "listBranches": lambda _, graph: graph.branches(),
@@ -52,6 +53,7 @@ def create(db: hedgerow.Client, graph: hedgerow.Graph, files: Path, name: str) -
     db.create_graph(f"gone-{name}", SCHEMA).delete().wait()
     db.fleet.create_tenant(name)
     db.create_token(name, "read")
+    db.memory("m", scope="ann").remember(name)
     db.access.create_user(f"u{name}", "12345678")
     graph.create_tag(f"v-{name}")
     graph.stored.save(name, "RETURN 1")
@@ -76,6 +78,7 @@ def test_lists_have_all_pages(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -
             graph = db.create_graph("g", SCHEMA)
             graph.query("CREATE (c:Customer {id_: 'c0'})-[:Knows {since: date()}]->(c)")
             graph.create_branch("other")
+            db.create_graph("m")
             for name in names:
                 create(db, graph, files, name)
             graph.reviews.open("other")

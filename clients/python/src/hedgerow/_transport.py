@@ -334,14 +334,21 @@ def items(page: Any, name: str, stacklevel: int = 3) -> Any:
 
 
 def pages(
-    transport: Transport, address: str, name: str, limit: int | None = None, **query: Any
+    transport: Transport,
+    address: str,
+    name: str,
+    limit: int | None = None,
+    token: str | None = None,
+    **query: Any,
 ) -> Iterator[Any]:
     """The items of all pages, at most ``limit``."""
     after = None
     left = limit
     while left is None or left > 0:
         size = _PAGE if left is None else min(left, _PAGE)
-        page = transport.json(Call("GET", address, {**query, "limit": size, "after": after}))
+        page = transport.json(
+            Call("GET", address, {**query, "limit": size, "after": after}, token=token)
+        )
         yield from items(page, name, stacklevel=4)
         after = page.get("next")
         left = None if left is None else left - len(page[name])

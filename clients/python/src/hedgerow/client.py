@@ -311,6 +311,7 @@ class Client:
         branches: str | None = None,
         queries: Sequence[str] | None = None,
         memory: str | None = None,
+        scope: str | None = None,
         valid: timedelta | None = None,
         ownerless: bool | None = None,
         key: str | None = None,
@@ -325,6 +326,7 @@ class Client:
                 name followed by ``$``.
             queries: Limits it to running these stored queries of its ``graphs``.
             memory: Limits it to :meth:`memory` of this graph, instead of ``graphs``.
+            scope: Binds it to this scope of its ``memory``, such as the id of an end user.
             valid: How long it is valid. Default: until it is revoked. That of a user needs it.
             ownerless: After a login, creates one that does not depend on the user.
             key: The idempotency key.
@@ -336,6 +338,7 @@ class Client:
             "branches": branches,
             "queries": [queries] if isinstance(queries, str) else queries,
             "memory": memory,
+            "scope": scope,
             "validSeconds": None if valid is None else round(valid.total_seconds()),
             "ownerless": ownerless,
         }

@@ -4,15 +4,16 @@ from __future__ import annotations
 
 import threading
 import time
-from collections.abc import Iterable, Mapping, Sequence
+from collections.abc import Iterable, Iterator, Mapping, Sequence
 from contextlib import suppress
 from datetime import date
 from typing import Any
 
 from ._json import build
-from ._transport import Call, Transport, new_key, path
+from ._transport import Call, Transport, new_key, pages, path
 from .errors import HedgerowError
 from .models import Fact, MemoryLink, MemoryProposal, MemoryWrite, Recalled
+from .operation import Operation, operation_of
 
 Link = MemoryLink | tuple[str, str, str]
 
@@ -179,7 +180,27 @@ class Memory:
         body = {"message": message, "scope": self.scope}
         return build(MemoryProposal, self._post("propose", body))
 
+    def facts(self) -> Iterator[Fact]:
+        """All facts of the scope that this agent can recall, oldest first, without global ones.
+
+        Without a scope, it lists that of a bound token, or else the global facts.
+        """
+        address = path("graphs", self.name, "memory", "facts")
+        found = pages(self._transport, address, "facts", token=self._token(), scope=self.scope)
+        return (build(Fact, each) for each in found)
+
+    def erase_scope(self, scope: str, *, key: str | None = None) -> Operation:
+        """Erases the facts, entities and links of a scope from all branches, history and files.
+
+        It needs the right to administer, which no ``agent`` has. The output is a report.
+        """
+        started = self._post("erase", {"scope": scope}, key or new_key())
+        return operation_of(self._transport, started)
+
+    def _token(self) -> str | None:
+        return None if self.agent is None else self._tokens.secret(self.name, self.agent)
+
     def _post(self, action: str, body: Mapping[str, Any], key: str | None = None) -> Any:
-        token = None if self.agent is None else self._tokens.secret(self.name, self.agent)
         address = path("graphs", self.name, "memory", action)
-        return self._transport.json(Call("POST", address, body=_given(body), key=key, token=token))
+        call = Call("POST", address, body=_given(body), key=key, token=self._token())
+        return self._transport.json(call)

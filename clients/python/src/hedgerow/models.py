@@ -542,7 +542,8 @@ class Token:
     """An access token."""
 
     id: str
-    #: The actor of its commits: ``USER via NAME`` if a user owns it
+    #: The actor of its commits: ``USER via NAME`` if a user owns it, and with the suffix
+    #: ``.scope-DIGEST`` if it is bound
     name: str
     #: ``write`` includes ``read``. ``administer`` includes both, and the deletion of graphs and the
     #: administration of tokens.
@@ -557,6 +558,8 @@ class Token:
     queries: tuple[str, ...] | None = None
     #: Whether it can only use its graph as a memory. Absent: it is not limited.
     memory_only: bool = False
+    #: The scope of that memory to which it is bound
+    scope: str | None = None
     expires_at: datetime | None = None
 
 

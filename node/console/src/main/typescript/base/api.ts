@@ -785,6 +785,8 @@ export interface CreateToken {
     ownerless?: boolean;
     /** The name or id of a graph. The token can then call only the endpoints and the tools of this memory, and has the right `write` by default. It takes no `graphs` or `queries`. */
     memory?: string;
+    /** Binds a token for a `memory` to this scope, such as the id of an end user. It then reads that scope and global data, and changes only that scope, on its own standing branch. */
+    scope?: string;
 }
 
 /** A request to create a user. */
@@ -959,6 +961,11 @@ export interface EraseNode {
     key: string[];
 }
 
+/** The scope to erase. */
+export interface EraseScope {
+    scope: string;
+}
+
 /** Whether a user may do something. */
 export interface Explanation {
     allowed: boolean;
@@ -981,6 +988,13 @@ export interface Fact {
     pinned: boolean;
     /** Up to five texts that it has replaced, the latest first */
     earlier: string[];
+}
+
+/** A page of facts. `next` is the position of the next page, empty on the last one. */
+export interface FactPage {
+    facts: Fact[];
+    next?: string;
+    warnings: string[];
 }
 
 /** A page of the change feed. Take a new snapshot if `graphId` or `epoch` differs from the previous page. */
@@ -1048,7 +1062,7 @@ export interface FleetPlan {
 export interface Forget {
     /** Ids */
     facts?: string[];
-    /** Names; the facts about them go too. An entity stays for the facts of other scopes. */
+    /** Names; the facts about them go too. Other scopes keep their entities. */
     entities?: string[];
     links?: MemoryLink[];
     /** The project whose facts can be forgotten, besides those without a scope */
@@ -1530,7 +1544,7 @@ export interface MemberKey {
     generation: number;
 }
 
-/** A memory as one caller uses it: `(:Fact {text, scope?, when?, pinned?, earlier?})-[:ABOUT]->(:Entity {name})`, and links between entities. */
+/** A memory as one caller uses it: `(:Fact {text, scope?, when?, pinned?, earlier?})-[:ABOUT]->(:Entity {name})`, and links between entities. The facts and links of a scope use its own `(:ScopedEntity {name, scope})`. */
 export interface Memory {
     graph: string;
     /** Which the caller writes; absent if it may only read */
@@ -1546,7 +1560,7 @@ export interface MemoryBrief {
     moreFacts: number;
     /** The facts that the caller has added, changed or forgotten, and that no review has merged yet */
     waitingFacts: number;
-    /** Of all agents, counted up to 100 */
+    /** Of all agents, counted up to 100; for a token that is bound to a scope, only its own */
     openReviews: number;
     /** The unanswered feedback that concerns the scope */
     notices: ReviewEvent[];
@@ -2374,7 +2388,7 @@ export interface Remember {
     links?: MemoryLink[];
     /** Two names of one entity, which the link `SAME_AS` then joins */
     same?: string[];
-    /** The project of the new facts */
+    /** The project or end user to which the new facts, links and aliases belong */
     scope?: string;
     /** Whether a review is opened afterwards. An open one is updated only if something was replaced. */
     propose?: boolean;
@@ -2957,6 +2971,8 @@ export interface Self {
     branches?: string;
     queries?: string[];
     memoryOnly?: boolean;
+    /** The memory scope to which the token is bound */
+    scope?: string;
     /** Who has signed in, or owns the token */
     user?: string;
     /** Of that user */
@@ -3242,7 +3258,7 @@ export interface Token {
     id: string;
     /** The secret. Only the first response to the request contains it. */
     token?: string;
-    /** The actor of its commits: `USER via NAME` if a user owns it */
+    /** The actor of its commits: `USER via NAME` if a user owns it, and with the suffix `.scope-DIGEST` if it is bound */
     name: string;
     tenant: string;
     /** `write` includes `read`. `administer` includes both, and the deletion of graphs and the administration of tokens. */
@@ -3254,6 +3270,8 @@ export interface Token {
     queries?: string[];
     /** Whether it can only use its graph as a memory. Absent: it is not limited. */
     memoryOnly?: boolean;
+    /** The scope of that memory to which it is bound */
+    scope?: string;
     issuer: string;
     createdAt: string;
     expiresAt?: string;

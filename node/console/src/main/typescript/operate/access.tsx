@@ -249,7 +249,7 @@ export function AccessView() {
                                     each.queries
                                         ? `${each.right}, only ${each.queries.join(", ") || "no query"}`
                                         : each.memoryOnly
-                                          ? `${each.right}, only as a memory`
+                                          ? `${each.right}, only as a memory${each.scope ? `, scope ${each.scope}` : ""}`
                                           : each.right,
                                     each.graphs?.join(", ") ?? (each.name.includes(" via ") ? "its owner's" : "all"),
                                     each.branches ? `${each.branches}*` : "all",

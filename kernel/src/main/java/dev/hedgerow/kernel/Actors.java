@@ -1,10 +1,16 @@
 package dev.hedgerow.kernel;
 
+import java.util.Optional;
+import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /** The names of actors in commits: that of a token, of a user, or {@code USER via CLIENT}. */
 public final class Actors {
     public static final String VIA = " via ";
+
+    private static final String SCOPE = ".scope-";
+    private static final Pattern SCOPED =
+            Pattern.compile(".*\\.scope-([0-9a-f]{16})", Pattern.DOTALL);
 
     private static final Pattern RESERVED =
             Pattern.compile(
@@ -14,7 +20,8 @@ public final class Actors {
 
     /** Whether a name has one of the forms that the node gives to actors. */
     public static boolean isReserved(String name) {
-        return RESERVED.matcher(name.strip().replaceAll("[\\h\\v]+", " ")).matches();
+        return RESERVED.matcher(name.strip().replaceAll("[\\h\\v]+", " ")).matches()
+                || scopeDigest(name).isPresent();
     }
 
     /**
@@ -23,5 +30,17 @@ public final class Actors {
      */
     public static String person(String actor) {
         return actor.contains(VIA) ? actor.substring(0, actor.indexOf(VIA)) : actor;
+    }
+
+    /** The actor of a token that is bound to the memory scope with this digest of 16 hex digits. */
+    public static String inScope(String actor, String digest) {
+        return actor + SCOPE + digest;
+    }
+
+    /** The digest that {@link #inScope} has added to an actor. */
+    public static Optional<String> scopeDigest(String actor) {
+        return Optional.of(SCOPED.matcher(actor))
+                .filter(Matcher::matches)
+                .map(found -> found.group(1));
     }
 }

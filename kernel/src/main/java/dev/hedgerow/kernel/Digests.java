@@ -3,6 +3,7 @@ package dev.hedgerow.kernel;
 import java.nio.charset.StandardCharsets;
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
+import java.util.HexFormat;
 
 /** Computes SHA-256. */
 public final class Digests {
@@ -18,5 +19,10 @@ public final class Digests {
         } catch (NoSuchAlgorithmException e) {
             throw new IllegalStateException("every Java platform has SHA-256", e);
         }
+    }
+
+    /** Stands for a memory scope, which can name a person, in records that no erasure changes. */
+    public static String ofScope(String scope) {
+        return HexFormat.of().formatHex(sha256(scope), 0, Long.BYTES);
     }
 }

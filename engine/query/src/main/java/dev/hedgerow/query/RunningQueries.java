@@ -3,6 +3,7 @@ package dev.hedgerow.query;
 import dev.hedgerow.cypher.Cancellation;
 import dev.hedgerow.cypher.Cypher;
 import dev.hedgerow.cypher.Dbms;
+import dev.hedgerow.graph.CommitCondition;
 import dev.hedgerow.graph.Graph;
 import dev.hedgerow.kernel.Clock;
 import dev.hedgerow.kernel.Environment;
@@ -205,6 +206,67 @@ public final class RunningQueries {
         } finally {
             entry.end();
         }
+    }
+
+    /** A write request that is not a single statement. It is listed until it is closed. */
+    public static final class Write implements AutoCloseable {
+        private final Optional<Entry> listed;
+
+        private Write(Optional<Entry> listed) {
+            this.listed = listed;
+        }
+
+        /** Runs work on this thread, whose commits fail with CANCELLED after a cancellation. */
+        public <T> T unlessCancelled(Supplier<T> work) {
+            if (listed.isEmpty()) {
+                return work.get();
+            }
+            Entry entry = listed.get();
+            return new CommitCondition(
+                            entry.graph,
+                            _ -> {
+                                if (entry.cancellation.isRequested()) {
+                                    throw HedgerowException.of(
+                                            Failure.CANCELLED,
+                                            "The write was cancelled before its commit");
+                                }
+                            })
+                    .during(work);
+        }
+
+        @Override
+        public void close() {
+            listed.ifPresent(Entry::end);
+        }
+    }
+
+    /**
+     * Lists a write if its client has given it an id.
+     *
+     * @param branch empty if the write has yet to create it
+     * @param text shown in place of a statement
+     * @throws HedgerowException ALREADY_EXISTS when a running query has the id
+     */
+    public Write openWrite(
+            Optional<String> id,
+            Graph graph,
+            Optional<String> branch,
+            String owner,
+            String actor,
+            String text) {
+        return new Write(
+                id.map(_ -> {
+                    Entry entry =
+                            open(
+                                    id,
+                                    graph,
+                                    new WorkScheduler.Job(owner),
+                                    actor,
+                                    new Cancellation());
+                    entry.changes = branch;
+                    entry.cypher = text;
+                    return entry;
+                }));
     }
 
     /** Registers a statement, and {@linkplain #open opens} a transaction for it if it has none. */

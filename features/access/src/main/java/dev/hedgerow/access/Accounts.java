@@ -217,7 +217,8 @@ final class Accounts {
                         List.of(),
                         Optional.of("agent/%s/".formatted(user.name())).filter(_ -> isAgent),
                         Optional.empty(),
-                        false);
+                        false,
+                        Optional.empty());
         var owner =
                 new AccessToken.Owner(
                         isAgent ? Principal.Kind.AGENT : Principal.Kind.PERSON,

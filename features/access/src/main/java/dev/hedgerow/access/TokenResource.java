@@ -2,6 +2,7 @@ package dev.hedgerow.access;
 
 import dev.hedgerow.api.AccessEndpoints;
 import dev.hedgerow.api.AccessEndpoints.OfToken;
+import dev.hedgerow.api.Excerpts;
 import dev.hedgerow.api.PageRequest;
 import dev.hedgerow.api.Token;
 import dev.hedgerow.api.Token.CreateToken;
@@ -29,6 +30,7 @@ import dev.hedgerow.kernel.GraphId;
 import dev.hedgerow.kernel.HedgerowException;
 import dev.hedgerow.store.Reader;
 import java.lang.System.Logger.Level;
+import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -47,6 +49,7 @@ final class TokenResource {
 
     private static final Duration OWNED_VALID_MAX = Duration.ofDays(366);
     private static final int NAME_MAX = 128;
+    private static final int SCOPE_MAX = 200;
     private static final System.Logger LOG = System.getLogger(TokenResource.class.getName());
 
     private final Engine engine;
@@ -202,6 +205,7 @@ final class TokenResource {
                                         .filter(prefix -> !prefix.isEmpty())),
                 scope.queries().map(List::copyOf),
                 Optional.of(true).filter(_ -> scope.memoryOnly()),
+                scope.memoryScope(),
                 Optional.of(Principal.person(principal.actor())).filter(_ -> isOfUser),
                 Optional.of(
                                 principal.grants().stream()
@@ -272,12 +276,30 @@ final class TokenResource {
                 List.of(),
                 requested.branches(),
                 Optional.empty(),
-                true);
+                true,
+                requested.scope().map(TokenResource::checkedScope));
+    }
+
+    /** A memory strips the scope of a request, and takes an empty one for none. */
+    private static String checkedScope(String scope) {
+        if (scope.isEmpty()
+                || scope.length() > SCOPE_MAX
+                || !scope.equals(scope.strip())
+                || !StandardCharsets.UTF_8.newEncoder().canEncode(scope)) {
+            throw Call.invalid(
+                    "'scope' must be 1 to %d Unicode characters without surrounding spaces, got '%s'"
+                            .formatted(SCOPE_MAX, Excerpts.cut(scope, 40)));
+        }
+        return scope;
     }
 
     private Scope scope(Principal principal, CreateToken requested) {
         if (requested.memory().isPresent()) {
             return memoryScope(principal, requested, requested.memory().get());
+        }
+        if (requested.scope().isPresent()) {
+            throw Call.invalid(
+                    "Cannot bind a token to a scope without a memory: name its graph in 'memory' (--memory)");
         }
         Optional<NavigableSet<GraphId>> graphs =
                 requested
@@ -299,7 +321,8 @@ final class TokenResource {
                 patterns,
                 requested.branches(),
                 requested.queries().map(TreeSet::new),
-                false);
+                false,
+                Optional.empty());
     }
 
     /** The queries need not exist yet. */
@@ -382,6 +405,7 @@ final class TokenResource {
                 token.scope().branches(),
                 token.scope().queries().map(List::copyOf),
                 Optional.of(true).filter(_ -> token.scope().memoryOnly()),
+                token.scope().memoryScope(),
                 token.issuer(),
                 ResponseFormats.time(token.created()),
                 token.expires().map(ResponseFormats::time));

@@ -8,7 +8,8 @@ import java.util.Optional;
 
 /**
  * A memory as one caller uses it: {@code (:Fact {text, scope?, when?, pinned?,
- * earlier?})-[:ABOUT]->(:Entity {name})}, and links between entities.
+ * earlier?})-[:ABOUT]->(:Entity {name})}, and links between entities. The facts and links of a
+ * scope use its own {@code (:ScopedEntity {name, scope})}.
  *
  * @param branch which the caller writes; absent if it may only read
  * @param reviewed whether that is a standing branch
@@ -43,7 +44,7 @@ public record Memory(String graph, Optional<String> branch, boolean reviewed) {
      * What to remember.
      *
      * @param same two names of one entity, which the link {@code SAME_AS} then joins
-     * @param scope the project of the new facts
+     * @param scope the project or end user to which the new facts, links and aliases belong
      * @param propose whether a review is opened afterwards. An open one is updated only if
      *     something was replaced.
      */
@@ -58,8 +59,7 @@ public record Memory(String graph, Optional<String> branch, boolean reviewed) {
      * What to forget. An unknown id, name or link fails the request.
      *
      * @param facts ids
-     * @param entities names; the facts about them go too. An entity stays for the facts of other
-     *     scopes.
+     * @param entities names; the facts about them go too. Other scopes keep their entities.
      * @param scope the project whose facts can be forgotten, besides those without a scope
      * @param propose whether a review is opened afterwards. An open one is updated only if
      *     something was deleted.
@@ -162,7 +162,8 @@ public record Memory(String graph, Optional<String> branch, boolean reviewed) {
      * @param moreFacts the number of all others
      * @param waitingFacts the facts that the caller has added, changed or forgotten, and that no
      *     review has merged yet
-     * @param openReviews of all agents, counted up to 100
+     * @param openReviews of all agents, counted up to 100; for a token that is bound to a scope,
+     *     only its own
      * @param notices the unanswered feedback that concerns the scope
      */
     @SchemaName("MemoryBrief")
@@ -195,4 +196,12 @@ public record Memory(String graph, Optional<String> branch, boolean reviewed) {
             Optional<String> review,
             @Constraint(oneOf = {"open", "returned", "merged", "closed"}) Optional<String> state,
             List<Review.Event> notices) {}
+
+    /** A page of facts. {@code next} is the position of the next page, empty on the last one. */
+    @SchemaName("FactPage")
+    public record Facts(List<Fact> facts, Optional<String> next, List<String> warnings)
+            implements Paged {}
+
+    /** The scope to erase. */
+    public record EraseScope(@Constraint(min = 1, max = 200) String scope) {}
 }

@@ -1,5 +1,6 @@
 package dev.hedgerow.api;
 
+import dev.hedgerow.api.schema.Constraint;
 import java.util.Optional;
 
 /**
@@ -27,14 +28,38 @@ public interface MemoryEndpoints {
                     RememberRequest.class,
                     Memory.Written.class);
 
-    record RememberRequest(String graph, Memory.Remember body) {}
+    /**
+     * A write that can be cancelled.
+     *
+     * @param id lists it among the running queries, where it can be cancelled until its commit
+     *     begins
+     */
+    record RememberRequest(
+            String graph,
+            @Constraint(min = 1, max = 64) Optional<String> id,
+            Memory.Remember body) {
+        public RememberRequest(String graph, Memory.Remember body) {
+            this(graph, Optional.empty(), body);
+        }
+    }
 
     /** Deletes facts, entities and links as one commit. The history keeps them. */
     Endpoint<ForgetRequest, Memory.Written> FORGET =
             Endpoint.post(
                     "/v1/graphs/{graph}/memory/forget", ForgetRequest.class, Memory.Written.class);
 
-    record ForgetRequest(String graph, Memory.Forget body) {}
+    /**
+     * A write that can be cancelled.
+     *
+     * @param id lists it among the running queries, where it can be cancelled until its commit
+     *     begins
+     */
+    record ForgetRequest(
+            String graph, @Constraint(min = 1, max = 64) Optional<String> id, Memory.Forget body) {
+        public ForgetRequest(String graph, Memory.Forget body) {
+            this(graph, Optional.empty(), body);
+        }
+    }
 
     /** Finds facts among the caller's own and those of {@code main}. */
     Endpoint<RecallRequest, Memory.Recalled> RECALL =
@@ -68,4 +93,33 @@ public interface MemoryEndpoints {
                     .withoutKey();
 
     record ProposeRequest(String graph, Memory.Propose body) {}
+
+    /**
+     * Lists the facts of one scope that the caller can recall, in the order of their creation. Each
+     * page reads the newest commit.
+     */
+    Endpoint<ListFactsRequest, Memory.Facts> LIST_FACTS =
+            Endpoint.get(
+                    "/v1/graphs/{graph}/memory/facts", ListFactsRequest.class, Memory.Facts.class);
+
+    /**
+     * A request for a page of facts.
+     *
+     * @param scope the scope to list; default: that of a bound token, or else the global facts
+     */
+    record ListFactsRequest(String graph, Optional<String> scope, PageRequest page) {}
+
+    /**
+     * Erases the facts, entities and links of a scope from every commit of every branch, and from
+     * the files of all members. It needs the right to administer. The operation cannot be
+     * cancelled. Its output is the report.
+     */
+    Endpoint<EraseScopeRequest, Operation> ERASE_SCOPE =
+            Endpoint.post(
+                            "/v1/graphs/{graph}/memory/erase",
+                            EraseScopeRequest.class,
+                            Operation.class)
+                    .withStatus(202);
+
+    record EraseScopeRequest(String graph, Memory.EraseScope body) {}
 }

@@ -13,7 +13,18 @@ public interface RowEndpoints {
     Endpoint<MutateRequest, WriteResult> MUTATE =
             Endpoint.post("/v1/graphs/{graph}/mutate", MutateRequest.class, WriteResult.class);
 
-    record MutateRequest(String graph, Row.Mutate body) {}
+    /**
+     * A write that can be cancelled.
+     *
+     * @param id lists it among the running queries, where it can be cancelled until its commit
+     *     begins
+     */
+    record MutateRequest(
+            String graph, @Constraint(min = 1, max = 64) Optional<String> id, Row.Mutate body) {
+        public MutateRequest(String graph, Row.Mutate body) {
+            this(graph, Optional.empty(), body);
+        }
+    }
 
     /**
      * Loads files in one commit. If one row is invalid, nothing is written. In a form, the fields

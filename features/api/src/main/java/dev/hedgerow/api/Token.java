@@ -15,7 +15,9 @@ import java.util.Optional;
  * @param graphs the graphs that the token sees, as far as they exist. Absent: all graphs.
  * @param queries the stored queries to which the token is limited. Absent: it is not limited.
  * @param memoryOnly whether it can only use its graph as a memory. Absent: it is not limited.
- * @param name the actor of its commits: {@code USER via NAME} if a user owns it
+ * @param scope the scope of that memory to which it is bound
+ * @param name the actor of its commits: {@code USER via NAME} if a user owns it, and with the
+ *     suffix {@code .scope-DIGEST} if it is bound
  */
 public record Token(
         String id,
@@ -27,6 +29,7 @@ public record Token(
         Optional<String> branches,
         Optional<List<String>> queries,
         Optional<Boolean> memoryOnly,
+        Optional<String> scope,
         String issuer,
         Instant createdAt,
         Optional<Instant> expiresAt) {
@@ -62,6 +65,7 @@ public record Token(
      *
      * @param right {@code write} includes {@code read}. {@code administer} includes both, and the
      *     deletion of graphs and the administration of tokens. Of a user, the highest on any graph.
+     * @param scope the memory scope to which the token is bound
      * @param user who has signed in, or owns the token
      * @param grants of that user
      */
@@ -73,6 +77,7 @@ public record Token(
             Optional<String> branches,
             Optional<List<String>> queries,
             Optional<Boolean> memoryOnly,
+            Optional<String> scope,
             Optional<String> user,
             Optional<List<Grant>> grants) {}
 
@@ -115,6 +120,9 @@ public record Token(
      * @param memory the name or id of a graph. The token can then call only the endpoints and the
      *     tools of this memory, and has the right {@code write} by default. It takes no {@code
      *     graphs} or {@code queries}.
+     * @param scope binds a token for a {@code memory} to this scope, such as the id of an end user.
+     *     It then reads that scope and global data, and changes only that scope, on its own
+     *     standing branch.
      * @param validSeconds default: never expires. The token of a user needs it.
      * @param ownerless whether an administrator who has signed in creates a token that is
      *     independent of users. Otherwise it has at most the present grants of its owner, and never
@@ -128,7 +136,8 @@ public record Token(
             @Constraint(max = 1000) Optional<List<String>> queries,
             @Constraint(min = 1, max = 315_360_000) Optional<Long> validSeconds,
             Optional<Boolean> ownerless,
-            Optional<String> memory) {
+            Optional<String> memory,
+            @Constraint(min = 1, max = 200) Optional<String> scope) {
         public CreateToken(
                 String name,
                 Optional<String> right,
@@ -143,6 +152,7 @@ public record Token(
                     branches,
                     queries,
                     validSeconds,
+                    Optional.empty(),
                     Optional.empty(),
                     Optional.empty());
         }
@@ -165,7 +175,8 @@ public record Token(
                     Optional.empty(),
                     validSeconds,
                     Optional.empty(),
-                    memory);
+                    memory,
+                    Optional.empty());
         }
     }
 

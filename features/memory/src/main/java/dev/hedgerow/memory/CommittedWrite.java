@@ -35,7 +35,7 @@ record CommittedWrite(Set<String> created, List<String> deleted, long deletedFac
                 OpenRow node = OpenRow.of(next.oldValues().or(next::newValues).orElseThrow());
                 if (next.kind() == Change.Kind.INSERTED) {
                     created.add(node.id().toString());
-                } else if (node.labels().contains("Entity")) {
+                } else if (MemorySchema.isEntity(node.labels())) {
                     entities.add(node.id().toString());
                 } else if (node.labels().contains("Fact")) {
                     deletedFacts++;

@@ -13,8 +13,10 @@ import java.util.regex.Pattern;
  * Finds entities by name. Names that are {@linkplain CaseFolder#caseless caseless} equal are one
  * entity, and so are those that {@code SAME_AS} connects. The full-text index of the names gives
  * the candidates.
+ *
+ * @param includesUnused whether it also finds entities without any relationship, to delete them
  */
-record EntityNames(MemoryView view) {
+record EntityNames(MemoryView view, boolean includesUnused) {
     /** Of one search, and of the names that one request reaches. */
     private static final int NAMES_MAX = 100;
 
@@ -22,26 +24,35 @@ record EntityNames(MemoryView view) {
 
     private static final String CANDIDATES =
             """
+            WITH COLLECT { MATCH (e:ScopedEntity {scope: $scope}) RETURN e } AS own
             UNWIND $texts AS text
-            RETURN COLLECT { MATCH (e:Entity {name: text[0]}) RETURN e.name } + COLLECT {
-              CALL hedgerow.search.text($target, text[1], {limit: $limit}) YIELD entity
-              WITH entity.name AS name WHERE name IS :: STRING NOT NULL AND size(name) <= %d
-              RETURN name
-            }\
+            WITH COLLECT { WITH text[0] AS name %s RETURN e } + COLLECT {
+              UNWIND CASE WHEN size(own) > 0 THEN [$scoped] ELSE [] END AS target
+              CALL hedgerow.search.text(target, text[1], {limit: $limit, among: own}) YIELD entity RETURN entity
+            } + COLLECT {
+              CALL hedgerow.search.text($target, text[1], {limit: $limit}) YIELD entity RETURN entity } AS found
+            RETURN COLLECT {
+              UNWIND found AS e
+              WITH e WHERE e.name IS :: STRING NOT NULL AND size(e.name) <= %d
+                AND (EXISTS { %s } OR ($unused AND NOT EXISTS { (e)--() }))
+              RETURN e.name }\
             """
-                    .formatted(Arguments.NAME_MAX);
+                    .formatted(Visibility.NAMED, Arguments.NAME_MAX, Visibility.USES);
 
     private static final String JOINED =
             """
-            UNWIND $names AS name
-            MATCH (:Entity {name: name})-[:SAME_AS]-(e:Entity)
-            WHERE e.name IS :: STRING NOT NULL AND size(e.name) <= %d AND NOT e.name IN $known
-            RETURN DISTINCT e.name LIMIT $limit\
+            UNWIND $names AS name %s MATCH (e)-[r:SAME_AS]-(other:Entity|ScopedEntity)
+            WHERE %s AND other.name IS :: STRING NOT NULL AND size(other.name) <= %d AND NOT other.name IN $known
+            RETURN DISTINCT other.name LIMIT $limit\
             """
-                    .formatted(Arguments.NAME_MAX);
+                    .formatted(Visibility.NAMED, Visibility.OF_RELATIONSHIP, Arguments.NAME_MAX);
 
     private static final Pattern WORD_CHARACTER =
             Pattern.compile("[\\p{L}\\p{N}\\p{M}&&[^" + CaseFolder.UNSPACED + "]]");
+
+    EntityNames(MemoryView view) {
+        this(view, false);
+    }
 
     /**
      * For each name, the stored ones that have a term in common with it. An identical one is first.
@@ -56,13 +67,18 @@ record EntityNames(MemoryView view) {
                             CANDIDATES,
                             Map.of(
                                     "texts",
-                                            distinct.stream()
-                                                    .map(name -> List.of(name, words.apply(name)))
-                                                    .toList(),
+                                    distinct.stream()
+                                            .map(name -> List.of(name, words.apply(name)))
+                                            .toList(),
+                                    "unused",
+                                    includesUnused,
+                                    "scoped",
+                                    MemorySchema.searched(
+                                            MemorySchema.SCOPED_ENTITY, MemorySchema.NAME),
                                     "target",
-                                            MemorySchema.searched(
-                                                    MemorySchema.ENTITY, MemorySchema.NAME),
-                                    "limit", (long) NAMES_MAX));
+                                    MemorySchema.searched(MemorySchema.ENTITY, MemorySchema.NAME),
+                                    "limit",
+                                    (long) NAMES_MAX));
             for (int i = 0; i < distinct.size(); i++) {
                 found.put(
                         distinct.get(i),

@@ -48,11 +48,18 @@ final class FactChanges implements ChangeInterpreter {
     public Optional<String> scope(ChangedRow row) {
         return row.after()
                 .or(row::before)
-                .filter(_ -> has(row, MemorySchema.FACT))
+                .filter(state ->
+                        has(row, MemorySchema.FACT)
+                                || state.properties().containsKey(MemorySchema.SCOPE))
                 .map(state ->
                         state.properties().get(MemorySchema.SCOPE) instanceof String scope
                                 ? scope
                                 : "");
+    }
+
+    @Override
+    public boolean isFact(ChangedRow row) {
+        return has(row, MemorySchema.FACT);
     }
 
     @Override
@@ -88,6 +95,11 @@ final class FactChanges implements ChangeInterpreter {
                 .anyMatch(state -> state.labels().contains(label));
     }
 
+    /** The label that makes a row an entity, if it is one. */
+    static String entityLabel(ChangedRow row) {
+        return has(row, MemorySchema.ENTITY) ? MemorySchema.ENTITY : MemorySchema.SCOPED_ENTITY;
+    }
+
     private static final class Interpreter {
         private final List<ChangedRow> rows;
         private final GraphView target;
@@ -115,7 +127,7 @@ final class FactChanges implements ChangeInterpreter {
                     .filter(row -> row.change() instanceof Change.OfEdge)
                     .forEach(this::addRelationship);
             nodes.forEach((key, row) -> {
-                if (has(row, MemorySchema.ENTITY)
+                if (has(row, entityLabel(row))
                         && !facts.containsKey(key)
                         && !implied.contains(key)) {
                     others.add(PendingEntry.ofEntity(row));
@@ -128,8 +140,7 @@ final class FactChanges implements ChangeInterpreter {
             NodeKey from = row.nodes().getFirst();
             NodeKey to = row.nodes().getLast();
             boolean isAbout = has(row, MemorySchema.ABOUT);
-            if (!is(to, MemorySchema.ENTITY)
-                    || !is(from, isAbout ? MemorySchema.FACT : MemorySchema.ENTITY)) {
+            if (!isEntity(to) || !(isAbout ? is(from, MemorySchema.FACT) : isEntity(from))) {
                 return;
             }
             PendingEntry entry;
@@ -154,7 +165,7 @@ final class FactChanges implements ChangeInterpreter {
                 ChangedRow entity = nodes.get(end);
                 if (entity != null
                         && entity.change().kind() == row.change().kind()
-                        && isOnlyAName(entity)
+                        && isOnlyAName(entity, entry.scope())
                         && implied.add(end)
                         && entity.after().isEmpty()) {
                     entry.noteDeleted(name(end));
@@ -162,17 +173,18 @@ final class FactChanges implements ChangeInterpreter {
             }
         }
 
-        private static boolean isOnlyAName(ChangedRow row) {
+        /** Whether the entry of its relationship, which has this scope, shows all of an entity. */
+        private static boolean isOnlyAName(ChangedRow row, Optional<String> scope) {
+            State state = row.after().or(row::before).orElseThrow();
+            boolean isScoped = entityLabel(row).equals(MemorySchema.SCOPED_ENTITY);
+            Set<String> shown =
+                    isScoped
+                            ? Set.of(MemorySchema.NAME, MemorySchema.SCOPE)
+                            : Set.of(MemorySchema.NAME);
             return row.change().kind() != Change.Kind.UPDATED
-                    && row.after()
-                            .or(row::before)
-                            .orElseThrow()
-                            .labels()
-                            .equals(List.of(MemorySchema.ENTITY))
-                    && row.after()
-                            .filter(state ->
-                                    !Set.of(MemorySchema.NAME).equals(state.properties().keySet()))
-                            .isEmpty();
+                    && state.labels().size() == 1
+                    && (!isScoped || scope.equals(PendingEntry.text(state, MemorySchema.SCOPE)))
+                    && (row.after().isEmpty() || shown.equals(state.properties().keySet()));
         }
 
         /**
@@ -218,6 +230,10 @@ final class FactChanges implements ChangeInterpreter {
             return state(key).filter(state -> state.labels().contains(label)).isPresent();
         }
 
+        private boolean isEntity(NodeKey key) {
+            return state(key).filter(state -> MemorySchema.isEntity(state.labels())).isPresent();
+        }
+
         private String name(NodeKey key) {
             return state(key)
                     .flatMap(state -> PendingEntry.text(state, MemorySchema.NAME))
@@ -234,7 +250,7 @@ final class FactChanges implements ChangeInterpreter {
                     .limit(ENTITIES_MAX)
                     .filter(edge ->
                             OpenRow.of(edge.values()).type().equals(MemorySchema.ABOUT)
-                                    && is(edge.target(), MemorySchema.ENTITY))
+                                    && isEntity(edge.target()))
                     .map(edge -> name(edge.target()))
                     .toList();
         }

@@ -146,16 +146,28 @@ final class FactDraft {
      * @param spelling gives the stored name of an entity
      */
     Map<String, Object> parameter(Function<String, String> spelling) {
+        boolean leavesScope = stored.filter(fact -> !fact.scope().equals(scope)).isPresent();
+        List<String> before = stored.map(StoredFact::about).orElse(List.of());
         var linked = new HashSet<String>();
-        stored.ifPresent(
-                fact -> fact.about().forEach(name -> linked.add(CaseFolder.caseless(name))));
+        // A fact that leaves its scope moves to the global entities with the same names.
+        if (!leavesScope) {
+            before.forEach(name -> linked.add(CaseFolder.caseless(name)));
+        }
+        List<String> added =
+                Stream.concat(before.stream(), about.stream())
+                        .filter(name -> linked.add(CaseFolder.caseless(name)))
+                        .map(spelling)
+                        .toList();
         return Map.of(
-                "key", stored.map(StoredFact::key).orElse(""),
-                "values", values,
-                "about",
-                        about.stream()
-                                .filter(name -> linked.add(CaseFolder.caseless(name)))
-                                .map(spelling)
-                                .toList());
+                "key",
+                stored.map(StoredFact::key).orElse(""),
+                "values",
+                values,
+                "leavesScope",
+                leavesScope,
+                "global",
+                scope.isEmpty() ? added : List.of(),
+                "scoped",
+                scope.isEmpty() ? List.of() : added);
     }
 }

@@ -15,44 +15,45 @@ import java.util.stream.Stream;
 
 /** Deletes facts with their copies, links, and entities with the facts about them. */
 final class Forget extends MemoryWrite {
+    /** Binds {@code r} to the visible relationships of each {@code link}. */
+    private static final String LINKS =
+            """
+            UNWIND $links AS link WITH link, link[0] AS name %s
+            MATCH (e)-[r:$(link[1])]->(other:Entity|ScopedEntity) WHERE other.name = link[2] AND %s
+            """
+                    .formatted(Visibility.NAMED, Visibility.OF_RELATIONSHIP);
+
+    /** {@code $global} says whether the caller may also delete what has no scope. */
     private static final String STATEMENT =
             """
-            CALL () {
-              UNWIND $links AS link
-              MATCH (:Entity {name: link[0]})-[r:$(link[1])]->(:Entity {name: link[2]})
-              DELETE r
-            }
+            CALL () { %1$s AND ($global OR r.scope = $scope) DELETE r }
             CALL () {
               UNWIND COLLECT { UNWIND $facts AS key MATCH (f:Fact) WHERE elementId(f) = key RETURN f } + COLLECT {
-                UNWIND $entities AS name
-                MATCH (:Entity {name: name})<-[:ABOUT]-(f:Fact) WHERE f.scope IS NULL OR f.scope = $scope
+                %2$s WHERE ($global AND f.scope IS NULL) OR f.scope = $scope
                 OPTIONAL MATCH (same:Fact {text: f.text})
                 WHERE coalesce(same.scope, '') = coalesce(f.scope, '') AND coalesce(same.when, '') = coalesce(f.when, '')
-                RETURN coalesce(same, f)
-              } AS fact
-              WITH DISTINCT fact, elementId(fact) AS key ORDER BY key
-              DETACH DELETE fact
-              RETURN collect(key)[..100] AS facts, count(key) AS count
-            }
+                RETURN coalesce(same, f) } AS fact
+              WITH DISTINCT fact, elementId(fact) AS key ORDER BY key DETACH DELETE fact
+              RETURN collect(key)[..100] AS facts, count(key) AS count }
             CALL () {
-              UNWIND $entities AS name MATCH (:Entity {name: name})-[r:!ABOUT]-(:Entity) WITH DISTINCT r DELETE r
-            }
+              UNWIND $entities AS name %3$s
+              MATCH (e)-[r:!ABOUT]-(other:Entity|ScopedEntity) WHERE %4$s AND ($global OR r.scope = $scope)
+              WITH DISTINCT r DELETE r }
             CALL () {
-              UNWIND $entities AS name
-              MATCH (e:Entity {name: name}) WHERE NOT EXISTS { (e)<-[:ABOUT]-(:Fact) }
-              WITH e, elementId(e) AS key ORDER BY key
-              DETACH DELETE e
-              RETURN collect(key) AS entities
-            }
+              UNWIND $entities AS name %3$s
+              WITH e WHERE ($global OR e.scope = $scope) AND NOT EXISTS { (e)--(:Fact|Entity|ScopedEntity) }
+              WITH DISTINCT e, elementId(e) AS key ORDER BY key DETACH DELETE e
+              RETURN collect(key) AS entities }
             RETURN (entities + facts)[..100], count\
-            """;
-
-    private static final String EXISTING_LINKS =
             """
-            UNWIND $links AS link
-            WITH link WHERE EXISTS { (:Entity {name: link[0]})-[:$(link[1])]->(:Entity {name: link[2]}) }
-            RETURN link\
-            """;
+                    .formatted(
+                            LINKS,
+                            Visibility.factsAbout("$entities"),
+                            Visibility.NAMED,
+                            Visibility.OF_RELATIONSHIP);
+
+    private static final String OWN_ENTITIES =
+            "UNWIND $names AS name MATCH (:ScopedEntity {name: name, scope: $scope}) RETURN name";
 
     private final List<Long> ids;
     private final List<String> entities;
@@ -72,7 +73,7 @@ final class Forget extends MemoryWrite {
 
     @Override
     Optional<Result> attempt(Attempt attempt) {
-        var names = new EntityNames(attempt.view());
+        var names = new EntityNames(attempt.view(), true);
         List<StoredFact> facts =
                 attempt.withIds(ids).stream()
                         .flatMap(fact -> attempt.withCopies(fact).stream())
@@ -83,6 +84,9 @@ final class Forget extends MemoryWrite {
                         .filter(name -> List.of().equals(spellings.get(name)))
                         .map("'%s'"::formatted)
                         .toList());
+        if (attempt.view().memory().isBound()) {
+            spellings.forEach((name, all) -> requireOwn(attempt, name, names.withJoined(all)));
+        }
         List<String> named = spellings.values().stream().flatMap(List::stream).toList();
         List<String> stored = names.withJoined(named);
         if (EntityNames.isCut(named, stored)) {
@@ -91,18 +95,21 @@ final class Forget extends MemoryWrite {
                     "SAME_AS joins too many other names to these entities; nothing was changed. Forget fewer at a time, or some of these links first");
         }
         List<String> similar =
-                names.resembling(entities).values().stream()
-                        .flatMap(List::stream)
-                        .filter(name -> !stored.contains(name))
-                        .distinct()
-                        .limit(Arguments.NAMES_MAX)
-                        .toList();
+                new EntityNames(attempt.view())
+                        .resembling(entities).values().stream()
+                                .flatMap(List::stream)
+                                .filter(name -> !stored.contains(name))
+                                .distinct()
+                                .limit(Arguments.NAMES_MAX)
+                                .toList();
         Map<String, Object> parameters =
                 Map.of(
                         "facts",
                         facts.stream().map(StoredFact::key).toList(),
                         "entities",
                         stored,
+                        "global",
+                        !attempt.view().memory().isBound(),
                         "links",
                         storedLinks(attempt));
         return attempt.write(STATEMENT, facts, parameters)
@@ -116,6 +123,13 @@ final class Forget extends MemoryWrite {
                                 StoredFact.strings(row.getFirst()),
                                 (Long) Objects.requireNonNull(row.getLast()),
                                 true));
+    }
+
+    private static void requireOwn(Attempt attempt, String name, List<String> stored) {
+        if (attempt.view().column(OWN_ENTITIES, Map.of("names", stored)).isEmpty()) {
+            attempt.checkGlobalChange(
+                    "forget the global entity '%s': leave it out".formatted(name));
+        }
     }
 
     /**
@@ -143,8 +157,18 @@ final class Forget extends MemoryWrite {
                             .flatMap(from ->
                                     targets.stream().map(to -> List.of(from, link.type(), to)))
                             .toList();
-            if (!stored.addAll(attempt.view().column(EXISTING_LINKS, Map.of("links", possible)))) {
-                unknown.add("'%s %s %s'".formatted(link.from(), link.type(), link.to()));
+            String shown = "'%s %s %s'".formatted(link.from(), link.type(), link.to());
+            Function<String, List<Object>> existing =
+                    condition ->
+                            attempt.view()
+                                    .column(
+                                            LINKS + condition + " RETURN DISTINCT link",
+                                            Map.of("links", possible));
+            if (!stored.addAll(existing.apply(""))) {
+                unknown.add(shown);
+            } else if (existing.apply("AND r.scope = $scope").isEmpty()) {
+                attempt.checkGlobalChange(
+                        "forget the global link %s: leave it out".formatted(shown));
             }
         }
         attempt.requireNone(unknown);

@@ -19,10 +19,12 @@ record LinkSearch(MemoryView view, Optional<Question> question) {
                     .formatted(Arguments.NAME_MAX);
 
     private static final String OF_NAMES =
-            "UNWIND $names AS name MATCH (:Entity {name: name})-[r:!ABOUT]-(:Entity)\n";
-    private static final String OF_BOTH = OF_NAMES + "WHERE type(r) IN $types\n";
+            "UNWIND $names AS name %s MATCH (e)-[r:!ABOUT]-(other:Entity|ScopedEntity) WHERE %s\n"
+                    .formatted(Visibility.NAMED, Visibility.OF_RELATIONSHIP);
+    private static final String OF_BOTH = OF_NAMES + "AND type(r) IN $types\n";
     private static final String OF_TYPES =
-            "UNWIND $types AS type MATCH (:Entity)-[r:$(type)]->(:Entity)\n";
+            "UNWIND $types AS type MATCH (e:Entity|ScopedEntity)-[r:$(type)]->(other:Entity|ScopedEntity) WHERE %s\n"
+                    .formatted(Visibility.OF_RELATIONSHIP);
 
     /**
      * Those with the most terms of the question come first, and otherwise those of the first names.

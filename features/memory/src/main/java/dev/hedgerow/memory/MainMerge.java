@@ -100,11 +100,17 @@ record MainMerge(MemoryBranch memory) {
                                                 memory.principal().actor())));
     }
 
-    /** The name of the entity on one side of a conflict. */
+    /** The name and the scope of the entity on one side of a conflict. */
     private static Optional<Object> entity(MergeConflict.Side side) {
-        return side.value() instanceof Node node
-                        && OpenRow.of(node.values()).labels().contains(MemorySchema.ENTITY)
-                ? Optional.ofNullable(OpenRow.of(node.values()).properties().get(MemorySchema.NAME))
-                : Optional.empty();
+        if (!(side.value() instanceof Node node)) {
+            return Optional.empty();
+        }
+        OpenRow row = OpenRow.of(node.values());
+        return Optional.ofNullable(row.properties().get(MemorySchema.NAME))
+                .filter(_ -> MemorySchema.isEntity(row.labels()))
+                .map(name ->
+                        List.of(
+                                name,
+                                Optional.ofNullable(row.properties().get(MemorySchema.SCOPE))));
     }
 }

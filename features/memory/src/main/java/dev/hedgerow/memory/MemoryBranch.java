@@ -62,6 +62,7 @@ record MemoryBranch(Core core, Principal principal, Graph graph, String name, bo
         }
         Branch main = graph.branch(Branch.MAIN);
         if (!main.rules().isProtected()
+                && principal.credential().memoryScope().isEmpty()
                 && Authorizer.allows(principal, Privilege.WRITE, graph.entry(), main)) {
             return new MemoryBranch(core, principal, graph, Branch.MAIN, true);
         }
@@ -111,6 +112,28 @@ record MemoryBranch(Core core, Principal principal, Graph graph, String name, bo
                 Stream.concat(principal.ceiling().stream(), principal.grants().stream())
                         .flatMap(grant -> grant.branches().stream())
                         .filter(pattern -> !pattern.contains("*")));
+    }
+
+    /** Whether the caller's token is bound to one scope. */
+    boolean isBound() {
+        return principal.credential().memoryScope().isPresent();
+    }
+
+    /**
+     * The scope of a request, which for a bound token is always its own.
+     *
+     * @throws HedgerowException FORBIDDEN if a bound token names another one
+     */
+    Optional<String> scope(Optional<String> requested) {
+        Optional<String> named = Arguments.scope(requested);
+        Optional<String> bound = principal.credential().memoryScope();
+        if (bound.isPresent() && named.isPresent() && !named.equals(bound)) {
+            throw HedgerowException.of(
+                    Failure.FORBIDDEN,
+                    "The scope must be '%s', to which the token is bound, got '%s'"
+                            .formatted(bound.get(), named.get()));
+        }
+        return bound.or(() -> named);
     }
 
     boolean isStanding() {

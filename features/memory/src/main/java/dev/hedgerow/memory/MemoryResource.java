@@ -4,23 +4,30 @@ import dev.hedgerow.api.Excerpts;
 import dev.hedgerow.api.Memory;
 import dev.hedgerow.api.MemoryEndpoints;
 import dev.hedgerow.api.OfGraph;
+import dev.hedgerow.api.Operation;
 import dev.hedgerow.api.Review;
 import dev.hedgerow.core.Core;
+import dev.hedgerow.core.Digests;
 import dev.hedgerow.core.access.CommitGuard;
+import dev.hedgerow.core.access.Principal;
 import dev.hedgerow.core.access.Privilege;
 import dev.hedgerow.core.catalog.GraphSettings;
 import dev.hedgerow.core.change.ChangedRow;
 import dev.hedgerow.core.cypher.CypherResource;
+import dev.hedgerow.core.cypher.OpenTransactions;
 import dev.hedgerow.core.route.Call;
+import dev.hedgerow.core.route.Parameters;
 import dev.hedgerow.core.route.Route;
 import dev.hedgerow.graph.Branch;
 import dev.hedgerow.graph.Change;
 import dev.hedgerow.graph.EntityKey;
 import dev.hedgerow.graph.MergePreview;
 import dev.hedgerow.graph.MergeRequest;
+import dev.hedgerow.graph.NodeSelection;
 import dev.hedgerow.graph.ViewAddress;
 import dev.hedgerow.kernel.Failure;
 import dev.hedgerow.kernel.HedgerowException;
+import dev.hedgerow.kernel.Ids;
 import dev.hedgerow.query.QueryRequest;
 import dev.hedgerow.reviews.StandingBranches;
 import java.util.ArrayList;
@@ -38,6 +45,7 @@ record MemoryResource(Core core, StandingBranches standing) {
     private static final String FORGET = "forget";
     private static final String PROPOSE = "propose";
     private static final String PREPARE = "prepare a memory";
+    private static final String ERASE = "erase a scope";
     private static final String FOLLOWS = "Its only commit is a merge of main, which has its actor";
 
     List<Route> routes() {
@@ -57,6 +65,15 @@ record MemoryResource(Core core, StandingBranches standing) {
                 Route.of(MemoryEndpoints.BRIEF, this::brief)
                         .needs(Privilege.READ, READ)
                         .unaudited(FOLLOWS),
+                Route.of(MemoryEndpoints.LIST_FACTS, this::list)
+                        .needs(Privilege.READ, READ)
+                        .unaudited(FOLLOWS),
+                Route.of(MemoryEndpoints.ERASE_SCOPE, this::erase)
+                        .needs(Privilege.ADMINISTER, ERASE)
+                        .announced(
+                                MemoryEndpoints.EraseScopeRequest.class,
+                                request ->
+                                        "scope " + Digests.ofScope(request.body().scope().strip())),
                 Route.of(MemoryEndpoints.PROPOSE, this::propose)
                         .needs(Privilege.WRITE, PROPOSE)
                         .unaudited("The review that it opens or closes has an entry"));
@@ -70,7 +87,8 @@ record MemoryResource(Core core, StandingBranches standing) {
         Memory.Remember body = request.body();
         return write(
                 open(call, Privilege.WRITE, REMEMBER, request.graph()),
-                Arguments.scope(body.scope()),
+                body.scope(),
+                request.id(),
                 new Remember(body),
                 new CypherResource.Derived("Remember", call.key(), body.toString()),
                 body.propose().orElse(true));
@@ -80,7 +98,8 @@ record MemoryResource(Core core, StandingBranches standing) {
         Memory.Forget body = request.body();
         return write(
                 open(call, Privilege.WRITE, FORGET, request.graph()),
-                Arguments.scope(body.scope()),
+                body.scope(),
+                request.id(),
                 new Forget(body),
                 new CypherResource.Derived("Forget", call.key(), body.toString()),
                 body.propose().orElse(true));
@@ -124,33 +143,70 @@ record MemoryResource(Core core, StandingBranches standing) {
 
     private Memory.Written write(
             MemoryBranch found,
-            Optional<String> scope,
+            Optional<String> requestedScope,
+            Optional<String> id,
             MemoryWrite write,
             CypherResource.Derived commit,
             boolean proposes) {
-        // Main can bring the indexes, so it is merged first.
-        Optional<QueryRequest.Merged> unmerged = found.exists() ? found.follow() : Optional.empty();
-        MemoryBranch memory = found.prepare();
-        boolean isReviewed = memory.isStanding() && proposes;
-        boolean wasProposed = isReviewed && standing.isProposed(memory.graph(), memory.name());
-        Supplier<MemoryWrite.Result> run =
+        Optional<String> scope = found.scope(requestedScope);
+        boolean isReviewed = found.isStanding() && proposes;
+        boolean exists = found.exists();
+        Optional<QueryRequest.Merged> unmerged;
+        MemoryBranch memory;
+        boolean wasProposed;
+        MemoryWrite.Result result;
+        try (var listed =
+                core.queries()
+                        .running()
+                        .openWrite(
+                                Parameters.queryId(id),
+                                found.graph(),
+                                Optional.of(found.name())
+                                        .filter(_ -> exists || !found.isStanding()),
+                                found.principal().account(),
+                                found.principal().actor(),
+                                OpenTransactions.MEMORY_WRITE)) {
+            // Main can bring the indexes, so it is merged first.
+            unmerged = exists ? found.follow() : Optional.empty();
+            memory = found.prepare();
+            wasProposed = isReviewed && standing.isProposed(memory.graph(), memory.name());
+            var attempt =
+                    new MemoryWrite.Attempt(MemoryView.ofHead(memory, scope), unmerged, commit);
+            Supplier<MemoryWrite.Result> run =
+                    () -> listed.unlessCancelled(() -> write.run(attempt));
+            result = isReviewed ? run.get() : CommitGuard.withoutProposal(run);
+        }
+        return written(
+                memory,
+                scope,
+                result,
+                unmerged.isPresent(),
                 () ->
-                        write.run(
-                                new MemoryWrite.Attempt(
-                                        MemoryView.ofHead(memory, scope), unmerged, commit));
-        MemoryWrite.Result result = isReviewed ? run.get() : CommitGuard.withoutProposal(run);
+                        isReviewed
+                                ? afterWrite(memory, scope, result, wasProposed)
+                                : Optional.empty());
+    }
+
+    /** Updates the review and the feedback after a commit. */
+    private Memory.Written written(
+            MemoryBranch memory,
+            Optional<String> scope,
+            MemoryWrite.Result result,
+            boolean isBehind,
+            Supplier<Optional<Memory.Proposal>> review) {
         List<Review.Event> notices = notices(memory, scope);
         standing.acknowledge(memory.principal(), memory.graph(), scope, notices, false);
         Optional<Memory.Proposal> proposal = Optional.empty();
         var warnings = new ArrayList<String>();
-        if (unmerged.isPresent() && result.withdraws()) {
+        if (isBehind && result.withdraws()) {
             warnings.add(
                     "What others have added lately was not changed, because it could not be merged into your memory. Propose: a person decides conflicts.");
         }
         try {
-            proposal = isReviewed ? afterWrite(memory, scope, result, wasProposed) : proposal;
+            proposal = review.get();
         } catch (HedgerowException e) {
-            warnings.add("The change is stored, but its review was not updated: " + e.getMessage());
+            warnings.add(
+                    "The change is stored, but its review was not updated: " + reason(memory, e));
         }
         return new Memory.Written(
                 result.ids(),
@@ -214,7 +270,7 @@ record MemoryResource(Core core, StandingBranches standing) {
                 }
                 warnings.add(
                         "The newest facts of others are missing, because main cannot be merged: "
-                                + e.getMessage());
+                                + reason(memory, e));
             }
         }
         return reading.apply(new Recall(new MemoryView(memory, at, Optional.empty(), scope)));
@@ -224,7 +280,7 @@ record MemoryResource(Core core, StandingBranches standing) {
         MemoryBranch memory = open(call, Privilege.READ, READ, request.graph());
         return read(
                 memory,
-                Arguments.scope(request.scope()),
+                memory.scope(request.scope()),
                 new ArrayList<>(),
                 state -> {
                     Recall.Page page = state.brief();
@@ -232,9 +288,67 @@ record MemoryResource(Core core, StandingBranches standing) {
                             state.view().shown(page.facts()),
                             page.more(),
                             waiting(memory),
-                            standing.countOpen(memory.graph(), REVIEWS_COUNTED),
-                            notices(memory, Arguments.scope(request.scope())));
+                            openReviews(memory),
+                            notices(memory, memory.scope(request.scope())));
                 });
+    }
+
+    /** The error of a merge can quote or count the rows of any scope. */
+    private static String reason(MemoryBranch memory, HedgerowException e) {
+        return memory.isBound() ? e.failure().code() : String.valueOf(e.getMessage());
+    }
+
+    private int openReviews(MemoryBranch memory) {
+        if (!memory.isBound()) {
+            return standing.countOpen(memory.graph(), REVIEWS_COUNTED);
+        }
+        return memory.exists() && standing.isProposed(memory.graph(), memory.name()) ? 1 : 0;
+    }
+
+    private Memory.Facts list(Call call, MemoryEndpoints.ListFactsRequest request) {
+        MemoryBranch memory = open(call, Privilege.READ, READ, request.graph());
+        var warnings = new ArrayList<String>();
+        Memory.Facts page =
+                read(
+                        memory,
+                        memory.scope(request.scope()),
+                        warnings,
+                        state -> state.list(request.page()));
+        warnings.addAll(page.warnings());
+        return new Memory.Facts(page.facts(), page.next(), warnings);
+    }
+
+    private Operation erase(Call call, MemoryEndpoints.EraseScopeRequest request) {
+        Principal principal = call.principal();
+        String graph =
+                open(call, Privilege.ADMINISTER, ERASE, request.graph()).graph().id().value();
+        String scope =
+                Arguments.scope(Optional.of(request.body().scope()))
+                        .orElseThrow(() ->
+                                Call.invalid(
+                                        "'scope' must name the scope to erase, got an empty string"));
+        var nodes =
+                new NodeSelection(
+                        List.of(MemorySchema.FACT, MemorySchema.SCOPED_ENTITY),
+                        MemorySchema.SCOPE,
+                        scope);
+        // The digest finds the reviews of the scope's tokens.
+        List<String> words = List.of(scope, Digests.ofScope(scope));
+        return core.operationResource()
+                .start(
+                        call,
+                        "erase scope %s\n%s".formatted(graph, scope),
+                        tx ->
+                                core.engine()
+                                        .erase()
+                                        .start(
+                                                tx,
+                                                core.authorizer()
+                                                        .whole(tx, principal, ERASE, graph),
+                                                erasure ->
+                                                        erasure.plan(tx, "a scope", nodes, words),
+                                                new Ids(core.environment()).body(),
+                                                principal.origin()));
     }
 
     /** The facts that a merge of the standing branch would change, and its conflicts. */
@@ -269,7 +383,7 @@ record MemoryResource(Core core, StandingBranches standing) {
                         ? recallPast(memory, past(memory, request.at().orElseThrow()), request)
                         : read(
                                 memory,
-                                Arguments.scope(request.scope()),
+                                memory.scope(request.scope()),
                                 warnings,
                                 state -> state.run(request));
         warnings.addAll(found.warnings());
@@ -280,7 +394,7 @@ record MemoryResource(Core core, StandingBranches standing) {
                 found.entities(),
                 found.links(),
                 found.moreLinks(),
-                notices(memory, Arguments.scope(request.scope())),
+                notices(memory, memory.scope(request.scope())),
                 warnings);
     }
 
@@ -301,7 +415,7 @@ record MemoryResource(Core core, StandingBranches standing) {
                                         memory,
                                         at,
                                         Optional.empty(),
-                                        Arguments.scope(request.scope())))
+                                        memory.scope(request.scope())))
                         .run(request);
     }
 
@@ -335,7 +449,7 @@ record MemoryResource(Core core, StandingBranches standing) {
         Optional<String> message =
                 Arguments.optional(request.body().message())
                         .map(text -> Arguments.text("message", text));
-        Optional<String> scope = Arguments.scope(request.body().scope());
+        Optional<String> scope = memory.scope(request.body().scope());
         List<Review.Event> notices = notices(memory, scope);
         Memory.Proposal proposal = propose(memory, message, scope);
         // No agent reads the answer to the proposal at the end of its conversation.

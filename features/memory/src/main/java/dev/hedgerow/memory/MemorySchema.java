@@ -14,6 +14,7 @@ import java.util.stream.Stream;
 final class MemorySchema {
     static final String FACT = "Fact";
     static final String ENTITY = "Entity";
+    static final String SCOPED_ENTITY = "ScopedEntity";
     static final String ABOUT = "ABOUT";
     static final String SAME_AS = "SAME_AS";
     static final String TEXT = "text";
@@ -45,10 +46,30 @@ final class MemorySchema {
                     FACT_TERMS,
                     fulltext("earlier_terms", FACT, EARLIER),
                     fulltext("entity_terms", ENTITY, NAME),
+                    rule("fact_scope", Kind.RANGE_INDEX, FACT, SCOPE, IndexOptions.NONE),
+                    new LabelRule(
+                            "scoped_entity_name",
+                            Kind.UNIQUENESS,
+                            true,
+                            SCOPED_ENTITY,
+                            List.of(NAME, SCOPE),
+                            "",
+                            IndexOptions.NONE),
+                    rule(
+                            "scoped_entity_scope",
+                            Kind.RANGE_INDEX,
+                            SCOPED_ENTITY,
+                            SCOPE,
+                            IndexOptions.NONE),
+                    fulltext("scoped_entity_terms", SCOPED_ENTITY, NAME),
                     LabelRule.mergeWith(true, FACT, WHEN, TEXT),
                     LabelRule.mergeWith(true, FACT, EARLIER, TEXT));
 
     private MemorySchema() {}
+
+    static boolean isEntity(List<String> labels) {
+        return labels.contains(ENTITY) || labels.contains(SCOPED_ENTITY);
+    }
 
     private static LabelRule rule(
             String name, Kind kind, String label, String property, IndexOptions options) {

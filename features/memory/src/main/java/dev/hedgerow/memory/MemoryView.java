@@ -124,7 +124,7 @@ record MemoryView(
         String cypher =
                 """
                 WITH CASE WHEN $about <> [] THEN COLLECT {
-                  UNWIND $about AS name MATCH (:Entity {name: name})<-[:ABOUT]-(f:Fact) RETURN DISTINCT f
+                  %s RETURN DISTINCT f
                 } END AS among
                 WITH COLLECT {
                   CALL hedgerow.search.%s($target, $query, {limit: $depth, among: among}) YIELD entity, score
@@ -137,7 +137,11 @@ record MemoryView(
                   RETURN [%s, score]
                 }\
                 """
-                        .formatted(procedure, StoredFact.IS_VISIBLE, StoredFact.COLUMNS);
+                        .formatted(
+                                Visibility.factsAbout("$about"),
+                                procedure,
+                                StoredFact.IS_VISIBLE,
+                                StoredFact.COLUMNS);
         for (long depth = limit; ; depth *= DEEPER) {
             Map<String, Object> parameters =
                     Map.of(
@@ -153,7 +157,7 @@ record MemoryView(
                             depth);
             List<@Nullable Object> row = answer(cypher, parameters).rows().getFirst();
             List<?> hits = MemoryBranch.list(row, 1);
-            if (2 * hits.size() >= limit
+            if (hits.size() >= limit
                     || !Long.valueOf(depth).equals(row.getFirst())
                     || depth >= DEPTH_MAX) {
                 return hits.stream()

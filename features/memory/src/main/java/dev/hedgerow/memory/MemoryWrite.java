@@ -24,7 +24,7 @@ abstract sealed class MemoryWrite permits Remember, Forget {
     static final String IF_UNCHANGED =
             """
             WITH $read AS read WHERE all(each IN read WHERE EXISTS {
-              MATCH (f:Fact) WHERE elementId(f) = each[0] AND left(f.text, %d) = each[1]
+              MATCH (f:Fact) WHERE elementId(f) = each[0] AND left(f.text, %d) = each[1] AND coalesce(f.scope, '') = each[2]
             })
             """
                     .formatted(Arguments.TEXT_MAX);
@@ -69,7 +69,11 @@ abstract sealed class MemoryWrite permits Remember, Forget {
         Optional<List<@Nullable Object>> write(
                 String cypher, Collection<StoredFact> read, Map<String, ?> parameters) {
             var all = view.withScope(parameters);
-            all.put("read", read.stream().map(fact -> List.of(fact.key(), fact.text())).toList());
+            all.put(
+                    "read",
+                    read.stream()
+                            .map(fact -> List.of(fact.key(), fact.text(), fact.scope().orElse("")))
+                            .toList());
             return view.memory().write(IF_UNCHANGED + cypher, all, commit).rows().stream()
                     .findFirst();
         }
@@ -77,7 +81,8 @@ abstract sealed class MemoryWrite permits Remember, Forget {
         /**
          * The facts with these ids, in their order.
          *
-         * @throws HedgerowException ENTITY_NOT_FOUND; WRONG_STATE for an ambiguous id
+         * @throws HedgerowException ENTITY_NOT_FOUND; WRONG_STATE for an ambiguous id; FORBIDDEN
+         *     for a fact that the caller may not change
          */
         List<StoredFact> withIds(List<Long> ids) {
             var found = new HashMap<Long, StoredFact>();
@@ -90,6 +95,11 @@ abstract sealed class MemoryWrite permits Remember, Forget {
                             "The id %s is ambiguous: by chance it fits two nodes of the memory; nothing was changed. Leave it out, and ask a person to delete the fact"
                                     .formatted(Arguments.id(fact.id())));
                 }
+                if (fact.scope().isEmpty()) {
+                    checkGlobalChange(
+                            "change the global fact %s: leave it out"
+                                    .formatted(Arguments.id(fact.id())));
+                }
                 found.put(fact.id(), fact);
             }
             requireNone(
@@ -98,6 +108,16 @@ abstract sealed class MemoryWrite permits Remember, Forget {
                             .map(id -> "fact " + Arguments.id(id))
                             .toList());
             return ids.stream().map(id -> Objects.requireNonNull(found.get(id))).toList();
+        }
+
+        /** Rejects an action on global data if the caller's token is bound to a scope. */
+        void checkGlobalChange(String action) {
+            if (view.memory().isBound()) {
+                throw HedgerowException.of(
+                        Failure.FORBIDDEN,
+                        "A token that is bound to a scope cannot %s. Nothing was changed"
+                                .formatted(action));
+            }
         }
 
         void requireNone(List<String> unknown) {

@@ -77,6 +77,9 @@ final class PendingEntry {
 
     private boolean deletes;
 
+    /** The names that it gains. Their entities can replace those of a scope that it leaves. */
+    private final Set<String> attached = new HashSet<>();
+
     /** Whether it gets an {@code ABOUT} to an entity that the target has. */
     private boolean isAboutKnown;
 
@@ -145,7 +148,7 @@ final class PendingEntry {
         entry.rows.add(row.change().key());
         entry.entities.add(from);
         String type = row.after().or(row::before).orElseThrow().labels().getFirst();
-        entry.noteOthers(row, type, Set.of());
+        entry.noteOthers(row, type, row.before().isEmpty() ? Set.of(MemorySchema.SCOPE) : Set.of());
         if (type.equals(MemorySchema.SAME_AS) && row.after().isPresent()) {
             entry.notes.add("These two are one entity from now on.");
         }
@@ -153,15 +156,16 @@ final class PendingEntry {
     }
 
     static PendingEntry ofEntity(ChangedRow row) {
+        String label = FactChanges.entityLabel(row);
         var entry =
                 new PendingEntry(
                         "entity",
-                        labelled(row.before(), MemorySchema.ENTITY),
-                        labelled(row.after(), MemorySchema.ENTITY),
+                        labelled(row.before(), label),
+                        labelled(row.after(), label),
                         state -> text(state, MemorySchema.NAME).orElse(""));
         entry.rows.add(row.change().key());
         entry.entities.add(entry.text.orElseGet(() -> entry.replaced.iterator().next()));
-        entry.noteOthers(row, MemorySchema.ENTITY, Set.of(MemorySchema.NAME));
+        entry.noteOthers(row, label, Set.of(MemorySchema.NAME));
         return entry;
     }
 
@@ -213,14 +217,22 @@ final class PendingEntry {
         boolean stays = before.isPresent() && after.isPresent();
         if (row.after().isPresent()) {
             added.add(name);
-            if (entities.add(name) && stays) {
+            attached.add(name);
+            boolean moves = notes.remove(noLongerAbout(name));
+            if (entities.add(name) && stays && !moves) {
                 notes.add("It is now also about %s.".formatted(ValueTexts.of(name)));
             }
         } else if (stays) {
             deletes = true;
-            entities.remove(name);
-            notes.add("It is no longer about %s.".formatted(ValueTexts.of(name)));
+            if (!attached.contains(name)) {
+                entities.remove(name);
+                notes.add(noLongerAbout(name));
+            }
         }
+    }
+
+    private static String noLongerAbout(String name) {
+        return "It is no longer about %s.".formatted(ValueTexts.of(name));
     }
 
     /** This fact is deleted for a replacement that a conflict keeps out. */
@@ -275,8 +287,12 @@ final class PendingEntry {
 
     private Optional<String> property(String name) {
         return after.or(() -> before)
-                .filter(_ -> kind.equals(FACT))
+                .filter(_ -> kind.equals(FACT) || name.equals(MemorySchema.SCOPE))
                 .flatMap(state -> text(state, name));
+    }
+
+    Optional<String> scope() {
+        return property(MemorySchema.SCOPE);
     }
 
     /** Takes over the deletion of another fact. */

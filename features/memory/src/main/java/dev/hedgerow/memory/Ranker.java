@@ -32,8 +32,8 @@ final class Ranker {
     private static final int EARLIER_DEPTH = 20;
 
     private static final String ABOUT_NAMED =
-            "UNWIND $names AS name MATCH (:Entity {name: name})<-[:ABOUT]-(f:Fact) WHERE %s WITH f LIMIT $limit"
-                    .formatted(StoredFact.IS_VISIBLE);
+            "%s WHERE %s WITH f LIMIT $limit"
+                    .formatted(Visibility.factsAbout("$names"), StoredFact.IS_VISIBLE);
 
     private final MemoryView view;
     private final Question question;

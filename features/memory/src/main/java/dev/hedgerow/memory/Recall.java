@@ -2,12 +2,14 @@ package dev.hedgerow.memory;
 
 import dev.hedgerow.api.Memory;
 import dev.hedgerow.api.Memory.Link;
+import dev.hedgerow.api.PageRequest;
 import dev.hedgerow.core.Core;
 import dev.hedgerow.core.route.Call;
 import dev.hedgerow.cypher.VectorValue;
 import dev.hedgerow.graph.GraphView;
 import dev.hedgerow.kernel.Failure;
 import dev.hedgerow.kernel.HedgerowException;
+import dev.hedgerow.query.QueryAnswer;
 import dev.hedgerow.schema.LabelRule;
 import dev.hedgerow.schema.Schema;
 import java.time.LocalDate;
@@ -29,13 +31,13 @@ record Recall(MemoryView view) {
 
     private static final String MAIN_ENTITIES =
             """
-            MATCH (e:Entity) WHERE e.name IS :: STRING NOT NULL
-            WITH e, COUNT { (e)<-[:ABOUT]-(f) WHERE f.scope IS NULL OR f.scope = $scope }
-              + COUNT { (e)-[:!ABOUT]-() } AS uses
-            WHERE uses > 0
-            RETURN left(e.name, %d) ORDER BY uses DESC, e.name LIMIT %d\
+            CALL () { MATCH (e:Entity) RETURN e UNION ALL MATCH (e:ScopedEntity {scope: $scope}) RETURN e }
+            WITH e WHERE e.name IS :: STRING NOT NULL
+            WITH e.name AS name, COUNT { %s } AS own
+            WITH name, sum(own) AS uses WHERE uses > 0
+            RETURN left(name, %d) ORDER BY uses DESC, name LIMIT %d\
             """
-                    .formatted(Arguments.NAME_MAX, ENTITIES_MAX);
+                    .formatted(Visibility.USES, Arguments.NAME_MAX, ENTITIES_MAX);
 
     /**
      * The facts of an answer.
@@ -119,6 +121,28 @@ record Recall(MemoryView view) {
                 Math.max(0, links.size() - LINKS_MAX),
                 List.of(),
                 warnings);
+    }
+
+    /** The facts of exactly this scope, ordered by element id, which is also the cursor. */
+    Memory.Facts list(PageRequest page) {
+        QueryAnswer answer =
+                view.answer(
+                        "MATCH (f:Fact) WHERE %s AND %s AND elementId(f) > $after WITH f ORDER BY elementId(f) LIMIT $limit RETURN %s"
+                                .formatted(
+                                        view.scope().isPresent()
+                                                ? "f.scope = $scope"
+                                                : "f.scope IS NULL",
+                                        StoredFact.IS_VISIBLE,
+                                        StoredFact.COLUMNS),
+                        Map.of("after", page.after().orElse(""), "limit", (long) page.limit()));
+        List<StoredFact> facts =
+                answer.rows().stream().map(row -> StoredFact.of(row.getFirst())).toList();
+        return new Memory.Facts(
+                view.shown(facts),
+                answer.truncated()
+                        ? Optional.of(facts.getLast().key())
+                        : page.next(facts, StoredFact::key),
+                view.staleness());
     }
 
     Page brief() {

@@ -37,16 +37,23 @@ final class Remember extends MemoryWrite {
               UNWIND $updated AS each
               MATCH (f:Fact) WHERE elementId(f) = each.key
               SET f += each.values
-              FOREACH (name IN each.about | MERGE (e:Entity {name: name}) MERGE (f)-[:ABOUT]->(e))
+              FOREACH (r IN [(f)-[old:ABOUT]->(:ScopedEntity) WHERE each.leavesScope | old] | DELETE r)
+              FOREACH (name IN each.scoped | MERGE (e:ScopedEntity {name: name, scope: $scope}) MERGE (f)-[:ABOUT]->(e))
+              FOREACH (name IN each.global | MERGE (e:Entity {name: name}) MERGE (f)-[:ABOUT]->(e))
             }
             CALL () {
               UNWIND $created AS each
               CREATE (f:Fact) SET f += each.values
-              FOREACH (name IN each.about | MERGE (e:Entity {name: name}) CREATE (f)-[:ABOUT]->(e))
+              FOREACH (name IN each.scoped | MERGE (e:ScopedEntity {name: name, scope: $scope}) CREATE (f)-[:ABOUT]->(e))
+              FOREACH (name IN each.global | MERGE (e:Entity {name: name}) CREATE (f)-[:ABOUT]->(e))
               RETURN collect(id(f)) AS ids
             }
             CALL () {
-              UNWIND $links AS link
+              UNWIND $links AS link WITH link WHERE $scope IS NOT NULL
+              MERGE (a:ScopedEntity {name: link[0], scope: $scope}) MERGE (b:ScopedEntity {name: link[2], scope: $scope})
+              MERGE (a)-[:$(link[1]) {scope: $scope}]->(b) }
+            CALL () {
+              UNWIND $links AS link WITH link WHERE $scope IS NULL
               MERGE (a:Entity {name: link[0]})
               MERGE (b:Entity {name: link[2]})
               MERGE (a)-[:$(link[1])]->(b)
@@ -107,6 +114,9 @@ final class Remember extends MemoryWrite {
 
     @Override
     Optional<Result> attempt(Attempt attempt) {
+        if (given.stream().anyMatch(Given::isEverywhere)) {
+            attempt.checkGlobalChange("remember a fact for all scopes: leave out 'everywhere'");
+        }
         var plan = new Plan(attempt);
         // Replacements come first, so that no other text is taken for known in a fact that changes.
         var drafts = new LinkedHashMap<Given, FactDraft>();

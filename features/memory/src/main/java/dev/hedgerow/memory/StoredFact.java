@@ -31,8 +31,7 @@ record StoredFact(
     /**
      * Whether the fact {@code f} has a text, and belongs to the scope {@code $scope} or to none.
      */
-    static final String IS_VISIBLE =
-            "(f.scope IS NULL OR f.scope = $scope) AND f.text IS :: STRING NOT NULL";
+    static final String IS_VISIBLE = Visibility.of("f") + " AND f.text IS :: STRING NOT NULL";
 
     /** The list that {@link #of} reads, for the fact {@code f}. */
     static final String COLUMNS =
@@ -40,9 +39,13 @@ record StoredFact(
             [id(f), elementId(f), left(f.text, %1$d), f.scope, left(toStringOrNull(f.when), 64), f.pinned = true,
              CASE WHEN f.earlier IS :: LIST<STRING NOT NULL> NOT NULL
                   THEN [each IN f.earlier[..%2$d] | left(each, %1$d)] ELSE [] END,
-             [(f)-[:ABOUT]->(e:Entity) WHERE e.name IS :: STRING NOT NULL | left(e.name, %3$d)][..100]]\
+             [(f)-[:ABOUT]->(e:Entity|ScopedEntity) WHERE %4$s AND e.name IS :: STRING NOT NULL | left(e.name, %3$d)][..100]]\
             """
-                    .formatted(Arguments.TEXT_MAX, MemorySchema.EARLIER_MAX, Arguments.NAME_MAX);
+                    .formatted(
+                            Arguments.TEXT_MAX,
+                            MemorySchema.EARLIER_MAX,
+                            Arguments.NAME_MAX,
+                            Visibility.of("e"));
 
     private static final Pattern SPACES = Pattern.compile("[\\s\\p{Z}]+");
     private static final Pattern FULL_STOP = Pattern.compile(" ?[.\u3002]$");

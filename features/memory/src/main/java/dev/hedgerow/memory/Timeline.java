@@ -26,10 +26,10 @@ record Timeline(MemoryView view, List<String> about) {
     private static final String LOGGED_FACTS =
             """
             UNWIND $keys AS key MATCH (f:Fact) WHERE elementId(f) = key AND %s
-              AND ($about = [] OR EXISTS { (f)-[:ABOUT]->(e:Entity) WHERE e.name IN $about })
+              AND ($about = [] OR EXISTS { (f)-[:ABOUT]->(e:Entity|ScopedEntity) WHERE e.name IN $about AND %s })
             RETURN key\
             """
-                    .formatted(StoredFact.IS_VISIBLE);
+                    .formatted(StoredFact.IS_VISIBLE, Visibility.of("e"));
 
     private static final String LAST_CREATED =
             "WITH f, elementId(f) AS id ORDER BY CASE substring(id, 14, 1) WHEN '7' THEN id ELSE '' END DESC LIMIT $limit";
@@ -47,7 +47,7 @@ record Timeline(MemoryView view, List<String> about) {
     private String all() {
         return (about.isEmpty()
                         ? "MATCH (f:Fact)"
-                        : "UNWIND $about AS name MATCH (:Entity {name: name})<-[:ABOUT]-(f:Fact) WITH DISTINCT f")
+                        : Visibility.factsAbout("$about") + " WITH DISTINCT f")
                 + " WHERE "
                 + StoredFact.IS_VISIBLE
                 + "\n";

@@ -22,8 +22,13 @@ public interface ChangeInterpreter {
 
     boolean appliesTo(Schema schema);
 
-    /** The scope of a fact, which is "" if all scopes see it; empty for any other row. */
+    /**
+     * The scope of a fact, link or entity: "" for a global fact, and empty for any other row
+     * without one.
+     */
     Optional<String> scope(ChangedRow row);
+
+    boolean isFact(ChangedRow row);
 
     /**
      * @param overruled rows of the merged branch that are in a conflict, or have lost one

@@ -103,7 +103,14 @@ record ReviewPart(Core core, Events events, ReviewChanges indexes) implements Gr
     public long redact(GraphId graph, Erasure.Mentions mentions, CommitTimestamp upTo) {
         var eraser = new TextEraser(core.store(), upTo);
         indexes.forget(graph);
-        return ReviewNotes.redact(eraser, graph, mentions.texts())
+        long ofScope;
+        try (var now = core.store().snapshot()) {
+            ofScope = ReviewStore.redactScope(now, eraser, graph, mentions.texts());
+        }
+        // The next scan must not write the texts back from a replica that lacks these edits.
+        core.store().catchUp();
+        return ofScope
+                + ReviewNotes.redact(eraser, graph, mentions.texts())
                 + eraser.erase(
                         ReviewStore.keys(graph).getLast(),
                         key -> mentions.conflicts().test(key.tuple().string(3)))

@@ -340,7 +340,8 @@ public final class ReviewResource {
                                                     && !RowReverts.content(proposed, key)
                                                             .equals(RowReverts.content(head, key)))
                                     .filter(key ->
-                                            RowReverts.scope(interpreter, key, proposed, head)
+                                            RowReverts.row(key, proposed, head)
+                                                    .filter(interpreter::isFact)
                                                     .isPresent())
                                     .count());
         }

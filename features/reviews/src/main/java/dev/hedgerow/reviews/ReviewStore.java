@@ -10,6 +10,7 @@ import dev.hedgerow.graph.Graph;
 import dev.hedgerow.graph.Graphs;
 import dev.hedgerow.graph.MergeRequest;
 import dev.hedgerow.graph.MergeRequest.Resolution;
+import dev.hedgerow.kernel.Actors;
 import dev.hedgerow.kernel.CommitTimestamp;
 import dev.hedgerow.kernel.Digests;
 import dev.hedgerow.kernel.GraphId;
@@ -524,16 +525,41 @@ final class ReviewStore {
 
     /** Erases the texts of reviews and their events. Returns the number of edited versions. */
     static long redact(TextEraser eraser, GraphId graph, Predicate<String> isErased) {
+        return redact(
+                eraser,
+                changes(graph),
+                KeyRange.prefix(SERVICE, Tuple.of(Timeline.EVENTS, graph.value())),
+                isErased);
+    }
+
+    /** Erases all texts in the reviews of the tokens that are bound to an erased memory scope. */
+    static long redactScope(
+            Reader reader, TextEraser eraser, GraphId graph, Predicate<String> isErased) {
+        long count = 0;
+        for (Reader.Entry row : reader.stream(changes(graph))) {
+            if (Actors.scopeDigest(decode(row).author()).filter(isErased).isPresent()) {
+                count +=
+                        redact(
+                                eraser,
+                                KeyRange.single(row.key()),
+                                KeyRange.below(
+                                        SERVICE, Tuple.of(Timeline.EVENTS, graph.value(), id(row))),
+                                text -> !text.isEmpty());
+            }
+        }
+        return count;
+    }
+
+    private static long redact(
+            TextEraser eraser, KeyRange reviews, KeyRange events, Predicate<String> isErased) {
         return eraser.rewrite(
-                        changes(graph),
+                        reviews,
                         row ->
                                 NamedFields.of(row)
                                         .erased("title", isErased)
                                         .erased("description", isErased)
                                         .tuple())
-                + eraser.rewrite(
-                        KeyRange.prefix(SERVICE, Tuple.of(Timeline.EVENTS, graph.value())),
-                        row -> ReviewEvent.erased(row, isErased));
+                + eraser.rewrite(events, row -> ReviewEvent.erased(row, isErased));
     }
 
     private static String id(Reader.Entry review) {

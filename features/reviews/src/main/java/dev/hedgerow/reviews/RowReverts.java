@@ -280,21 +280,32 @@ record RowReverts(
                 .toList();
     }
 
-    /** The scope of a fact, or of the fact at which a relationship starts. */
-    static Optional<String> scope(
-            ChangeInterpreter interpreter, EntityKey key, GraphView before, GraphView after) {
+    static Optional<ChangedRow> row(EntityKey key, GraphView before, GraphView after) {
         return ReviewIndex.between(key, before, after)
                 .filter(RowViews::isShown)
-                .map(ChangedRow::of)
+                .map(ChangedRow::of);
+    }
+
+    /** The scope of a row, or of the node at which a relationship without one starts. */
+    static Optional<String> scope(
+            ChangeInterpreter interpreter, EntityKey key, GraphView before, GraphView after) {
+        return row(key, before, after)
                 .flatMap(row ->
                         key instanceof EntityKey.EdgeKey
-                                ? scope(interpreter, row.nodes().getFirst(), before, after)
+                                ? interpreter
+                                        .scope(row)
+                                        .or(() ->
+                                                scope(
+                                                        interpreter,
+                                                        row.nodes().getFirst(),
+                                                        before,
+                                                        after))
                                 : interpreter.scope(row));
     }
 
     /**
-     * The {@linkplain ReviewEvent#scopes scopes} of some rows. Too many, or only links, count as
-     * all.
+     * The {@linkplain ReviewEvent#scopes scopes} of some rows. Too many, or only global links,
+     * count as all.
      */
     static List<String> scopes(
             ChangeInterpreter interpreter,
@@ -311,9 +322,6 @@ record RowReverts(
                         .toList();
         List<String> scopes =
                 rows.stream()
-                        // Entities are shared, so any scope can have cost a fact its relationship.
-                        .filter(key ->
-                                key instanceof EntityKey.NodeKey || content(after, key).isPresent())
                         .map(key -> scope(interpreter, key, before, after))
                         .filter(Optional::isPresent)
                         .map(ReviewEvent::scope)

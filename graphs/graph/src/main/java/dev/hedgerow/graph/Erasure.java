@@ -19,10 +19,11 @@ import java.util.function.LongConsumer;
 import java.util.function.Predicate;
 
 /**
- * Removes a node, or dropped types and properties, from every commit of every branch of a graph,
- * regardless of retention and protections. The caller plans the erasure in a transaction, and then
- * calls {@link #run}, {@link #finish} and {@link Store.Versions#purge}, with no other erasure or
- * schema change of the graph in between. Each call can be repeated after a crash.
+ * Removes a node, a selection of nodes, or dropped types and properties, from every commit of every
+ * branch of a graph, regardless of retention and protections. The caller plans the erasure in a
+ * transaction, and then calls {@link #run}, {@link #finish} and {@link Store.Versions#purge}, with
+ * no other erasure or schema change of the graph in between. Each call can be repeated after a
+ * crash.
  */
 public final class Erasure {
     private final Eraser eraser;
@@ -39,6 +40,27 @@ public final class Erasure {
      */
     public String plan(Transaction tx, EntityKey.NodeKey node) {
         return eraser.plan(tx, node);
+    }
+
+    /**
+     * Plans the erasure of the nodes that {@link #run} finds, with their edges.
+     *
+     * @param description for the log, so it must not contain the value
+     * @param words texts that contain one of them are erased too
+     * @return the description
+     */
+    public String plan(
+            Transaction tx, String description, NodeSelection nodes, List<String> words) {
+        return eraser.plan(
+                tx,
+                new Subject(
+                        description,
+                        List.of(),
+                        List.of(),
+                        List.of(),
+                        words,
+                        List.of(),
+                        Optional.of(new Subject.Batch(nodes, true))));
     }
 
     /**
@@ -99,7 +121,10 @@ public final class Erasure {
      */
     public Mentions mentions() {
         Optional<Traces> traces = eraser.subject().map(eraser::traces);
-        return traces.map(each -> new Mentions(each::isInConflict, each::isNamedIn))
+        return traces.map(each ->
+                        new Mentions(
+                                id -> !each.hasAllNodes() || each.isInConflict(id),
+                                each::isNamedIn))
                 .orElse(new Mentions(_ -> false, _ -> false));
     }
 

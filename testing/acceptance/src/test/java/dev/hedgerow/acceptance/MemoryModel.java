@@ -7,6 +7,7 @@ import dev.hedgerow.api.ChangeView;
 import dev.hedgerow.api.History;
 import dev.hedgerow.api.Memory;
 import dev.hedgerow.api.MemoryEndpoints;
+import dev.hedgerow.api.OfGraph;
 import dev.hedgerow.api.Review;
 import dev.hedgerow.client.ClientException;
 import dev.hedgerow.client.HedgerowClient;
@@ -27,14 +28,16 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * Agents in two scopes remember, replace, forget, join entities and propose, while a person merges,
- * decides rivals, leaves out, returns and rejects. The model knows no branches: it has the facts of
- * main, and each agent's own versions. It checks that
+ * Agents in three scopes remember, replace, forget, join entities and propose, while a person
+ * merges, decides rivals, leaves out, returns and rejects. The model knows no branches: it has the
+ * facts of main, and each agent's own versions. It checks that
  *
  * <ul>
  *   <li>an agent recalls exactly main with its own versions, within its scope;
  *   <li>main changes only by what an agent has proposed and a review has shown or a rule allows, so
  *       a fact that nobody has agreed to replace or forget keeps its text;
+ *   <li>nothing done in one scope changes which facts, links or names another scope reads, except
+ *       through global facts;
  *   <li>a former text was in main, and is in the entry that replaces it;
  *   <li>an agent is told each decision until it responds;
  *   <li>whatever a write has proposed has an open or returned review, also after a decision or a
@@ -58,6 +61,7 @@ final class MemoryModel {
     private final Map<String, Integer> seen = new TreeMap<>();
     private final List<String> steps = new ArrayList<>();
     private int serial;
+    private final MemoryIsolation isolation;
     private boolean hasRule;
 
     /** Whether a kill can swallow an answer, whose repetition tells less. */
@@ -83,6 +87,7 @@ final class MemoryModel {
         final String branch;
         final Optional<String> scope;
         final boolean proposesItself;
+        final boolean isBound;
         final Map<String, Version> own = new LinkedHashMap<>();
         final List<String> unread = new ArrayList<>();
         final List<String> requests = new ArrayList<>();
@@ -99,10 +104,20 @@ final class MemoryModel {
 
         boolean hasWritten;
 
-        Learner(HedgerowClient client, String name, String scope, boolean proposesItself) {
-            String token = person.token(name);
+        Learner(
+                HedgerowClient client,
+                String name,
+                String scope,
+                boolean proposesItself,
+                boolean isBound) {
+            String token = person.token(name, "write", Optional.of(scope).filter(_ -> isBound));
+            this.isBound = isBound;
             this.client = client.withTokens(() -> token);
-            this.branch = "agent/" + name;
+            this.branch =
+                    this.client
+                            .call(MemoryEndpoints.SHOW_MEMORY, new OfGraph(GRAPH))
+                            .branch()
+                            .orElseThrow();
             this.scope = Optional.of(scope);
             this.proposesItself = proposesItself;
         }
@@ -111,6 +126,12 @@ final class MemoryModel {
             var all = new LinkedHashMap<>(main);
             own.forEach((id, version) -> all.compute(id, (_, _) -> version.fact().orElse(null)));
             all.values().removeIf(fact -> fact.scope().isPresent() && !fact.scope().equals(scope));
+            return all;
+        }
+
+        Map<String, Fact> changeable() {
+            Map<String, Fact> all = facts();
+            all.values().removeIf(fact -> isBound && fact.scope().isEmpty());
             return all;
         }
 
@@ -157,16 +178,20 @@ final class MemoryModel {
         this.random = random;
         person = new MemoryReviewer(clients.get());
         person.create();
-        learners.add(new Learner(clients.get(), "a", "shop", true));
-        learners.add(new Learner(clients.get(), "b", "ledger", true));
-        learners.add(new Learner(clients.get(), "c", "shop", false));
+        learners.add(new Learner(clients.get(), "a", "shop", true, false));
+        learners.add(new Learner(clients.get(), "b", "ledger", true, false));
+        learners.add(new Learner(clients.get(), "c", "shop", false, false));
+        learners.add(new Learner(clients.get(), "a", "ann", false, true));
+        isolation = new MemoryIsolation(person, clients, List.of("shop", "ledger", "ann"));
     }
 
     void step(boolean kills) {
         isKilling = kills;
 
         try {
-            step(pick(learners));
+            Learner learner = pick(learners);
+            step(learner);
+            isolation.check(learner.scope.orElseThrow(), learner.isBound);
             assertThat(
                             person.rows("main", "MATCH (f:Fact) RETURN f.text").stream()
                                     .map(List::getFirst))
@@ -199,7 +224,7 @@ final class MemoryModel {
             return;
         }
         // During a conflict, it cannot change what it sees only in the preview.
-        boolean changesKnown = follows(learner) && !learner.facts().isEmpty();
+        boolean changesKnown = follows(learner) && !learner.changeable().isEmpty();
         if (action < 20 || (action < 52 && !changesKnown)) {
             remember(
                     learner,
@@ -209,7 +234,7 @@ final class MemoryModel {
         } else if (action < 36) {
             replace(learner);
         } else if (action < 44) {
-            String id = pick(List.copyOf(learner.facts().keySet()));
+            String id = pick(List.copyOf(learner.changeable().keySet()));
             forget(learner, List.of(id), List.of(), List.of(id));
         } else if (action < 52) {
             useEntity(learner, action < 47);
@@ -269,7 +294,7 @@ final class MemoryModel {
                         Optional.empty(),
                         Optional.of(isEverywhere));
         List<String> two = List.of(pick(ENTITIES.subList(0, 5)), pick(ENTITIES.subList(5, 8)));
-        int extra = random.nextInt(12);
+        int extra = random.nextInt(8);
         var body =
                 new Memory.Remember(
                         Optional.of(List.of(fact)),
@@ -294,7 +319,9 @@ final class MemoryModel {
     }
 
     private void remember(Learner learner, String text) {
-        var fact = new Fact(text, learner.scope.filter(_ -> random.nextInt(3) == 0));
+        var fact =
+                new Fact(
+                        text, learner.scope.filter(_ -> learner.isBound || random.nextInt(3) == 0));
         List<String> known = learner.copies(fact);
         List<String> about =
                 Stream.generate(() -> pick(ENTITIES))
@@ -322,7 +349,7 @@ final class MemoryModel {
 
     /** It prefers what others are replacing, sometimes with their text. */
     private void replace(Learner learner) {
-        Map<String, Fact> facts = learner.facts();
+        Map<String, Fact> facts = learner.changeable();
         List<Map.Entry<String, Version>> rivals =
                 learners.stream()
                         .flatMap(other -> other.own.entrySet().stream())
@@ -416,9 +443,11 @@ final class MemoryModel {
                 person.rows(
                         learner.hasWritten ? learner.branch : "main",
                         """
-                        MATCH (e:Entity) OPTIONAL MATCH (e)-[r:ABOUT|SAME_AS]-(other)
-                        RETURN toLower(e.name), type(r), coalesce(toLower(other.name), elementId(other))\
-                        """);
+                        MATCH (e:Entity|ScopedEntity) WHERE e.scope IS NULL OR e.scope = '%s'
+                        OPTIONAL MATCH (e)-[r:ABOUT|SAME_AS]-(other)
+                        RETURN toLower(e.name), type(r), coalesce(toLower(other.name), elementId(other)), e:ScopedEntity\
+                        """
+                                .formatted(learner.scope.orElseThrow()));
         var joined = new HashSet<>(List.of(name.toLowerCase(Locale.ROOT)));
         for (int i = 0; i < ENTITIES.size(); i++) {
             rows.stream()
@@ -436,8 +465,15 @@ final class MemoryModel {
                         .filter(facts::containsKey)
                         .toList();
         note(joined.size() > 1 ? "joined entity" : "entity", joined);
-        if (forgets) {
-            forget(learner, List.of(), List.of(name), ids);
+        boolean isOwn =
+                rows.stream()
+                        .anyMatch(row -> joined.contains(row.get(0)) && row.get(3).equals("true"));
+        if (forgets && (isOwn || !learner.isBound)) {
+            forget(
+                    learner,
+                    List.of(),
+                    List.of(name),
+                    ids.stream().filter(learner.changeable()::containsKey).toList());
         } else {
             assertThat(
                             learner.recall(Optional.empty(), List.of(name)).facts().stream()

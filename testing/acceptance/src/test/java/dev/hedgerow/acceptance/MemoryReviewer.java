@@ -32,18 +32,19 @@ record MemoryReviewer(HedgerowClient client) {
                                 new History.ChangeBranch(true, Optional.empty(), Optional.empty()));
     }
 
-    String token(String agent) {
+    String token(String agent, String right, Optional<String> scope) {
         return client.call(
                         AccessEndpoints.CREATE_TOKEN,
                         new Token.CreateToken(
                                 agent,
-                                Optional.of("write"),
+                                Optional.of(right),
                                 Optional.empty(),
                                 Optional.empty(),
                                 Optional.empty(),
                                 Optional.empty(),
                                 Optional.empty(),
-                                Optional.of(GRAPH)))
+                                Optional.of(GRAPH),
+                                scope))
                 .token()
                 .orElseThrow();
     }

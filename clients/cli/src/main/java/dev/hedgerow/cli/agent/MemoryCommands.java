@@ -3,6 +3,8 @@ package dev.hedgerow.cli.agent;
 import dev.hedgerow.api.Excerpts;
 import dev.hedgerow.api.Memory;
 import dev.hedgerow.api.MemoryEndpoints;
+import dev.hedgerow.cli.command.Confirmation;
+import dev.hedgerow.cli.command.HistoryCommands;
 import dev.hedgerow.cli.session.ScopeOptions;
 import dev.hedgerow.cli.session.Session;
 import dev.hedgerow.cli.terminal.TextFormat;
@@ -17,11 +19,13 @@ import java.util.Optional;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
 
-/** The command {@code memory brief}, whose output becomes a part of a model's context. */
-@Command(
-        name = "memory",
-        description = "Print what an agent should know when a conversation starts")
+/**
+ * The commands {@code memory brief|facts|erase}. The output of {@code brief} becomes a part of a
+ * model's context.
+ */
+@Command(name = "memory", description = "Brief an agent, and list or erase the facts of a scope")
 public final class MemoryCommands {
     private static final int BRIEF_MAX = 2_000;
     private static final int NOTICES_MAX = 2;
@@ -70,6 +74,60 @@ public final class MemoryCommands {
                                 brief.isEmpty()
                                         ? "The memory '%s' does not exist yet.".formatted(graph)
                                         : text(found, scope)));
+    }
+
+    @Command(
+            name = "facts",
+            description =
+                    "List the facts of one scope; default: that of a bound token, or else the global facts")
+    int facts(
+            @Parameters(paramLabel = "GRAPH") String graph,
+            @Option(names = "--scope", paramLabel = "NAME", description = "The project or end user")
+                    Optional<String> scope) {
+        List<Memory.Facts> pages =
+                session.node()
+                        .pages(
+                                MemoryEndpoints.LIST_FACTS,
+                                page -> new MemoryEndpoints.ListFactsRequest(graph, scope, page));
+        pages.stream()
+                .flatMap(page -> page.warnings().stream())
+                .distinct()
+                .forEach(warning ->
+                        session.terminal()
+                                .err()
+                                .println("warning: " + ControlCharacters.escaped(warning)));
+        List<Memory.Fact> facts = pages.stream().flatMap(page -> page.facts().stream()).toList();
+        return session.answer(
+                facts,
+                _ -> {
+                    if (facts.isEmpty()) {
+                        session.print("There are no facts.");
+                    }
+                    facts.forEach(fact -> session.print(line(fact)));
+                });
+    }
+
+    @Command(
+            name = "erase",
+            description =
+                    "Erase the facts, entities and links of a scope from all history and all files",
+            footer = {
+                "",
+                "It reaches every branch, and cannot be undone. Revoke the scope's tokens first."
+            })
+    int erase(
+            @Parameters(paramLabel = "GRAPH") String graph,
+            @Parameters(paramLabel = "SCOPE") String scope,
+            @Option(names = "--yes", description = "Do not ask for confirmation") boolean yes)
+            throws IOException {
+        if (!yes
+                && !Confirmation.given(
+                        session, scope, "all its facts from all history, permanently")) {
+            return 1;
+        }
+        var request = new MemoryEndpoints.EraseScopeRequest(graph, new Memory.EraseScope(scope));
+        return HistoryCommands.awaitErasure(
+                session, session.node().call(MemoryEndpoints.ERASE_SCOPE, request).id());
     }
 
     private Optional<Memory.Brief> read(AgentOptions agent, String graph, Optional<String> scope) {

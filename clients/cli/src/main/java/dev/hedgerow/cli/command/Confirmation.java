@@ -10,7 +10,7 @@ import java.io.IOException;
 import java.io.InputStreamReader;
 
 /** Asks for confirmation before a change that cannot be undone. */
-final class Confirmation {
+public final class Confirmation {
     private Confirmation() {}
 
     /**
@@ -18,7 +18,7 @@ final class Confirmation {
      *
      * @param rest what is deleted with it, for the question
      */
-    static boolean given(Session session, String name, String rest) throws IOException {
+    public static boolean given(Session session, String name, String rest) throws IOException {
         if (!session.terminal().live()) {
             throw UsageErrors.of(
                     "This deletes %s and %s: add --yes to do it".formatted(name, rest));

@@ -367,7 +367,11 @@ public final class HistoryCommands {
                         session, type + key, "its edges from all history, permanently")) {
             return 1;
         }
-        String id = session.node().graphs().erase(graph, type, key).id();
+        return awaitErasure(session, session.node().graphs().erase(graph, type, key).id());
+    }
+
+    /** Watches an erasure, and returns the exit code. */
+    public static int awaitErasure(Session session, String id) {
         int code = OperationCommands.watch(session, id);
         // a script must not take a misspelt key for a completed erasure
         return code == 0 && OperationOutputs.foundNothing(session.node().operations().show(id))

@@ -237,7 +237,8 @@ final class NodeDiagnosis {
                                             self.graphs(),
                                             self.branches(),
                                             self.queries(),
-                                            self.memoryOnly())));
+                                            self.memoryOnly(),
+                                            self.scope())));
             return true;
         } catch (ClientException e) {
             bad("token", e.detail(), "set HEDGEROW_TOKEN, or run on the node's own machine");

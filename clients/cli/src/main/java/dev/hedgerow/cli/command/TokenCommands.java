@@ -14,6 +14,7 @@ import java.util.Locale;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
@@ -56,6 +57,22 @@ public final class TokenCommands implements PlainCommand.Group {
         }
     }
 
+    /** The options that limit a token to a memory. */
+    static final class MemoryOptions {
+        @Option(
+                names = "--memory",
+                paramLabel = "GRAPH",
+                description =
+                        "Limit it to remembering, recalling, forgetting and proposing in this graph")
+        Optional<String> graph = Optional.empty();
+
+        @Option(
+                names = "--scope",
+                paramLabel = "NAME",
+                description = "With --memory: bind it to this scope, such as the id of an end user")
+        Optional<String> scope = Optional.empty();
+    }
+
     @Command(name = "create", description = "Create a token and print it; it is not shown again")
     int create(
             @Parameters(
@@ -85,12 +102,6 @@ public final class TokenCommands implements PlainCommand.Group {
                             description = "Limit it to running this stored query; can be repeated")
                     @Nullable List<String> queries,
             @Option(
-                            names = "--memory",
-                            paramLabel = "GRAPH",
-                            description =
-                                    "Limit it to remembering, recalling, forgetting and proposing in this graph")
-                    Optional<String> memory,
-            @Option(
                             names = "--valid",
                             paramLabel = "TIME",
                             description =
@@ -99,7 +110,8 @@ public final class TokenCommands implements PlainCommand.Group {
             @Option(
                             names = "--ownerless",
                             description = "After a login, create one that does not depend on you")
-                    boolean ownerless) {
+                    boolean ownerless,
+            @Mixin MemoryOptions memory) {
         var requested =
                 new Token.CreateToken(
                         name,
@@ -109,9 +121,10 @@ public final class TokenCommands implements PlainCommand.Group {
                         Optional.ofNullable(queries),
                         valid.map(text -> Durations.parse(text).toSeconds()),
                         Optional.of(true).filter(_ -> ownerless),
-                        memory);
-        Token made = session.node().call(AccessEndpoints.CREATE_TOKEN, requested);
-        return session.answer(made, this::print);
+                        memory.graph,
+                        memory.scope);
+        return session.answer(
+                session.node().call(AccessEndpoints.CREATE_TOKEN, requested), this::print);
     }
 
     private void print(Token token) {
@@ -184,11 +197,21 @@ public final class TokenCommands implements PlainCommand.Group {
                         self.name(),
                         self.tenant(),
                         self.right(),
-                        scope(self.graphs(), self.branches(), self.queries(), self.memoryOnly()));
+                        scope(
+                                self.graphs(),
+                                self.branches(),
+                                self.queries(),
+                                self.memoryOnly(),
+                                self.scope()));
     }
 
     private static String scope(Token token) {
-        return scope(token.graphs(), token.branches(), token.queries(), token.memoryOnly())
+        return scope(
+                        token.graphs(),
+                        token.branches(),
+                        token.queries(),
+                        token.memoryOnly(),
+                        token.scope())
                 + (token.name().startsWith(token.issuer() + " via ")
                         ? ", within the grants of its owner"
                         : "");
@@ -198,10 +221,12 @@ public final class TokenCommands implements PlainCommand.Group {
             Optional<List<String>> graphs,
             Optional<String> branches,
             Optional<List<String>> queries,
-            Optional<Boolean> memoryOnly) {
+            Optional<Boolean> memoryOnly,
+            Optional<String> memoryScope) {
         return graphs.map(names -> names.isEmpty() ? "no graph" : String.join(", ", names))
                         .orElse("all graphs")
                 + (memoryOnly.orElse(false) ? ", only as a memory" : "")
+                + memoryScope.map(", scope '%s'"::formatted).orElse("")
                 + branches.map(prefix ->
                                 prefix.isEmpty()
                                         ? ", no branch"

@@ -36,6 +36,7 @@ import java.util.TreeMap;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.BiFunction;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 import tools.jackson.databind.json.JsonMapper;
@@ -129,8 +130,22 @@ public final class Erase implements OperationType<Erase.Request> {
     /** Starts to erase a node with its edges from every commit and every file. */
     public OperationId start(
             Transaction tx, CatalogEntry graph, EntityKey.NodeKey node, String id, Origin origin) {
+        return start(tx, graph, erasure -> erasure.plan(tx, node), id, origin);
+    }
+
+    /**
+     * Starts to erase nodes.
+     *
+     * @param plan plans the erasure in the transaction, and returns its description
+     */
+    public OperationId start(
+            Transaction tx,
+            CatalogEntry graph,
+            Function<Erasure, String> plan,
+            String id,
+            Origin origin) {
         parts.requireComplete("erase a node");
-        String subject = graphs.erasure(graph.id(), id).plan(tx, node);
+        String subject = plan.apply(graphs.erasure(graph.id(), id));
         return operations.enqueue(
                 tx, this, new Request(graph.id().value(), graph.name(), id, subject), origin);
     }

@@ -1,5 +1,6 @@
 package dev.hedgerow.core.access;
 
+import dev.hedgerow.core.Digests;
 import dev.hedgerow.core.route.ResponseFormats;
 import dev.hedgerow.kernel.Actors;
 import dev.hedgerow.kernel.GraphId;
@@ -54,19 +55,27 @@ public record AccessToken(
      * @param queries the names of stored queries; if present, the token can run these and do
      *     nothing else
      * @param memoryOnly whether it can only use its one graph as a memory
+     * @param memoryScope the scope of that memory to which it is bound
      */
     public record Scope(
             Optional<NavigableSet<GraphId>> graphs,
             List<String> patterns,
             Optional<String> branches,
             Optional<NavigableSet<String>> queries,
-            boolean memoryOnly) {
+            boolean memoryOnly,
+            Optional<String> memoryScope) {
         /** The maximum number of graphs in the scope of one token. */
         public static final int GRAPHS_MAX = 100;
 
         /** The complete tenant. */
         public static final Scope TENANT =
-                new Scope(Optional.empty(), List.of(), Optional.empty(), Optional.empty(), false);
+                new Scope(
+                        Optional.empty(),
+                        List.of(),
+                        Optional.empty(),
+                        Optional.empty(),
+                        false,
+                        Optional.empty());
     }
 
     /** The first token of a tenant. */
@@ -88,10 +97,17 @@ public record AccessToken(
         return owner.map(Owner::kind).orElse(Principal.Kind.TOKEN);
     }
 
-    /** The name in commits and operations. */
+    /**
+     * The name in commits and operations. Branches, reviews and feedback belong to an actor, so
+     * each memory scope has its own.
+     */
     public String actor() {
-        return owner.map(user -> name.isEmpty() ? user.name() : user.name() + Actors.VIA + name)
-                .orElse(name);
+        String actor =
+                owner.map(user -> name.isEmpty() ? user.name() : user.name() + Actors.VIA + name)
+                        .orElse(name);
+        return scope.memoryScope()
+                .map(each -> Actors.inScope(actor, Digests.ofScope(each)))
+                .orElse(actor);
     }
 
     /** What it allows, for the audit log. */
@@ -112,6 +128,7 @@ public record AccessToken(
         if (scope.memoryOnly()) {
             parts.add("only as a memory");
         }
+        scope.memoryScope().ifPresent(each -> parts.add("scope " + Digests.ofScope(each)));
         return String.join(", ", parts);
     }
 
@@ -128,7 +145,8 @@ public record AccessToken(
                         scope.patterns(),
                         scope.branches(),
                         scope.queries(),
-                        scope.memoryOnly());
+                        scope.memoryOnly(),
+                        scope.memoryScope());
         return Optional.of(
                 new AccessToken(
                         id, name, tenant, right, next, issuer, created, expires, account, owner));
@@ -189,7 +207,8 @@ public record AccessToken(
                                         user.name(),
                                         Tuple.ofAll(user.groups())))
                         .orElse(null),
-                scope.memoryOnly() ? MEMORY : null);
+                scope.memoryOnly() ? MEMORY : null,
+                scope.memoryScope().orElse(null));
     }
 
     /** Older rows end before the account, the owner, or the limit to a memory. */
@@ -205,7 +224,10 @@ public record AccessToken(
                         row.isNull(9) || memoryOnly
                                 ? Optional.empty()
                                 : Optional.of(set(row.tuple(9), name -> name)),
-                        memoryOnly);
+                        memoryOnly,
+                        row.size() <= 14 || row.isNull(14)
+                                ? Optional.empty()
+                                : Optional.of(row.string(14)));
         Optional<Tuple> owner =
                 row.size() <= 12 || row.isNull(12) ? Optional.empty() : Optional.of(row.tuple(12));
         return new AccessToken(

@@ -222,7 +222,8 @@ public final class AccessTokens {
                             HexFormat.of().formatHex(hash),
                             token.owner().map(AccessToken.Owner::id),
                             address,
-                            token.scope().memoryOnly()));
+                            token.scope().memoryOnly(),
+                            token.scope().memoryScope()));
         } catch (HedgerowException e) {
             if (e.failure() == Failure.UNAUTHENTICATED) {
                 audit.count(
@@ -319,7 +320,8 @@ public final class AccessTokens {
                                         "",
                                         Optional.of(""),
                                         "",
-                                        false)));
+                                        false,
+                                        Optional.empty())));
     }
 
     Policy policy(String tenant) {

@@ -61,6 +61,7 @@ public record Principal(
      * @param user the id of the user for whom it acts
      * @param address of the client
      * @param memoryOnly whether it is a token that is limited to the endpoints of a memory
+     * @param memoryScope the scope of that memory to which it is bound
      */
     public record Credential(
             Kind kind,
@@ -69,7 +70,8 @@ public record Principal(
             String hash,
             Optional<String> user,
             String address,
-            boolean memoryOnly) {}
+            boolean memoryOnly,
+            Optional<String> memoryScope) {}
 
     /** The node's own work for a tenant. */
     public static Principal ofNode(
@@ -82,7 +84,15 @@ public record Principal(
                 List.of(grant),
                 Optional.empty(),
                 Optional.empty(),
-                new Credential(Kind.NODE, account, account, "", Optional.empty(), "", false));
+                new Credential(
+                        Kind.NODE,
+                        account,
+                        account,
+                        "",
+                        Optional.empty(),
+                        "",
+                        false,
+                        Optional.empty()));
     }
 
     public Kind kind() {
@@ -92,7 +102,15 @@ public record Principal(
     /** The node's own work with the grants and quotas of this caller, who is not its author. */
     public Principal named(String other) {
         var node =
-                new Credential(Kind.NODE, "", credential.client(), "", Optional.empty(), "", false);
+                new Credential(
+                        Kind.NODE,
+                        "",
+                        credential.client(),
+                        "",
+                        Optional.empty(),
+                        "",
+                        false,
+                        Optional.empty());
         return new Principal(account, other, tenant, grants, ceiling, query, node);
     }
 

@@ -40,10 +40,14 @@ public final class RestrictedTokens {
                     AccessEndpoints.SHOW_OWN_TOKEN,
                     MemoryEndpoints.BRIEF,
                     MemoryEndpoints.FORGET,
+                    MemoryEndpoints.LIST_FACTS,
                     MemoryEndpoints.PROPOSE,
                     MemoryEndpoints.RECALL,
                     MemoryEndpoints.REMEMBER,
-                    MemoryEndpoints.SHOW_MEMORY);
+                    MemoryEndpoints.SHOW_MEMORY,
+                    // For MCP cancellations. OpenTransactions shows it only its own memory writes.
+                    QueryEndpoints.CANCEL_QUERY,
+                    QueryEndpoints.LIST_QUERIES);
 
     /** What a token for some branches may call besides. */
     private static final Set<Endpoint<?, ?>> ROUTES =
@@ -71,7 +75,6 @@ public final class RestrictedTokens {
                     OperationEndpoints.WATCH_ALL,
                     OperationEndpoints.WATCH_OPERATION,
                     QueryEndpoints.CHECK_QUERY,
-                    QueryEndpoints.LIST_QUERIES,
                     QueryEndpoints.SLOW_QUERIES,
                     ReleaseEndpoints.SHOW_LOCK,
                     ReleaseEndpoints.SHOW_RELEASE,
@@ -117,7 +120,6 @@ public final class RestrictedTokens {
                     MergeEndpoints.UNIFY_DUPLICATES,
                     OperationEndpoints.CANCEL_OPERATION,
                     OperationEndpoints.RETRY_OPERATION,
-                    QueryEndpoints.CANCEL_QUERY,
                     QueryEndpoints.QUERY,
                     RowEndpoints.LOAD,
                     RowEndpoints.MUTATE,

@@ -56,7 +56,6 @@ public final class CypherResource {
 
     private static final long TIMEOUT_MAX_MS = 300_000;
     private static final int ROWS_MAX = 1_000_000;
-    private static final int ID_MAX = 64;
 
     private final Engine engine;
     private final Authorizer authorizer;
@@ -125,7 +124,7 @@ public final class CypherResource {
                                 body.minCommit().map(Parameters::commit),
                                 limits(call, body.timeoutMs(), body.maxRows()))
                         .afterMergeOf(body.merge())
-                        .withId(id(body.id()));
+                        .withId(Parameters.queryId(body.id()));
         boolean isReadOnly = body.readOnly().orElse(false) || body.merge().isPresent();
         return execute(
                 call,
@@ -140,14 +139,6 @@ public final class CypherResource {
                         body.stayOnBranch().orElse(false),
                         body.message(),
                         body.waitForVectors().orElse(false)));
-    }
-
-    /** Validates the id by which the caller can cancel a query. */
-    public static Optional<String> id(Optional<String> given) {
-        if (given.filter(id -> id.isBlank() || id.length() > ID_MAX).isPresent()) {
-            throw Call.invalid("'id' has 1 to %d characters".formatted(ID_MAX));
-        }
-        return given;
     }
 
     /** Rows that are sent while the query runs have no limit unless the request has one. */

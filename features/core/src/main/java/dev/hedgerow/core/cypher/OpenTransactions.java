@@ -22,6 +22,9 @@ import tools.jackson.databind.json.JsonMapper;
  * is left out.
  */
 public final class OpenTransactions {
+    /** The text with which a write to a memory is listed. */
+    public static final String MEMORY_WRITE = "// a write to a memory";
+
     private static final String SERVICE = "transactions";
     private static final Duration ANSWER_MAX = Duration.ofSeconds(2);
     private static final JsonMapper JSON = new JsonMapper();
@@ -85,6 +88,11 @@ public final class OpenTransactions {
                                                 && (question.cancelled().isEmpty()
                                                         || !RestrictedTokens.includes(principal))))
                         .filter(each -> authorizer.includes(principal, each.graph()))
+                        // All tokens of a user share an account, whatever their scopes.
+                        .filter(each ->
+                                !principal.credential().memoryOnly()
+                                        || (each.actor().equals(principal.actor())
+                                                && each.cypher().equals(MEMORY_WRITE)))
                         .toList();
         if (question.cancelled().isPresent()) {
             for (RunningQuery each : found) {

@@ -7,6 +7,7 @@ import java.util.Optional;
 
 /** Interprets the values that many requests have. Each method rejects an invalid one. */
 public final class Parameters {
+    private static final int QUERY_ID_MAX = 64;
 
     private Parameters() {}
 
@@ -80,5 +81,13 @@ public final class Parameters {
         throw Call.invalid(
                 "'%s' is not a value of '%s': expected a number from %d to %d"
                         .formatted(text.get(), name, min, max));
+    }
+
+    /** Validates the id by which the caller can cancel a query or a write. */
+    public static Optional<String> queryId(Optional<String> given) {
+        if (given.filter(id -> id.isBlank() || id.length() > QUERY_ID_MAX).isPresent()) {
+            throw Call.invalid("'id' has 1 to %d characters".formatted(QUERY_ID_MAX));
+        }
+        return given;
     }
 }

@@ -128,12 +128,28 @@ public final class RowResource {
                                     key)
                             .mappingIds(RestrictedTokens.includes(principal));
                 };
-        WriteOutcome.Committed committed =
-                authorizer
-                        .guard(principal, graph, branch)
-                        .around(() ->
-                                write(principal, graph, branch, changes, body.ops(), key, requests))
-                        .orThrow();
+        Supplier<WriteOutcome> write =
+                () -> write(principal, graph, branch, changes, body.ops(), key, requests);
+        try (var listed =
+                engine.queries()
+                        .running()
+                        .openWrite(
+                                Parameters.queryId(request.id()),
+                                graph,
+                                Optional.of(branch),
+                                principal.account(),
+                                principal.actor(),
+                                "// a write of rows")) {
+            WriteOutcome outcome =
+                    authorizer
+                            .guard(principal, graph, branch)
+                            .around(() -> listed.unlessCancelled(write));
+            return written(graph, branch, body, outcome.orThrow());
+        }
+    }
+
+    private Reply written(
+            Graph graph, String branch, Mutate body, WriteOutcome.Committed committed) {
         WriteResult result = RowViews.written(graph, branch, committed);
         Reply brief = Reply.ok(result);
         if (body.wanted().filter("diff"::equals).isEmpty()

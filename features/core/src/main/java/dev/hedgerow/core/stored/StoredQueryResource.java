@@ -238,7 +238,7 @@ public final class StoredQueryResource {
                         runner,
                         graph.id().value(),
                         Parameters.branch(run.at()),
-                        bound.withId(CypherResource.id(run.id())),
+                        bound.withId(Parameters.queryId(run.id())),
                         query.kind() != SavedQuery.Kind.MUTATION,
                         true,
                         true,

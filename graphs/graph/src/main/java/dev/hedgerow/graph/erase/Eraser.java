@@ -29,14 +29,15 @@ import dev.hedgerow.store.Reader;
 import dev.hedgerow.store.Transaction;
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.TreeMap;
 import java.util.UUID;
 import java.util.function.Consumer;
 import java.util.function.LongConsumer;
+import java.util.stream.Gatherers;
 
 /** One erasure of a graph, from its plan to its record in the log. */
 public final class Eraser {
@@ -45,6 +46,9 @@ public final class Eraser {
 
     /** The number of edges that one commit deletes. */
     private static final int EDGES_MAX = 5_000;
+
+    /** The number of nodes that one commit deletes. */
+    private static final int NODES_MAX = 500;
 
     private final GraphContext graph;
     private final String id;
@@ -115,7 +119,8 @@ public final class Eraser {
         }
     }
 
-    private String plan(Transaction tx, Subject subject) {
+    /** Stores a subject, and returns its description. */
+    public String plan(Transaction tx, Subject subject) {
         tx.put(ErasureKeys.subject(graph.id(), id), subject.encode());
         return subject.description();
     }
@@ -151,7 +156,15 @@ public final class Eraser {
      */
     public void run(
             Subject planned, String actor, LongConsumer progress, Consumer<String> waiting) {
-        Subject subject = planned.nodes().isEmpty() ? planned : withAllKeys(planned, waiting);
+        for (Optional<Subject> next = Optional.of(planned); next.isPresent(); ) {
+            Subject subject = withAllKeys(next.get(), progress, waiting);
+            scrub(subject, actor, progress, waiting);
+            next = subject.next();
+        }
+    }
+
+    private void scrub(
+            Subject subject, String actor, LongConsumer progress, Consumer<String> waiting) {
         var _ =
                 graph.store()
                         .transact(tx -> {
@@ -170,6 +183,11 @@ public final class Eraser {
                     && !wasAtAHead) {
                 return;
             }
+            if (subject.nodes().size() > NODES_MAX) {
+                // Each read near an erased key would skip the RocksDB tombstones of all following
+                // ones, so the next pass would take quadratic time.
+                var _ = graph.store().versions().compact(GraphKeys.all(graph.id()), waiting);
+            }
         }
         throw HedgerowException.of(
                 Failure.TRANSACTION_CONFLICT,
@@ -177,10 +195,17 @@ public final class Eraser {
     }
 
     /** Keys and names are stored first, because the rows that have them will be gone. */
-    private Subject withAllKeys(Subject planned, Consumer<String> waiting) {
+    private Subject withAllKeys(Subject planned, LongConsumer progress, Consumer<String> waiting) {
+        if (planned.nodes().isEmpty() && planned.batch().isEmpty()) {
+            return planned;
+        }
         CommitTimestamp upTo = graph.store().versions().settle(waiting);
         long branches = graph.store().transact(tx -> GraphKeys.branchCount(tx, graph.id()));
-        Subject subject = new NodeIdentity(graph, schemas()).complete(planned, branches, upTo);
+        var identity = new NodeIdentity(graph, schemas());
+        Subject subject =
+                planned.batch().isPresent()
+                        ? identity.select(planned, branches, upTo, progress)
+                        : identity.complete(planned, branches, upTo);
         var _ = graph.store().transact(tx -> plan(tx, subject));
         return subject;
     }
@@ -211,17 +236,21 @@ public final class Eraser {
     }
 
     private boolean deleteAtHeads(Subject subject, String actor) {
+        List<List<NodeRef>> groups =
+                subject.nodes().stream()
+                        .gather(Gatherers.windowFixed(subject.batch().isPresent() ? NODES_MAX : 1))
+                        .toList();
         // a branch that forbids the deletion is found before another one has lost the node
-        for (NodeRef node : subject.nodes()) {
+        for (List<NodeRef> nodes : groups) {
             for (String name : graph.store().transact(this::branchNames)) {
-                var _ = graph.store().transact(tx -> deletion(tx, name, node).isPresent());
+                var _ = graph.store().transact(tx -> deletion(tx, name, nodes).isPresent());
             }
         }
         boolean hasDeleted = false;
-        for (NodeRef node : subject.nodes()) {
+        for (List<NodeRef> nodes : groups) {
             for (String name : graph.store().transact(this::branchNames)) {
                 while (graph.store()
-                        .transact(tx -> delete(tx, name, node, message(subject), actor))) {
+                        .transact(tx -> delete(tx, name, nodes, message(subject), actor))) {
                     hasDeleted = true;
                 }
             }
@@ -229,10 +258,10 @@ public final class Eraser {
         return hasDeleted;
     }
 
-    /** Commits the deletion of the node, or of a part of its edges. False if there is none. */
+    /** Commits the deletion of the nodes, or of a part of their edges. False if none exists. */
     private boolean delete(
-            Transaction tx, String name, NodeRef node, String message, String actor) {
-        Optional<ChangeSetCommit> deletion = deletion(tx, name, node);
+            Transaction tx, String name, List<NodeRef> nodes, String message, String actor) {
+        Optional<ChangeSetCommit> deletion = deletion(tx, name, nodes);
         if (deletion.isPresent()) {
             int version = BranchRecord.read(tx, graph.id(), name).schemaVersion();
             var _ =
@@ -245,23 +274,30 @@ public final class Eraser {
     }
 
     /** Checked against the schema of the branch, and not yet written. */
-    private Optional<ChangeSetCommit> deletion(Transaction tx, String name, NodeRef node) {
+    private Optional<ChangeSetCommit> deletion(Transaction tx, String name, List<NodeRef> nodes) {
         BranchRecord branch = BranchRecord.find(tx, graph.id(), name).orElse(null);
-        if (branch == null
-                || graph.rows(branch.schemaVersion()).schema().find(node.type()).isEmpty()) {
+        if (branch == null) {
             return Optional.empty();
         }
         RowMapper rows = graph.rows(branch);
         BranchOverlay layers = BranchOverlay.of(graph, branch, tx);
         var changes = new ChangeSet(rows.schema());
         var reader = new ChangeSetReader(layers, changes, rows);
-        if (!reader.exists(node)) {
+        List<NodeRef> present =
+                nodes.stream()
+                        .filter(node ->
+                                rows.schema().find(node.type()).isPresent() && reader.exists(node))
+                        .toList();
+        if (present.isEmpty()) {
             return Optional.empty();
         }
-        Set<EdgeRef> edges = reader.edgesOf(node);
+        var edges = new LinkedHashSet<EdgeRef>();
+        for (int i = 0; i < present.size() && edges.size() <= EDGES_MAX; i++) {
+            edges.addAll(reader.edgesOf(present.get(i)));
+        }
         edges.stream().limit(EDGES_MAX).forEach(edge -> changes.set(reader.take(edge, name), null));
         if (edges.size() <= EDGES_MAX) {
-            changes.set(reader.take(node, name), null);
+            present.forEach(node -> changes.set(reader.take(node, name), null));
         }
         var commit = new ChangeSetCommit(tx, branch, layers, rows, changes);
         var violations = new Violations(WriteOutcome.VIOLATIONS_MAX);

@@ -2,6 +2,7 @@ package dev.hedgerow.graph.erase;
 
 import dev.hedgerow.graph.Dataset;
 import dev.hedgerow.graph.EntityKey;
+import dev.hedgerow.graph.NodeSelection;
 import dev.hedgerow.graph.dataset.Datasets;
 import dev.hedgerow.graph.erase.TypeHistory.Copy;
 import dev.hedgerow.graph.load.KeyCopy;
@@ -40,6 +41,7 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.function.LongConsumer;
 import java.util.stream.Stream;
 import java.util.stream.StreamSupport;
 import org.jspecify.annotations.Nullable;
@@ -139,6 +141,56 @@ final class NodeIdentity {
                         .flatMap(each -> each)
                         .distinct()
                         .toList());
+    }
+
+    /** Fills the batch of a subject from the versions of all branches, including deleted ones. */
+    Subject select(Subject subject, long branches, CommitTimestamp upTo, LongConsumer progress) {
+        NodeSelection wanted = subject.batch().orElseThrow().selection();
+        RowMapper rows = graph.rows(schemas.versions().getLast().version());
+        int type = rows.schema().node(OpenRow.NODE).orElseThrow().number();
+        var nodes = new LinkedHashSet<>(subject.nodes());
+        var words = new LinkedHashSet<>(subject.words());
+        var texts = new LinkedHashSet<String>();
+        long scanned = 0;
+        for (long branch = 0; branch < branches; branch++) {
+            var versions = stored(new BranchKeys(graph.id(), branch).nodes(type), upTo).iterator();
+            while (nodes.size() < Subject.Batch.NODES_MAX && versions.hasNext()) {
+                if (scanned++ % ScrubPass.VERSIONS_PER_CHECK == 0) {
+                    progress.accept(scanned);
+                }
+                Version version = versions.next();
+                NodeRef node = GraphKeys.node(version.key());
+                byte[] value = version.value().orElseThrow();
+                OpenRow row = OpenRow.of(rows.values(node, value));
+                if (wanted.value().equals(row.properties().get(wanted.property()))
+                        && row.labels().stream().anyMatch(wanted.labels()::contains)) {
+                    nodes.add(node);
+                    if (OpenRow.DerivedIds.isDerived(row.id())) {
+                        nodes.add(rows.retired(row.id()));
+                    }
+                    // Messages quote names more often than whole texts, so names have priority.
+                    Set<String> found = row.properties().containsKey(NAME) ? words : texts;
+                    names(node, value, Set.of(), Set.of(NAME))
+                            .filter(word -> word.length() <= WORD_MAX && found.size() <= WORDS_MAX)
+                            .forEach(found::add);
+                }
+            }
+        }
+        words.addAll(texts);
+        var notes = new LinkedHashSet<>(subject.notes());
+        if (words.size() > WORDS_MAX) {
+            notes.add(
+                    "Messages were searched for only %d of the erased names and texts."
+                            .formatted(WORDS_MAX));
+        }
+        return new Subject(
+                subject.description(),
+                List.copyOf(nodes),
+                List.of(),
+                List.of(),
+                words.stream().limit(WORDS_MAX).toList(),
+                List.copyOf(notes),
+                subject.batch());
     }
 
     /** The datasets that have imported one of the nodes, on any branch. */

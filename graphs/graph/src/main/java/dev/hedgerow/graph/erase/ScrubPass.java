@@ -27,7 +27,7 @@ import org.jspecify.annotations.Nullable;
  * tombstone must stay until the entry that it hides is gone.
  */
 final class ScrubPass {
-    private static final int VERSIONS_PER_CHECK = 4_096;
+    static final int VERSIONS_PER_CHECK = 4_096;
     private static final String ROWS = "row versions";
     private static final String INDEXES = "index entries";
 

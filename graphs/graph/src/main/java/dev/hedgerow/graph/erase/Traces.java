@@ -36,6 +36,7 @@ public final class Traces {
     private static final Pattern SPACES = Pattern.compile("\\s+");
 
     private final Subject subject;
+    private final Set<NodeRef> nodes;
     private final Map<Integer, EntityType> affected = new TreeMap<>();
     private final Map<Integer, Set<Integer>> properties = new HashMap<>();
     private final Map<Integer, Set<Integer>> rules = new HashMap<>();
@@ -46,6 +47,7 @@ public final class Traces {
 
     Traces(Subject subject, TypeHistory schemas) {
         this.subject = subject;
+        this.nodes = new HashSet<>(subject.nodes());
         for (Subject.PropertyRef property : subject.properties()) {
             properties
                     .computeIfAbsent(property.type(), _ -> new HashSet<>())
@@ -60,6 +62,10 @@ public final class Traces {
                     EntityKeyCodec.decode(schemas.of(node.type()).getLast().key(), node.key());
             keyTexts.add(new EntityKey.NodeKey("", key).toString());
             key.stream()
+
+                    // Searching each text for the thousands of opaque ids of a batch would take too
+                    // long.
+                    .filter(_ -> subject.batch().isEmpty())
                     .map(String::valueOf)
                     .filter(word -> word.length() >= WORD_MIN)
                     .forEach(keyWords::add);
@@ -96,6 +102,11 @@ public final class Traces {
                 .toList();
     }
 
+    /** False if earlier batches had further nodes. */
+    public boolean hasAllNodes() {
+        return subject.batch().map(Subject.Batch::isFirst).orElse(true);
+    }
+
     boolean hasNodes() {
         return !subject.nodes().isEmpty();
     }
@@ -120,7 +131,7 @@ public final class Traces {
                 || switch (ref) {
                     case NodeRef node when node.type() == Schema.BASELINE.number() ->
                             has(Baseline.subject(node));
-                    case NodeRef node -> subject.nodes().contains(node);
+                    case NodeRef node -> nodes.contains(node);
                     case EdgeRef edge ->
                             affected.get(edge.type()) instanceof EdgeType type
                                     && (has(new NodeRef(type.from().number(), edge.from()))

@@ -13,7 +13,7 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Stops the statement of a call when its client sends {@code notifications/cancelled}.
+ * Stops the statement or the write of a call when its client sends {@code notifications/cancelled}.
  *
  * <p>Clients that share a token use the same request ids, so each also sends a session id. Nothing
  * is stored for it: a statement's id begins with a digest of both, and any server finds it among

@@ -207,9 +207,7 @@ public final class McpRoute {
             return error(null, ErrorCodes.PARSE_ERROR, "The body is not a message of JSON-RPC 2.0");
         }
         if (!(message instanceof JsonRpc.JSONRPCRequest request)) {
-            if (memory.isEmpty()) {
-                notice(call, caller.apply(Optional.empty()), message);
-            }
+            notice(call, caller.apply(Optional.empty()), message);
             // a notification or a response, which no request waits for
             return new Reply.Bytes(202, new byte[0], "application/json", Map.of());
         }

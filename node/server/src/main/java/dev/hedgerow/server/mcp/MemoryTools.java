@@ -72,7 +72,7 @@ final class MemoryTools {
                 switch (failure) {
                     case GRAPH_NOT_FOUND -> "Ask the user to create the graph of this memory.";
 
-                    case FORBIDDEN -> "Tell the user.";
+                    case FORBIDDEN -> "Tell the user, unless the message says what to leave out.";
                     case WRONG_STATE -> "Do as the message says.";
                     case OUTCOME_UNKNOWN ->
                             "Recall to see whether it has happened. Remembering a text twice does no harm.";
@@ -102,7 +102,8 @@ final class MemoryTools {
         Map<String, Object> written =
                 call.send(
                         MemoryEndpoints.REMEMBER,
-                        new MemoryEndpoints.RememberRequest(call.graph(), body));
+                        new MemoryEndpoints.RememberRequest(
+                                call.graph(), call.caller().queryId(), body));
         Map<String, Object> content = ReadTools.fields(written, "ids");
         if (facts.isEmpty()) {
             content.put("note", "Stored.");
@@ -135,7 +136,8 @@ final class MemoryTools {
         Map<String, Object> written =
                 call.send(
                         MemoryEndpoints.FORGET,
-                        new MemoryEndpoints.ForgetRequest(call.graph(), body));
+                        new MemoryEndpoints.ForgetRequest(
+                                call.graph(), call.caller().queryId(), body));
         List<?> deleted = ReadTools.list(written, "deleted");
         Map<String, Object> content = ReadTools.fields(written, "deletedFacts");
         putUnlessEmpty(content, "entities", ReadTools.list(written, "entities"));

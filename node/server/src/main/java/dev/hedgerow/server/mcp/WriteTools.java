@@ -203,7 +203,9 @@ final class WriteTools {
                         call.optional("message"),
                         Optional.empty());
         Map<String, Object> result =
-                call.send(RowEndpoints.MUTATE, new MutateRequest(call.graph(), body));
+                call.send(
+                        RowEndpoints.MUTATE,
+                        new MutateRequest(call.graph(), call.caller().queryId(), body));
         return new Content(ReadTools.fields(result, "graph", "branch", "commit", "counts"));
     }
 

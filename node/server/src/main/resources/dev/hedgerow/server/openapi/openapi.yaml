@@ -344,6 +344,7 @@ paths:
       description: "Inserts, updates and deletes rows in one commit. If one row is invalid, nothing is written."
       parameters:
         - {name: graph, in: path, required: true, description: "The name or id of a graph", schema: {type: string}}
+        - {name: id, in: query, description: "Lists it among the running queries, where it can be cancelled until its commit begins", schema: {type: string, minLength: 1, maxLength: 64}}
         - {$ref: "#/components/parameters/idempotencyKey"}
       requestBody: {required: true, content: {"application/json": {schema: {$ref: "#/components/schemas/Mutate"}}}}
       responses:
@@ -1134,6 +1135,7 @@ paths:
       description: "Adds facts, entities and links as one commit."
       parameters:
         - {name: graph, in: path, required: true, description: "The name or id of a graph", schema: {type: string}}
+        - {name: id, in: query, description: "Lists it among the running queries, where it can be cancelled until its commit begins", schema: {type: string, minLength: 1, maxLength: 64}}
         - {$ref: "#/components/parameters/idempotencyKey"}
       requestBody: {required: true, content: {"application/json": {schema: {$ref: "#/components/schemas/Remember"}}}}
       responses:
@@ -1146,6 +1148,7 @@ paths:
       description: "Deletes facts, entities and links as one commit. The history keeps them."
       parameters:
         - {name: graph, in: path, required: true, description: "The name or id of a graph", schema: {type: string}}
+        - {name: id, in: query, description: "Lists it among the running queries, where it can be cancelled until its commit begins", schema: {type: string, minLength: 1, maxLength: 64}}
         - {$ref: "#/components/parameters/idempotencyKey"}
       requestBody: {required: true, content: {"application/json": {schema: {$ref: "#/components/schemas/Forget"}}}}
       responses:
@@ -1183,6 +1186,31 @@ paths:
       requestBody: {required: true, content: {"application/json": {schema: {$ref: "#/components/schemas/Propose"}}}}
       responses:
         "200": {description: Success, content: {"application/json": {schema: {$ref: "#/components/schemas/MemoryProposal"}}}}
+        default: {$ref: "#/components/responses/problem"}
+  /v1/graphs/{graph}/memory/facts:
+    get:
+      tags: [Memory]
+      operationId: listFacts
+      description: "Lists the facts of one scope that the caller can recall, in the order of their creation. Each page reads the newest commit."
+      parameters:
+        - {name: graph, in: path, required: true, description: "The name or id of a graph", schema: {type: string}}
+        - {name: scope, in: query, description: "The scope to list; default: that of a bound token, or else the global facts", schema: {type: string}}
+        - {name: limit, in: query, description: "The maximum number of items", schema: {type: integer, minimum: 1, maximum: 1000, default: 100}}
+        - {name: after, in: query, description: "`next` of the previous page", schema: {type: string}}
+      responses:
+        "200": {description: Success, content: {"application/json": {schema: {$ref: "#/components/schemas/FactPage"}}}}
+        default: {$ref: "#/components/responses/problem"}
+  /v1/graphs/{graph}/memory/erase:
+    post:
+      tags: [Memory]
+      operationId: eraseScope
+      description: "Erases the facts, entities and links of a scope from every commit of every branch, and from the files of all members. It needs the right to administer. The operation cannot be cancelled. Its output is the report."
+      parameters:
+        - {name: graph, in: path, required: true, description: "The name or id of a graph", schema: {type: string}}
+        - {$ref: "#/components/parameters/idempotencyKey"}
+      requestBody: {required: true, content: {"application/json": {schema: {$ref: "#/components/schemas/EraseScope"}}}}
+      responses:
+        "202": {description: "An operation does the work", content: {"application/json": {schema: {$ref: "#/components/schemas/Operation"}}}}
         default: {$ref: "#/components/responses/problem"}
   /v1/graphs/{graph}/release:
     get:
@@ -3174,6 +3202,7 @@ components:
         validSeconds: {type: integer, minimum: 1, maximum: 315360000, description: "Default: never expires. The token of a user needs it."}
         ownerless: {type: boolean, description: "Whether an administrator who has signed in creates a token that is independent of users. Otherwise it has at most the present grants of its owner, and never approves."}
         memory: {type: string, description: "The name or id of a graph. The token can then call only the endpoints and the tools of this memory, and has the right `write` by default. It takes no `graphs` or `queries`."}
+        scope: {type: string, minLength: 1, maxLength: 200, description: "Binds a token for a `memory` to this scope, such as the id of an end user. It then reads that scope and global data, and changes only that scope, on its own standing branch."}
       additionalProperties: false
     CreateUser:
       description: "A request to create a user."
@@ -3335,6 +3364,13 @@ components:
         type: {type: string}
         key: {type: array, items: {type: string}, description: "The values of its key as text, or its generated id"}
       additionalProperties: false
+    EraseScope:
+      description: "The scope to erase."
+      type: object
+      required: [scope]
+      properties:
+        scope: {type: string, minLength: 1, maxLength: 200}
+      additionalProperties: false
     Explanation:
       description: "Whether a user may do something."
       type: object
@@ -3356,6 +3392,14 @@ components:
         when: {type: string}
         pinned: {type: boolean}
         earlier: {type: array, items: {type: string}, description: "Up to five texts that it has replaced, the latest first"}
+    FactPage:
+      description: "A page of facts. `next` is the position of the next page, empty on the last one."
+      type: object
+      required: [facts, warnings]
+      properties:
+        facts: {type: array, items: {$ref: "#/components/schemas/Fact"}}
+        next: {type: string}
+        warnings: {type: array, items: {type: string}}
     Feed:
       description: "A page of the change feed. Take a new snapshot if `graphId` or `epoch` differs from the previous page."
       type: object
@@ -3407,7 +3451,7 @@ components:
       type: object
       properties:
         facts: {type: array, items: {type: string}, maxItems: 100, description: Ids}
-        entities: {type: array, items: {type: string}, maxItems: 100, description: "Names; the facts about them go too. An entity stays for the facts of other scopes."}
+        entities: {type: array, items: {type: string}, maxItems: 100, description: "Names; the facts about them go too. Other scopes keep their entities."}
         links: {type: array, items: {$ref: "#/components/schemas/MemoryLink"}, maxItems: 100}
         scope: {type: string, maxLength: 200, description: "The project whose facts can be forgotten, besides those without a scope"}
         propose: {type: boolean, default: true, description: "Whether a review is opened afterwards. An open one is updated only if something was deleted."}
@@ -3809,7 +3853,7 @@ components:
         node: {type: string}
         generation: {type: integer, description: "How often its key was replaced"}
     Memory:
-      description: "A memory as one caller uses it: `(:Fact {text, scope?, when?, pinned?, earlier?})-[:ABOUT]->(:Entity {name})`, and links between entities."
+      description: "A memory as one caller uses it: `(:Fact {text, scope?, when?, pinned?, earlier?})-[:ABOUT]->(:Entity {name})`, and links between entities. The facts and links of a scope use its own `(:ScopedEntity {name, scope})`."
       type: object
       required: [graph, reviewed]
       properties:
@@ -3824,7 +3868,7 @@ components:
         facts: {type: array, items: {$ref: "#/components/schemas/Fact"}}
         moreFacts: {type: integer, description: "The number of all others"}
         waitingFacts: {type: integer, description: "The facts that the caller has added, changed or forgotten, and that no review has merged yet"}
-        openReviews: {type: integer, description: "Of all agents, counted up to 100"}
+        openReviews: {type: integer, description: "Of all agents, counted up to 100; for a token that is bound to a scope, only its own"}
         notices: {type: array, items: {$ref: "#/components/schemas/ReviewEvent"}, description: "The unanswered feedback that concerns the scope"}
     MemoryLink:
       description: "A relationship between two entities, by their names."
@@ -4544,7 +4588,7 @@ components:
         facts: {type: array, items: {$ref: "#/components/schemas/NewFact"}, maxItems: 100}
         links: {type: array, items: {$ref: "#/components/schemas/MemoryLink"}, maxItems: 100}
         same: {type: array, items: {type: string}, maxItems: 2, description: "Two names of one entity, which the link `SAME_AS` then joins"}
-        scope: {type: string, maxLength: 200, description: "The project of the new facts"}
+        scope: {type: string, maxLength: 200, description: "The project or end user to which the new facts, links and aliases belong"}
         propose: {type: boolean, default: true, description: "Whether a review is opened afterwards. An open one is updated only if something was replaced."}
       additionalProperties: false
     RemovedSource:
@@ -5012,6 +5056,7 @@ components:
         branches: {type: string}
         queries: {type: array, items: {type: string}}
         memoryOnly: {type: boolean}
+        scope: {type: string, description: "The memory scope to which the token is bound"}
         user: {type: string, description: "Who has signed in, or owns the token"}
         grants: {type: array, items: {$ref: "#/components/schemas/Grant"}, description: "Of that user"}
     Session:
@@ -5287,13 +5332,14 @@ components:
       properties:
         id: {type: string}
         token: {type: string, description: "The secret. Only the first response to the request contains it."}
-        name: {type: string, description: "The actor of its commits: `USER via NAME` if a user owns it"}
+        name: {type: string, description: "The actor of its commits: `USER via NAME` if a user owns it, and with the suffix `.scope-DIGEST` if it is bound"}
         tenant: {type: string}
         right: {type: string, enum: [read, write, administer], description: "`write` includes `read`. `administer` includes both, and the deletion of graphs and the administration of tokens."}
         graphs: {type: array, items: {type: string}, description: "The graphs that the token sees, as far as they exist. Absent: all graphs."}
         branches: {type: string}
         queries: {type: array, items: {type: string}, description: "The stored queries to which the token is limited. Absent: it is not limited."}
         memoryOnly: {type: boolean, description: "Whether it can only use its graph as a memory. Absent: it is not limited."}
+        scope: {type: string, description: "The scope of that memory to which it is bound"}
         issuer: {type: string}
         createdAt: {type: string, format: date-time}
         expiresAt: {type: string, format: date-time}

@@ -118,6 +118,7 @@ public final class Requests {
         bodies.put(memory + "/remember", fact("Anna likes tea."));
         bodies.put(memory + "/forget", Map.of("entities", List.of("Anna")));
         bodies.put(memory + "/recall", Map.of());
+        bodies.put(memory + "/erase", Map.of("scope", "none"));
         bodies.put(memory + "/query", Map.of("cypher", "MATCH (f:Fact) RETURN f"));
         bodies.put(memory + "/propose", Map.of());
     }

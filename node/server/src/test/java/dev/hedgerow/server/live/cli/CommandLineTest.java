@@ -408,6 +408,22 @@ final class CommandLineTest {
     }
 
     @Test
+    void scopeIsBoundListedAndErased() throws IOException {
+        write("ann.md", "- Ann keeps bees.\n");
+        script(
+                """
+                import users %dir/ann.md --scope ann --yes
+                token create bot --memory users --scope ann
+                token list => only as a memory, scope 'ann'
+                memory facts users --scope ann => Ann keeps bees
+                memory erase users ann => exit .*--yes
+                memory erase users ann --yes => row versions
+                memory facts users --scope ann => There are no facts
+                memory erase users ann --yes => exit .*NO ROW WAS FOUND
+                """);
+    }
+
+    @Test
     void commandsOfTokensTablesSourcesAndTheFleetWork() throws IOException {
         server.post(
                 "/v1/tables/CreateTable",

@@ -11,6 +11,7 @@ import dev.hedgerow.api.Endpoint;
 import dev.hedgerow.api.Endpoints;
 import dev.hedgerow.api.FleetEndpoints;
 import dev.hedgerow.api.GraphEndpoints;
+import dev.hedgerow.api.MemoryEndpoints;
 import dev.hedgerow.api.OperationEndpoints;
 import dev.hedgerow.api.PageRequest;
 import dev.hedgerow.api.Paged;
@@ -32,6 +33,7 @@ import dev.hedgerow.fleet.VolumeClaim;
 import dev.hedgerow.fleet.VolumeSpace;
 import dev.hedgerow.kernel.Ids;
 import dev.hedgerow.server.live.LiveServer;
+import dev.hedgerow.server.live.Requests;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.PrintStream;
@@ -143,6 +145,10 @@ final class PagesTest {
                         page ->
                                 new GraphEndpoints.ListUsageRequest(
                                         none, none, none, none, false, page)),
+                Kind.of(
+                        MemoryEndpoints.LIST_FACTS,
+                        "memory facts m",
+                        page -> new MemoryEndpoints.ListFactsRequest("m", none, page)),
                 Kind.of(FleetEndpoints.LIST_INSTANCES, "fleet instance list", page -> page),
                 Kind.of(FleetEndpoints.LIST_VOLUMES, "fleet volume list", page -> page),
                 Kind.of(AccessEndpoints.LIST_TENANTS, "tenant list", page -> page),
@@ -160,6 +166,7 @@ final class PagesTest {
         client =
                 HedgerowClient.connect(new Address(URI.create(url()), Optional.of(server.token())));
         server.towns("g");
+        server.post("/v1/graphs", Map.of("name", "m"));
         for (int i = 0; i < COUNT; i++) {
             createInGraph("item" + i);
             createInNode("item" + i);
@@ -181,6 +188,8 @@ final class PagesTest {
                 "/v1/graphs/g/queries/" + name,
                 Map.of("cypher", "RETURN 1"));
         created(name, StoredQueryEndpoints.LIST_GRAPH_QUERIES);
+        post("/graphs/m/memory/remember", Requests.fact(name), "ids");
+        created(name, MemoryEndpoints.LIST_FACTS);
     }
 
     private static void createInNode(String name) throws IOException {

@@ -376,6 +376,9 @@ class IdempotencyTest {
                 memory + "/forget",
                 Map.of("entities", List.of("Anna")),
                 Map.of("entities", List.of("Ben")));
+        server.post("/v1/graphs", Map.of("name", "scopes"));
+        String erase = "/v1/graphs/scopes/memory/erase";
+        put(writes, route + "/erase", erase, Map.of("scope", "ann"), Map.of("scope", "bob"));
     }
 
     private void duplicates(Map<String, Write> writes, String graph) {

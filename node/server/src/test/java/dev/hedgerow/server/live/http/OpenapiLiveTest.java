@@ -448,7 +448,11 @@ class OpenapiLiveTest {
             recorded("recall", post.apply("recall", Map.of("query", "tea")));
             recorded("showFeedback", ok(server.ask(agent, "GET", graph + "/feedback", null)));
             recorded("brief", ok(server.ask(agent, "GET", memory + "/brief", null)));
+            recorded("listFacts", ok(server.ask(agent, "GET", memory + "/facts", null)));
             recorded("forget", post.apply("forget", Map.of("entities", List.of("Anna"))));
+            server.ended(
+                    recorded("eraseScope", server.post(memory + "/erase", Map.of("scope", "ann")))
+                            .text("id"));
         }
 
         private void sources() {

@@ -30,6 +30,11 @@ record LiveMemory(Supplier<LiveServer> server, String name) {
                 this, token(Map.of("name", agent, "right", "write", "branches", "agent/")), false);
     }
 
+    /** The tokens of all scopes have the same name. */
+    Agent bound(String scope) {
+        return new Agent(this, token(Map.of("name", "bot", "memory", name, "scope", scope)), false);
+    }
+
     String token(Map<String, ?> request) {
         return ok(server.get().post("/v1/tokens", request)).text("token");
     }

@@ -19,6 +19,7 @@ import org.junit.jupiter.api.io.TempDir;
 abstract class MemoryFixture {
     static final Map<String, ?> ALL = Map.of("limit", 100);
     private final AtomicInteger serial = new AtomicInteger();
+    private Path folder;
     LiveServer server;
     LiveMemory memory;
     Agent robin;
@@ -26,6 +27,12 @@ abstract class MemoryFixture {
 
     @BeforeAll
     void start(@TempDir Path folder) throws IOException {
+        this.folder = folder;
+        server = new LiveServer(folder);
+    }
+
+    void restart() throws IOException {
+        server.close();
         server = new LiveServer(folder);
     }
 

@@ -8,6 +8,7 @@ import dev.hedgerow.api.AccessEndpoints;
 import dev.hedgerow.api.Endpoint;
 import dev.hedgerow.api.Endpoints;
 import dev.hedgerow.api.MemoryEndpoints;
+import dev.hedgerow.api.QueryEndpoints;
 import dev.hedgerow.bolt.BoltLimits;
 import dev.hedgerow.harness.SystemTier;
 import dev.hedgerow.server.live.BoltDrivers;
@@ -20,6 +21,10 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.IntFunction;
+import java.util.function.Supplier;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
@@ -42,7 +47,10 @@ final class MemoryTokenTest {
                     MemoryEndpoints.RECALL,
                     MemoryEndpoints.FORGET,
                     MemoryEndpoints.PROPOSE,
-                    MemoryEndpoints.BRIEF);
+                    MemoryEndpoints.BRIEF,
+                    MemoryEndpoints.LIST_FACTS,
+                    QueryEndpoints.LIST_QUERIES,
+                    QueryEndpoints.CANCEL_QUERY);
 
     private LiveFleet fleet;
     private LiveServer control;
@@ -72,11 +80,14 @@ final class MemoryTokenTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"read", "write"})
+    @ValueSource(strings = {"read", "write", "bound"})
     void everyOtherEndpointRefusesIt(String right) {
         LiveMemory memory = memory("all-" + right, true);
         String token =
-                memory.token(Map.of("name", "robin", "memory", memory.name(), "right", right));
+                right.equals("bound")
+                        ? memory.bound("ann").token()
+                        : memory.token(
+                                Map.of("name", "robin", "memory", memory.name(), "right", right));
 
         for (LiveServer node : List.of(control, fleet.cell("east"))) {
             for (Endpoint<?, ?> endpoint :
@@ -95,15 +106,18 @@ final class MemoryTokenTest {
         }
     }
 
-    @Test
-    void boltTheGeneralToolsAndTheConsoleRefuseIt() {
-        String token = agent(memory("ports", true), "robin").token();
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void boltTheGeneralToolsAndTheConsoleRefuseIt(boolean isBound) {
+        LiveMemory memory = memory("ports-" + isBound, true);
+        String token = (isBound ? memory.bound("ann") : agent(memory, "robin")).token();
 
         assertThat(control.tool(token, "list_graphs", Map.of()).code()).isEqualTo("forbidden");
         assertThat(control.post("/v1/session", Map.of("token", token)).code())
                 .isEqualTo("forbidden");
         try (var drivers = new BoltDrivers()) {
-            var driver = drivers.connect(control.openBolt(BoltLimits.DEFAULT), "ports", token);
+            var driver =
+                    drivers.connect(control.openBolt(BoltLimits.DEFAULT), memory.name(), token);
             assertThatThrownBy(() -> BoltDrivers.rows(driver, "RETURN 1"))
                     .hasMessageContaining("limited to one memory");
         }
@@ -198,5 +212,110 @@ final class MemoryTokenTest {
                                                                 other))
                                                 .text("detail"))
                                 .contains("limited to a memory"));
+    }
+
+    @Test
+    void bindingHoldsInTheCellThatCachesTheToken() {
+        LiveMemory memory = memory("cached", false);
+        agent(memory, "robin").in("bob").remember("Bob is rich.");
+        var ann =
+                new Agent(
+                        new LiveMemory(() -> fleet.cell("east"), "cached"),
+                        memory.bound("ann").token(),
+                        false);
+        ann.remember("Ann is ill.");
+
+        assertThat(ann.recall(Map.of())).containsExactly("Ann is ill.");
+        assertThat(ann.in("bob").failure("recall", Map.of())).contains("forbidden");
+        assertThat(memory.main()).containsExactly("Bob is rich.");
+    }
+
+    @Test
+    void cancelledWritesCommitNothing() {
+        LiveMemory memory = memory("cancelled", false);
+        Agent ann = memory.bound("ann");
+        ann.remember("Ann is ill.");
+        IntFunction<Map<String, ?>> facts =
+                round ->
+                        Map.of(
+                                "facts",
+                                IntStream.range(0, 40)
+                                        .mapToObj(i ->
+                                                Map.of("text", "Fact %d of %d".formatted(i, round)))
+                                        .toList());
+        String tools = "/mcp/memory/cancelled";
+
+        cancel(memory, ann.token(), tools, "remember", facts);
+        cancel(
+                memory,
+                ann.token(),
+                tools,
+                "forget",
+                round -> Map.of("facts", ann.call("remember", facts.apply(round)).get("ids")));
+        control.towns("towns");
+        cancel(
+                new LiveMemory(() -> control, "towns"),
+                control.token(),
+                "/mcp",
+                "write",
+                round ->
+                        Map.of(
+                                "graph",
+                                "towns",
+                                "branch",
+                                "main",
+                                "rows",
+                                IntStream.range(0, 1_000)
+                                        .mapToObj(i ->
+                                                Map.of(
+                                                        "type",
+                                                        "Town",
+                                                        "data",
+                                                        Map.of("code", round + "-" + i)))
+                                        .toList()));
+    }
+
+    /** A cancellation races with the commit, so this repeats a call until a cancellation wins. */
+    private void cancel(
+            LiveMemory memory,
+            String token,
+            String path,
+            String tool,
+            IntFunction<Map<String, ?>> arguments) {
+        var session = Map.of("Mcp-Session-Id", "s");
+        var notice =
+                Map.of(
+                        "jsonrpc",
+                        "2.0",
+                        "method",
+                        "notifications/cancelled",
+                        "params",
+                        Map.of("requestId", 1));
+        Supplier<List<String>> heads = () -> memory.get("/branches").findValuesAsString("commit");
+        boolean isCancelled = false;
+        for (int round = 0; round < 20 && !isCancelled; round++) {
+            var call =
+                    Map.of(
+                            "jsonrpc",
+                            "2.0",
+                            "id",
+                            1,
+                            "method",
+                            "tools/call",
+                            "params",
+                            Map.of("name", tool, "arguments", arguments.apply(round)));
+            List<String> before = heads.get();
+            var write =
+                    CompletableFuture.supplyAsync(
+                            () -> control.ask(token, "POST", path, call, session),
+                            work -> control.environment().threads().start("write", work));
+            while (!write.isDone()) {
+                ok(control.ask(token, "POST", path, notice, session));
+            }
+            isCancelled = write.join().body().contains("\"code\":\"cancelled\"");
+            assertThat(before).isNotEmpty();
+            assertThat(heads.get().equals(before)).as(write.join().body()).isEqualTo(isCancelled);
+        }
+        assertThat(isCancelled).as(tool).isTrue();
     }
 }
