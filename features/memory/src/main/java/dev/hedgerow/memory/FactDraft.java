@@ -20,7 +20,7 @@ final class FactDraft {
     private final Map<String, @Nullable Object> values = new HashMap<>();
     private final Set<String> about = new LinkedHashSet<>();
     private String normalized;
-    private Optional<String> scope;
+    private final Optional<String> scope;
     private Optional<Period> when = Optional.empty();
     private boolean isPinned;
 
@@ -55,8 +55,7 @@ final class FactDraft {
 
     /** Whether its scope gets one more pinned fact. */
     boolean gainsPin() {
-        return isPinned
-                && stored.filter(fact -> fact.isPinned() && fact.scope().equals(scope)).isEmpty();
+        return isPinned && stored.filter(StoredFact::isPinned).isEmpty();
     }
 
     /** One text can be true of two times, which are two facts. */
@@ -83,11 +82,6 @@ final class FactDraft {
     private void setPinned(boolean pinned) {
         isPinned = pinned;
         values.put(MemorySchema.PINNED, pinned ? true : null);
-    }
-
-    void leaveScope() {
-        scope = Optional.empty();
-        values.put(MemorySchema.SCOPE, null);
     }
 
     /**
@@ -146,15 +140,12 @@ final class FactDraft {
      * @param spelling gives the stored name of an entity
      */
     Map<String, Object> parameter(Function<String, String> spelling) {
-        boolean leavesScope = stored.filter(fact -> !fact.scope().equals(scope)).isPresent();
+
         List<String> before = stored.map(StoredFact::about).orElse(List.of());
         var linked = new HashSet<String>();
-        // A fact that leaves its scope moves to the global entities with the same names.
-        if (!leavesScope) {
-            before.forEach(name -> linked.add(CaseFolder.caseless(name)));
-        }
+        before.forEach(name -> linked.add(CaseFolder.caseless(name)));
         List<String> added =
-                Stream.concat(before.stream(), about.stream())
+                about.stream()
                         .filter(name -> linked.add(CaseFolder.caseless(name)))
                         .map(spelling)
                         .toList();
@@ -163,8 +154,6 @@ final class FactDraft {
                 stored.map(StoredFact::key).orElse(""),
                 "values",
                 values,
-                "leavesScope",
-                leavesScope,
                 "global",
                 scope.isEmpty() ? added : List.of(),
                 "scoped",

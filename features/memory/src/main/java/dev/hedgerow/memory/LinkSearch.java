@@ -53,7 +53,12 @@ record LinkSearch(MemoryView view, Optional<Question> question) {
     }
 
     private List<String> typesIn(Question asked) {
-        return StoredFact.strings(view.column("CALL db.relationshipTypes()", Map.of())).stream()
+        String visible =
+                """
+                CALL () { MATCH (e:Entity) RETURN e UNION ALL MATCH (e:ScopedEntity {scope: $scope}) RETURN e }
+                MATCH (e)-[r]->() RETURN DISTINCT type(r)\
+                """;
+        return StoredFact.strings(view.column(visible, Map.of())).stream()
                 .filter(type -> !type.equals(MemorySchema.ABOUT) && common(asked, type) > 0)
                 .toList();
     }

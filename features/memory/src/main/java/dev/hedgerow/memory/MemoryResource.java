@@ -7,7 +7,6 @@ import dev.hedgerow.api.OfGraph;
 import dev.hedgerow.api.Operation;
 import dev.hedgerow.api.Review;
 import dev.hedgerow.core.Core;
-import dev.hedgerow.core.Digests;
 import dev.hedgerow.core.access.CommitGuard;
 import dev.hedgerow.core.access.Principal;
 import dev.hedgerow.core.access.Privilege;
@@ -25,6 +24,7 @@ import dev.hedgerow.graph.MergePreview;
 import dev.hedgerow.graph.MergeRequest;
 import dev.hedgerow.graph.NodeSelection;
 import dev.hedgerow.graph.ViewAddress;
+import dev.hedgerow.kernel.Digests;
 import dev.hedgerow.kernel.Failure;
 import dev.hedgerow.kernel.HedgerowException;
 import dev.hedgerow.kernel.Ids;
@@ -293,6 +293,17 @@ record MemoryResource(Core core, StandingBranches standing) {
                 });
     }
 
+    /** Runs a merge or a preview, and tells a bound token only the code of a failure. */
+    private static <T> T discreetly(MemoryBranch memory, Supplier<T> merge) {
+        try {
+            return merge.get();
+        } catch (HedgerowException e) {
+            throw memory.isBound() && e.failure() != Failure.MOVED
+                    ? HedgerowException.of(e.failure())
+                    : e;
+        }
+    }
+
     /** The error of a merge can quote or count the rows of any scope. */
     private static String reason(MemoryBranch memory, HedgerowException e) {
         return memory.isBound() ? e.failure().code() : String.valueOf(e.getMessage());
@@ -369,7 +380,10 @@ record MemoryResource(Core core, StandingBranches standing) {
         return core.preview(
                                 memory.principal(),
                                 memory.graph(),
-                                () -> memory.graph().previewMerge(merge, page))
+                                () ->
+                                        discreetly(
+                                                memory,
+                                                () -> memory.graph().previewMerge(merge, page)))
                         .inConflict()
                 + facts.size();
     }
@@ -451,7 +465,7 @@ record MemoryResource(Core core, StandingBranches standing) {
                         .map(text -> Arguments.text("message", text));
         Optional<String> scope = memory.scope(request.body().scope());
         List<Review.Event> notices = notices(memory, scope);
-        Memory.Proposal proposal = propose(memory, message, scope);
+        Memory.Proposal proposal = discreetly(memory, () -> propose(memory, message, scope));
         // No agent reads the answer to the proposal at the end of its conversation.
         message.ifPresent(_ ->
                 standing.acknowledge(memory.principal(), memory.graph(), scope, notices, true));

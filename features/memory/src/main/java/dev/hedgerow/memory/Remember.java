@@ -37,7 +37,6 @@ final class Remember extends MemoryWrite {
               UNWIND $updated AS each
               MATCH (f:Fact) WHERE elementId(f) = each.key
               SET f += each.values
-              FOREACH (r IN [(f)-[old:ABOUT]->(:ScopedEntity) WHERE each.leavesScope | old] | DELETE r)
               FOREACH (name IN each.scoped | MERGE (e:ScopedEntity {name: name, scope: $scope}) MERGE (f)-[:ABOUT]->(e))
               FOREACH (name IN each.global | MERGE (e:Entity {name: name}) MERGE (f)-[:ABOUT]->(e))
             }
@@ -215,6 +214,10 @@ final class Remember extends MemoryWrite {
 
         FactDraft replace(Given fact) {
             List<StoredFact> named = attempt.withIds(fact.replaces());
+            if (named.stream().map(StoredFact::scope).distinct().count() > 1) {
+                throw Call.invalid(
+                        "One fact cannot replace both global and scoped facts; nothing was changed. Replace one kind, and forget the other");
+            }
             // A copy that another fact of the request replaces is left to that one.
             List<StoredFact> found =
                     named.stream()
@@ -230,6 +233,12 @@ final class Remember extends MemoryWrite {
                             .toList();
             List<StoredFact> all = survivorFirst(fact, found);
             all.forEach(each -> read.put(each.key(), each));
+            if (fact.isEverywhere() && all.getFirst().scope().isPresent()) {
+                // A new fact, so that the scope's earlier texts, names and pending edits stay
+                // private.
+                all.forEach(each -> deleted.add(each.key()));
+                return add(fact);
+            }
             all.stream().skip(1).forEach(each -> deleted.add(each.key()));
             var draft = new FactDraft(all.getFirst());
             draft.replace(
@@ -237,9 +246,7 @@ final class Remember extends MemoryWrite {
                     fact.when(),
                     all,
                     view.onMain().withKeys(all.stream().map(StoredFact::key).toList()));
-            if (fact.isEverywhere()) {
-                draft.leaveScope();
-            }
+
             for (StoredFact copy : all.stream().skip(1).toList()) {
                 if (copy.statement().equals(all.getFirst().statement())) {
                     var _ = draft.gain(copy.about(), Optional.empty(), Optional.empty());

@@ -1,8 +1,8 @@
 package dev.hedgerow.core.access;
 
-import dev.hedgerow.core.Digests;
 import dev.hedgerow.core.route.ResponseFormats;
 import dev.hedgerow.kernel.Actors;
+import dev.hedgerow.kernel.Digests;
 import dev.hedgerow.kernel.GraphId;
 import dev.hedgerow.kernel.ValueMap;
 import dev.hedgerow.store.Tuple;

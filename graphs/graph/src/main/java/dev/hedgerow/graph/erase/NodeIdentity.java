@@ -171,6 +171,8 @@ final class NodeIdentity {
                     // Messages quote names more often than whole texts, so names have priority.
                     Set<String> found = row.properties().containsKey(NAME) ? words : texts;
                     names(node, value, Set.of(), Set.of(NAME))
+                            // Single words such as "User" occur in the messages of others too.
+                            .filter(word -> word.strip().contains(" "))
                             .filter(word -> word.length() <= WORD_MAX && found.size() <= WORDS_MAX)
                             .forEach(found::add);
                 }

@@ -83,25 +83,36 @@ final class ScopeTest extends MemoryFixture {
     }
 
     @Test
-    void factThatBecomesGlobalTakesItsNamesAlong() {
-        String id = robin.in("ann").remember("She sings.", "Nadia");
+    void globalReplacementRevealsNothingOfTheScopedFact() {
+        String global = robin.remember("It opens at nine.");
+        String id = robin.in("ann").remember("The pin is 4711.", "Nadia");
         robin.publish();
+        assertThat(
+                        robin.in("ann")
+                                .failure(
+                                        "remember",
+                                        Map.of(
+                                                "facts",
+                                                List.of(
+                                                        Map.of(
+                                                                "text",
+                                                                "At ten.",
+                                                                "replaces",
+                                                                List.of(global, id))))))
+                .contains("both global and scoped");
         robin.in("ann")
                 .store(
                         Map.of(
                                 "text",
-                                "She sings well.",
+                                "Doors have pins.",
                                 "replaces",
                                 List.of(id),
                                 "everywhere",
                                 true));
-
-        assertThat(robin.in("bob").recall(Map.of("about", "Nadia")))
-                .containsExactly("She sings well.");
-        assertThat(memory.read(robin.propose()).texts())
-                .singleElement()
-                .asString()
-                .doesNotContain("about");
+        assertThat(robin.in("bob").call("recall", Map.of("query", "pins")).toString())
+                .contains("Doors have pins.")
+                .doesNotContain("4711", "Nadia");
+        assertThat(robin.in("ann").recall(ALL)).doesNotContain("The pin is 4711.");
     }
 
     @Test
@@ -211,7 +222,7 @@ final class ScopeTest extends MemoryFixture {
             ann.publish();
             bob.recall(ALL);
             ann.call("forget", Map.of("facts", id));
-            ann.remember("Secret two.");
+            ann.remember("Secret two.", "Facts");
             String review =
                     ann.call("propose", Map.of("message", "My secret")).get("review").asString();
             robin.in("user-ann").remember("Secret three.", "Secret place");
