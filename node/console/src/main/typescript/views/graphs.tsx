@@ -75,7 +75,7 @@ function GraphRow({ graph }: { graph: Graph }) {
             </span>
             <span className="states">
                 {graph.recentExecutionMs !== undefined && (
-                    <Chip>{count(Math.round(graph.recentExecutionMs))} ms in 7 days</Chip>
+                    <Chip>{count(Math.round(graph.recentExecutionMs))} ms of execution in 7 days</Chip>
                 )}
                 {graph.hibernated && <Chip>hibernated</Chip>}
                 {graph.freshness?.state === "behind" && (

@@ -101,7 +101,8 @@ public final class MemoryCommands {
                 facts,
                 _ -> {
                     if (facts.isEmpty()) {
-                        session.print("There are no facts.");
+                        session.print(
+                                "There are no facts. Unreviewed ones are listed only for their author's token.");
                     }
                     facts.forEach(fact -> session.print(line(fact)));
                 });

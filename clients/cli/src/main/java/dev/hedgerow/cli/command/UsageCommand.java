@@ -34,7 +34,7 @@ public final class UsageCommand {
                             names = "--since",
                             paramLabel = "DAY",
                             description =
-                                    "The first day in UTC, such as 2030-01-01; default: the last day")
+                                    "The first day in UTC, such as 2030-01-01; default: the same as --until")
                     Optional<String> since,
             @Option(
                             names = "--until",
@@ -78,7 +78,8 @@ public final class UsageCommand {
                         "REQUESTS",
                         "EXECUTION",
                         "ROWS WRITTEN",
-                        "STORED");
+                        "STORED",
+                        "ID");
         all.forEach(each ->
                 table.row(
                         each.day(),
@@ -87,7 +88,8 @@ public final class UsageCommand {
                         TextFormat.count(each.requests()),
                         String.format(Locale.ROOT, "%,.3f s", each.executionMs() / 1e3),
                         TextFormat.count(each.rowsWritten()),
-                        TextFormat.bytes(each.storedBytes())));
+                        TextFormat.bytes(each.storedBytes()),
+                        each.graphId().orElse("")));
         session.table(table, "No usage is recorded for these graphs and days.");
     }
 }

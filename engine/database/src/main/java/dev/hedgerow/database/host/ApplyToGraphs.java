@@ -138,7 +138,7 @@ public final class ApplyToGraphs implements OperationType<ApplyToGraphs.Request>
         if (report.failed() > 0) {
             throw HedgerowException.of(
                     Failure.WRONG_STATE,
-                    "Cannot migrate %,d of %,d graphs: the output lists them with the reasons"
+                    "Cannot migrate %,d of %,d graphs: the operation's 'output' lists them with the reasons"
                             .formatted(
                                     report.failed(),
                                     report.failed() + report.changed() + report.unchanged()));
