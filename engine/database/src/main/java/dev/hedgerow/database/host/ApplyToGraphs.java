@@ -250,6 +250,7 @@ public final class ApplyToGraphs implements OperationType<ApplyToGraphs.Request>
                 }
             }
         }
+        steps.progress().at(at, total, "graphs");
         return report(changed, unchanged, failures);
     }
 
