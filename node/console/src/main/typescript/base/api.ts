@@ -1452,6 +1452,8 @@ export interface LoadForm {
     edge?: string[];
     /** The names of JSONL files */
     rows?: string[];
+    /** The directories of exports, whose files have names such as `DIRECTORY/manifest.json` */
+    export?: string[];
     /** The names of files whose lines are batches of up to 4,096 rows: {@code {"type": "Item", "rows": 2, "columns": {"name": ["a", null]}}}. A column is a list, or packed as in the result of a query. Edges have `edge` in place of `type`, and in `from` and `to` a list with a column for each part of the key. */
     columns?: string[];
     /** In an open graph, such as `Customer=mail`: the property that identifies the nodes of a label, or parallel relationships of a type. A label that is no word needs backticks. */

@@ -7,6 +7,7 @@ import dev.hedgerow.api.WriteResult;
 import dev.hedgerow.client.http.LongRunningCall;
 import dev.hedgerow.client.http.Transport;
 import dev.hedgerow.kernel.Failure;
+import dev.hedgerow.kernel.Platform;
 import java.io.BufferedInputStream;
 import java.io.ByteArrayInputStream;
 import java.io.FilterInputStream;
@@ -16,6 +17,7 @@ import java.io.SequenceInputStream;
 import java.net.http.HttpRequest;
 import java.net.http.HttpRequest.BodyPublishers;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.FileVisitOption;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
@@ -26,6 +28,7 @@ import java.util.Optional;
 import java.util.function.LongConsumer;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import java.util.zip.GZIPInputStream;
 import java.util.zip.ZipException;
 import org.jspecify.annotations.Nullable;
@@ -37,7 +40,7 @@ import org.jspecify.annotations.Nullable;
  *     after a colon
  * @param edges CSV or Parquet files of edges, as {@code
  *     Route=flights.csv:from=origin,to=destination}
- * @param rows JSONL files
+ * @param rows JSONL files, or the directories of Parquet or CSV exports
  * @param message of the commit, may be empty
  * @param key the idempotency key; generated when null
  * @param options how rows are read and written
@@ -191,14 +194,40 @@ public record Load(
         }
         nodes.forEach(mapping -> parts.add(Part.field("node", mapping)));
         edges.forEach(mapping -> parts.add(Part.field("edge", mapping)));
-        rows.forEach(file -> parts.add(Part.field("rows", file.toString())));
+        rows.forEach(
+                file -> parts.add(Part.field(isExport(file) ? "export" : "rows", file.toString())));
         List<Path> files = new ArrayList<>();
         nodes.forEach(mapping -> files.add(fileOf(mapping)));
         edges.forEach(mapping -> files.add(fileOf(mapping)));
-        files.addAll(rows);
-        files.stream().distinct().forEach(file -> parts.addAll(Part.file(file, copies)));
+        rows.stream().filter(each -> !isExport(each)).forEach(files::add);
+        rows.stream()
+                .filter(Load::isExport)
+                .distinct()
+                .forEach(folder -> addExport(folder, parts, copies));
+        files.stream()
+                .distinct()
+                .forEach(file -> parts.addAll(Part.file(file.toString(), file, copies)));
         parts.add(Part.text("--" + BOUNDARY + "--\r\n"));
         return parts;
+    }
+
+    private static boolean isExport(Path path) {
+        return Files.isRegularFile(path.resolve("schema.pg"));
+    }
+
+    private static void addExport(Path folder, List<Part> parts, List<Path> copies) {
+        try (Stream<Path> all = Files.walk(folder, 3, FileVisitOption.FOLLOW_LINKS)) {
+            for (Path file : all.sorted().toList()) {
+                String name = Platform.withSlashes(folder.relativize(file));
+                if (name.matches(
+                        "manifest\\.json|schema\\.pg|queries\\.jsonl|(nodes|edges)/.+/part-.+")) {
+                    parts.addAll(Part.file(folder + "/" + name, file, copies));
+                }
+            }
+        } catch (IOException e) {
+            throw ClientException.local(
+                    Failure.INPUT_OUTPUT, "Cannot list the export " + folder, e);
+        }
     }
 
     private static InputStream open(List<Part> parts, LongConsumer sent) {
@@ -220,7 +249,7 @@ public record Load(
                             .formatted(BOUNDARY, name, value));
         }
 
-        static List<Part> file(Path file, List<Path> copies) {
+        static List<Part> file(String given, Path file, List<Path> copies) {
             if (Files.isDirectory(file)) {
                 throw ClientException.local(
                         Failure.INVALID_REQUEST, "%s is a directory, not a file".formatted(file));
@@ -229,7 +258,7 @@ public record Load(
                 throw ClientException.local(
                         Failure.INPUT_OUTPUT, "%s may not be read".formatted(file));
             }
-            String name = file.toString().replace("\"", "%22");
+            String name = given.replace("\"", "%22");
             try {
                 Path content = isPlain(file) ? file : copy(file, copies);
                 return List.of(

@@ -263,6 +263,8 @@ public interface RowEndpoints {
      *     Parquet file.
      * @param edge such as {@code Route=flights.csv:from=origin,to=destination,flights=count}
      * @param rows the names of JSONL files
+     * @param export the directories of exports, whose files have names such as {@code
+     *     DIRECTORY/manifest.json}
      * @param columns the names of files whose lines are batches of up to 4,096 rows: {@code
      *     {"type": "Item", "rows": 2, "columns": {"name": ["a", null]}}}. A column is a list, or
      *     packed as in the result of a query. Edges have {@code edge} in place of {@code type}, and
@@ -284,6 +286,7 @@ public interface RowEndpoints {
             Optional<List<String>> node,
             Optional<List<String>> edge,
             Optional<List<String>> rows,
+            Optional<List<String>> export,
             Optional<List<String>> columns,
             Optional<List<String>> by,
             List<byte[]> file) {}

@@ -128,6 +128,13 @@ final class ExportGraph implements OperationType<ExportGraph.Request> {
                     Stream.<EntityType>concat(schema.nodes().stream(), schema.edges().stream())
                             .mapToLong(view::count)
                             .sum();
+            var exported =
+                    new ExportWriter.Subject(
+                            graph.entry().name(),
+                            subject.graph(),
+                            view.lineage().epoch(),
+                            subject.commit(),
+                            view.storedQueries());
             Manifest written =
                     core.queries()
                             .admit(
@@ -139,11 +146,7 @@ final class ExportGraph implements OperationType<ExportGraph.Request> {
                                                             files,
                                                             done -> progress.accept(done, total),
                                                             account)
-                                                    .write(
-                                                            graph.entry().name(),
-                                                            subject.commit(),
-                                                            schema,
-                                                            view::each));
+                                                    .write(exported, schema, view::each));
             rows.add(written.rows());
             return written;
         }

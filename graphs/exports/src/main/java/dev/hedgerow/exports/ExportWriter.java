@@ -1,6 +1,8 @@
 package dev.hedgerow.exports;
 
 import dev.hedgerow.files.ColumnSink;
+import dev.hedgerow.files.Row;
+import dev.hedgerow.files.RowWriter;
 import dev.hedgerow.kernel.HeapBudget;
 import dev.hedgerow.kernel.HedgerowException;
 import dev.hedgerow.kernel.Platform;
@@ -13,6 +15,7 @@ import dev.hedgerow.schema.RowField;
 import dev.hedgerow.schema.Schema;
 import dev.hedgerow.schema.Schemas;
 import dev.hedgerow.schema.Vector;
+import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.math.BigDecimal;
 import java.nio.charset.StandardCharsets;
@@ -50,6 +53,7 @@ public final class ExportWriter {
     private final LongConsumer progress;
     private final ResourceAccount account;
     private final Set<String> folders = new HashSet<>();
+    private final List<Manifest.File> emitted = new ArrayList<>();
     private long written;
 
     /** The rows of the commit. */
@@ -72,7 +76,22 @@ public final class ExportWriter {
         this.account = account;
     }
 
-    public Manifest write(String graph, String commit, Schema schema, Scan scan) {
+    /**
+     * The exported commit, as in a {@link Manifest}.
+     *
+     * @param queries the stored queries
+     */
+    public record Subject(
+            String graph, String graphId, long epoch, String commit, List<Row> queries) {}
+
+    public Manifest write(Subject subject, Schema schema, Scan scan) {
+        if (!subject.queries().isEmpty()) {
+            var lines = new ByteArrayOutputStream();
+            try (var writer = new RowWriter(lines, Manifest.QUERIES_FILE)) {
+                subject.queries().forEach(writer::write);
+            }
+            emit(Manifest.QUERIES_FILE, lines.toByteArray());
+        }
         emit(Manifest.SCHEMA_FILE, Schemas.print(schema).getBytes(StandardCharsets.UTF_8));
         var tables = new ArrayList<Manifest.Table>();
         schema.nodes().forEach(type -> tables.add(table(type, List.of(), scan)));
@@ -80,7 +99,16 @@ public final class ExportWriter {
                 .forEach(type ->
                         tables.add(
                                 table(type, List.of(type.from().name(), type.to().name()), scan)));
-        var manifest = new Manifest(graph, commit, format, tables);
+        var manifest =
+                new Manifest(
+                        Manifest.VERSION,
+                        subject.graph(),
+                        subject.graphId(),
+                        subject.epoch(),
+                        subject.commit(),
+                        format,
+                        tables,
+                        emitted);
         emit(
                 Manifest.FILE,
                 Manifest.JSON.writerWithDefaultPrettyPrinter().writeValueAsBytes(manifest));
@@ -119,6 +147,7 @@ public final class ExportWriter {
     }
 
     private void emit(String name, byte[] content) {
+        emitted.add(Manifest.File.of(name, content));
         var _ =
                 account.offCpu(() -> {
                     progress.accept(written);

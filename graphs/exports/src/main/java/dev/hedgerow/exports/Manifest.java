@@ -1,24 +1,102 @@
 package dev.hedgerow.exports;
 
+import dev.hedgerow.kernel.Digests;
 import dev.hedgerow.kernel.Failure;
 import dev.hedgerow.kernel.HedgerowException;
+import java.io.IOException;
+import java.io.OutputStream;
+import java.nio.file.Files;
 import java.nio.file.Path;
+import java.security.DigestOutputStream;
+import java.security.MessageDigest;
+import java.util.HexFormat;
 import java.util.List;
 import java.util.Locale;
 import java.util.Objects;
+import java.util.Optional;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import tools.jackson.core.JacksonException;
 import tools.jackson.databind.json.JsonMapper;
 
-/** The content of a complete export. */
-public record Manifest(String graph, String commit, Format format, List<Table> tables) {
+/**
+ * The content of a complete export.
+ *
+ * @param version of this layout
+ * @param epoch the erasure epoch of the graph before its rows were read
+ * @param files all but the manifest
+ */
+public record Manifest(
+        int version,
+        String graph,
+        String graphId,
+        long epoch,
+        String commit,
+        Format format,
+        List<Table> tables,
+        List<File> files) {
+    public static final int VERSION = 1;
+    public static final int BYTES_MAX = 16 << 20;
+
+    /** Has the stored queries as rows of JSON, if there are any. */
+    public static final String QUERIES_FILE = "queries.jsonl";
+
     public static final String FILE = "manifest.json";
     public static final String SCHEMA_FILE = "schema.pg";
     static final JsonMapper JSON = new JsonMapper();
 
     public Manifest {
         Objects.requireNonNull(format);
+        Objects.requireNonNull(graph);
+        Objects.requireNonNull(graphId);
+        Objects.requireNonNull(commit);
         tables = List.copyOf(tables);
+        files = List.copyOf(files);
+    }
+
+    /**
+     * A file of an export.
+     *
+     * @param name relative to the manifest, which it cannot leave
+     * @param sha256 in hexadecimal
+     */
+    public record File(String name, long bytes, String sha256) {
+        private static final Pattern NAME =
+                Pattern.compile("([\\w-]{1,200}/){0,4}[\\w-]{1,200}(\\.\\w{1,9}){1,2}");
+
+        public File {
+            if (!NAME.matcher(name).matches() || bytes < 0 || sha256.length() != 64) {
+                throw new IllegalArgumentException("not a file of an export");
+            }
+        }
+
+        public static File of(String name, byte[] content) {
+            return new File(
+                    name,
+                    content.length,
+                    HexFormat.of().formatHex(Digests.sha256().digest(content)));
+        }
+
+        /** Fails with ROWS_INVALID unless a copy has this size and checksum. */
+        public void verify(Path copy) {
+            MessageDigest digest = Digests.sha256();
+            try (var out = new DigestOutputStream(OutputStream.nullOutputStream(), digest)) {
+                if (Files.copy(copy, out) != bytes
+                        || !HexFormat.of().formatHex(digest.digest()).equals(sha256)) {
+                    throw damaged(name, "its size or SHA-256 differs from the manifest");
+                }
+            } catch (IOException e) {
+                throw HedgerowException.ofFile(e, "Cannot read " + name);
+            }
+        }
+    }
+
+    /** The failure for an export that does not match its manifest. */
+    public static HedgerowException damaged(String place, String problem) {
+        return HedgerowException.of(
+                Failure.ROWS_INVALID,
+                "The export is damaged at %.300s: %s. Copy or export it again"
+                        .formatted(place, problem));
     }
 
     /** The format of the parts. It prints as their file extension. */
@@ -65,7 +143,13 @@ public record Manifest(String graph, String commit, Format format, List<Table> t
             List<String> ids,
             String folder,
             int parts,
-            long rows) {}
+            long rows) {
+        public Table {
+            Objects.requireNonNull(type);
+            ends = List.copyOf(ends);
+            ids = List.copyOf(ids);
+        }
+    }
 
     public long rows() {
         return tables.stream().mapToLong(Table::rows).sum();
@@ -76,13 +160,33 @@ public record Manifest(String graph, String commit, Format format, List<Table> t
      */
     public static Manifest read(Path folder) {
         try {
-            return JSON.readValue(folder.resolve(FILE), Manifest.class);
-        } catch (JacksonException e) {
+            return parse(Files.readAllBytes(folder.resolve(FILE)));
+        } catch (IOException e) {
             throw HedgerowException.causedBy(
                     e,
                     Failure.INVALID_REQUEST,
                     "%s is a directory, but not a complete export: it has no valid %s"
                             .formatted(folder, FILE));
+        }
+    }
+
+    /** Decodes a manifest from any source, or fails with ROWS_INVALID. */
+    public static Manifest parse(byte[] json) {
+        record Header(Optional<Integer> version) {}
+        try {
+            int version =
+                    Optional.ofNullable(JSON.readValue(json, Header.class))
+                            .flatMap(Header::version)
+                            .orElse(0);
+            if (version != VERSION) {
+                throw HedgerowException.of(
+                        Failure.ROWS_INVALID,
+                        "The version of %s must be %d, got %d: export the graph with this release"
+                                .formatted(FILE, VERSION, version));
+            }
+            return JSON.readValue(json, Manifest.class);
+        } catch (JacksonException _) {
+            throw damaged(FILE, "it is not a valid manifest");
         }
     }
 }

@@ -3,6 +3,7 @@ package dev.hedgerow.exports;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.hedgerow.files.Row;
 import dev.hedgerow.kernel.ResourceAccount;
 import dev.hedgerow.schema.Schema;
 import dev.hedgerow.schema.Schemas;
@@ -11,6 +12,9 @@ import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -35,8 +39,7 @@ class PartsTest {
         Schema schema = Schemas.parse("s", "node T { id: I64 @key  text: String }");
         return new ExportWriter(format, this::save, _ -> {}, ResourceAccount.upTo(memory))
                 .write(
-                        "g",
-                        "c",
+                        new ExportWriter.Subject("g", "id", 0, "c", List.of()),
                         schema,
                         (_, _, sink) -> {
                             byte[] text = "x".repeat(500).getBytes(StandardCharsets.UTF_8);
@@ -52,25 +55,20 @@ class PartsTest {
     @EnumSource
     void largeTypeIsSplitAndAWrongPartIsNoticed(Manifest.Format format) throws IOException {
         assertThat(large(format, 70 << 20).tables().getFirst().parts()).isEqualTo(2);
-        Path rows = folder.resolve("rows");
-        ExportReader.convert(folder, rows);
-        try (var lines = Files.lines(rows)) {
-            assertThat(lines.distinct().count()).isEqualTo(ROWS);
-        }
+        assertThat(read().stream().map(row -> ((Row.NodeRow) row).values()).distinct())
+                .hasSize(ROWS);
 
         save(
                 format.part("nodes/T", 0),
                 Files.readAllBytes(folder.resolve(format.part("nodes/T", 1))));
-        assertThatThrownBy(() -> ExportReader.convert(folder, rows))
-                .hasMessageContaining("expected 40000 rows");
+        assertThatThrownBy(this::read).hasMessageContaining("SHA-256 differs");
     }
 
     @Test
     void exportWithoutMemoryLeavesNoManifest() {
         assertThatThrownBy(() -> large(Manifest.Format.PARQUET, 1 << 20))
                 .hasMessageContaining("of memory");
-        assertThatThrownBy(() -> ExportReader.convert(folder, folder.resolve("rows")))
-                .hasMessageContaining("not a complete export");
+        assertThatThrownBy(this::read).hasMessageContaining("not a complete export");
     }
 
     @Test
@@ -82,9 +80,21 @@ class PartsTest {
         Manifest manifest =
                 new ExportWriter(
                                 Manifest.Format.CSV, this::save, _ -> {}, ResourceAccount.UNLIMITED)
-                        .write("g", "c", schema, (_, _, _) -> {});
+                        .write(
+                                new ExportWriter.Subject("g", "id", 0, "c", List.of()),
+                                schema,
+                                (_, _, _) -> {});
         assertThat(manifest.tables())
                 .extracting(table -> table.folder() + table.ids())
                 .containsExactly("nodes/A_B[_id]", "nodes/A_B-2[id]", "edges/E[_src, dst]");
+    }
+
+    private List<Row> read() {
+        return new ExportReader(Manifest.read(folder), file -> folder.resolve(file.name()))
+                .sources().stream()
+                        .flatMap(source ->
+                                Stream.generate(source::next).takeWhile(Optional::isPresent))
+                        .map(Optional::orElseThrow)
+                        .toList();
     }
 }

@@ -395,6 +395,14 @@ public final class GraphView implements AutoCloseable {
         return writer.rows() - before;
     }
 
+    /** The stored queries, as rows that can be loaded again. */
+    public List<Row> storedQueries() {
+        var rows = new ArrayList<Row>();
+        nodes(schema().node(Schema.QUERIES).orElseThrow())
+                .forEach(node -> rows.add(rowMapper.row(node)));
+        return rows;
+    }
+
     /** The datasets, ordered by name. */
     public List<Dataset> datasets() {
         try (var datasets = new Datasets(context, branchOverlay, rowMapper)) {

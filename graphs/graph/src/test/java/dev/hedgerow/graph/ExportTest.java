@@ -8,6 +8,7 @@ import dev.hedgerow.exports.Manifest;
 import dev.hedgerow.files.JsonLines;
 import dev.hedgerow.files.Row;
 import dev.hedgerow.files.RowOperation;
+import dev.hedgerow.files.RowSource;
 import dev.hedgerow.files.RowWriter;
 import dev.hedgerow.files.SourceLocation;
 import dev.hedgerow.graph.Graphs.CreateGraph;
@@ -101,7 +102,8 @@ class ExportTest {
                         test.graphs.create(
                                 new CreateGraph(
                                         "default", format.toString(), SCHEMA, "c.pg", "ann"));
-                load(other, throughTables(test.graph, format));
+                other.load(LoadRequest.of(Branch.MAIN, throughTables(test.graph, format), "ann"))
+                        .orThrow();
                 assertThat(state(other)).as("%s, seed %d", format, seed).isEqualTo(all);
             }
 
@@ -255,18 +257,21 @@ class ExportTest {
         graph.load(LoadRequest.of(Branch.MAIN, List.of(source), "ann")).orThrow();
     }
 
-    private byte[] throughTables(Graph graph, Manifest.Format format) throws IOException {
+    private List<RowSource> throughTables(Graph graph, Manifest.Format format) throws IOException {
         var files = new HashMap<String, byte[]>();
         try (GraphView view = graph.view(ViewAddress.MAIN)) {
             new ExportWriter(format, files::put, _ -> {}, ResourceAccount.UNLIMITED)
-                    .write("g", "c", view.schema(), view::each);
+                    .write(
+                            new ExportWriter.Subject("g", "id", 0, "c", List.of()),
+                            view.schema(),
+                            view::each);
         }
         Path tables = folder.resolve(format.toString());
         for (var file : files.entrySet()) {
             Files.createDirectories(tables.resolve(file.getKey()).resolveSibling(""));
             Files.write(tables.resolve(file.getKey()), file.getValue());
         }
-        ExportReader.convert(tables, folder.resolve("rows"));
-        return Files.readAllBytes(folder.resolve("rows"));
+        return new ExportReader(Manifest.read(tables), file -> tables.resolve(file.name()))
+                .sources();
     }
 }

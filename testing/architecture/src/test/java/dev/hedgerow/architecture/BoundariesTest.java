@@ -123,7 +123,7 @@ final class BoundariesTest {
 
     /** These only read, or write outside every data directory. */
     private static final String ELSEWHERE =
-            "ParquetSource|BatchReader|FolderLocation|ExportReader|LocalProvider";
+            "ParquetSource|BatchReader|FolderLocation|Manifest|LocalProvider";
 
     private static final Set<String> WRITING_CALLS =
             Set.of(

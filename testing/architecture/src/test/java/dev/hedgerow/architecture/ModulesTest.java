@@ -91,6 +91,7 @@ final class ModulesTest {
                     Map.entry(
                             "core",
                             Set.of(
+                                    "exports",
                                     "kernel",
                                     "consensus",
                                     "store",

@@ -5,8 +5,6 @@ import dev.hedgerow.api.FindResult;
 import dev.hedgerow.api.History;
 import dev.hedgerow.api.Operation;
 import dev.hedgerow.api.WriteResult;
-import dev.hedgerow.cli.imports.ConvertedFiles;
-import dev.hedgerow.cli.imports.TemporaryFolder;
 import dev.hedgerow.cli.session.GraphAddress;
 import dev.hedgerow.cli.session.InputFiles;
 import dev.hedgerow.cli.session.JsonOutput;
@@ -129,12 +127,10 @@ public final class RowCommands {
                         message.orElse(""),
                         key.orElse(null),
                         new Load.Options(mode, orNone(nulls), preview, zone, orNone(by)));
-        try (var folder = new TemporaryFolder()) {
-            return load(graphAddress, load, errors, folder.path());
-        }
+        return load(graphAddress, load, errors);
     }
 
-    private int load(GraphAddress graphAddress, Load load, Optional<Path> errors, Path folder) {
+    private int load(GraphAddress graphAddress, Load load, Optional<Path> errors) {
         if (load.nodes().isEmpty() && load.edges().isEmpty() && load.rows().isEmpty()) {
             throw HedgerowException.of(
                     Failure.INVALID_REQUEST,
@@ -149,9 +145,9 @@ public final class RowCommands {
                                 .formatted(file, plain(file), plain(file)));
             }
         }
-        Load converted = ConvertedFiles.converted(load, folder);
+
         return session.answer(
-                sent(graphAddress, converted, errors, folder),
+                sent(graphAddress, load, errors),
                 w -> {
                     printWritten(summary("Loaded", w), w, load.options().preview());
                     long changed = w.counts().values().stream().mapToLong(Counts::written).sum();
@@ -180,15 +176,14 @@ public final class RowCommands {
         }
     }
 
-    private WriteResult sent(
-            GraphAddress graphAddress, Load load, Optional<Path> errors, Path folder) {
+    private WriteResult sent(GraphAddress graphAddress, Load load, Optional<Path> errors) {
         try {
             return sent(graphAddress, load);
         } catch (ClientException e) {
             if (errors.isPresent() && !e.violations().isEmpty()) {
-                write(errors.get(), ConvertedFiles.violations(e, folder));
+                write(errors.get(), e.violations());
             }
-            throw ConvertedFiles.named(e, folder);
+            throw e;
         }
     }
 

@@ -17,6 +17,8 @@ import dev.hedgerow.core.route.Reply;
 import dev.hedgerow.core.route.Route;
 import dev.hedgerow.database.host.Engine;
 import dev.hedgerow.database.host.RequestOperation;
+import dev.hedgerow.exports.ExportReader;
+import dev.hedgerow.exports.Manifest;
 import dev.hedgerow.files.Csv;
 import dev.hedgerow.files.CsvLayout;
 import dev.hedgerow.files.JsonLines;
@@ -26,9 +28,11 @@ import dev.hedgerow.files.Times;
 import dev.hedgerow.graph.Graph;
 import dev.hedgerow.graph.LoadRequest;
 import dev.hedgerow.graph.WriteOutcome;
+import dev.hedgerow.kernel.HedgerowException;
 import dev.hedgerow.kernel.ResourceAccount;
 import dev.hedgerow.query.Queries;
 import dev.hedgerow.schema.Schema;
+import java.io.IOException;
 import java.time.DateTimeException;
 import java.time.ZoneId;
 import java.util.ArrayList;
@@ -53,7 +57,7 @@ public final class LoadResource {
     private static final Set<String> FIELDS =
             Set.of(
                     "on", "message", "mode", "preview", "nulls", "zone", "node", "edge", "rows",
-                    "columns", "by");
+                    "columns", "export", "by");
     private static final Pattern KEY = Pattern.compile("(?s)(?:`((?:[^`]++|``)++)`|([^=`]+))=(.+)");
     private static final long LOAD_BYTES_MAX = 64 << 20;
     private static final int LARGE_LOADS = 4;
@@ -367,7 +371,7 @@ public final class LoadResource {
             for (String name : form.names()) {
                 if (!FIELDS.contains(name)) {
                     throw Call.invalid(
-                            "The form has no field '%s': fields are on, message, mode, preview, nulls, zone, node, edge, rows, columns, by, file"
+                            "The form has no field '%s': fields are on, message, mode, preview, nulls, zone, node, edge, rows, columns, export, by, file"
                                     .formatted(name));
                 }
             }
@@ -400,7 +404,7 @@ public final class LoadResource {
             hasLabels =
                     isOpen && Stream.of("node", "edge", "columns").anyMatch(form.names()::contains);
             times = hasLabels ? Times.OBJECTS : Times.TEXT;
-            if (hasLabels && form.names().contains("rows")) {
+            if (hasLabels && (form.names().contains("rows") || form.names().contains("export"))) {
                 throw Call.invalid(
                         "JSONL has the stored rows of an open graph, and a table has labels: load them one after the other");
             }
@@ -422,10 +426,25 @@ public final class LoadResource {
                         JsonLines.ofColumns(
                                 file.open(), name, OptionalLong.of(file.bytes()), times));
             }
-            if (sources.isEmpty()) {
+            form.fields("export").forEach(this::addExport);
+            if (sources.isEmpty() && form.fields("export").isEmpty()) {
                 throw Call.invalid(
-                        "A load needs at least one of 'node', 'edge', 'rows' and 'columns', and its file");
+                        "A load needs at least one of 'node', 'edge', 'rows', 'columns' and 'export', and its file");
             }
+        }
+
+        private void addExport(String folder) {
+            Manifest manifest;
+            try (var json = file(folder + "/" + Manifest.FILE).open()) {
+                manifest = Manifest.parse(json.readNBytes(Manifest.BYTES_MAX));
+            } catch (IOException e) {
+                throw HedgerowException.ofFile(e, "Cannot read " + Manifest.FILE);
+            }
+            sources.addAll(
+                    new ExportReader(
+                                    manifest,
+                                    each -> file(folder + "/" + each.name()).onDisk().get())
+                            .sources());
         }
 
         private void addKey(String text) {

@@ -3775,6 +3775,7 @@ components:
         node: {type: array, items: {type: string}, description: "Such as `Airport=airports.csv`. A name that ends with `.parquet` is a Parquet file."}
         edge: {type: array, items: {type: string}, description: "Such as `Route=flights.csv:from=origin,to=destination,flights=count`"}
         rows: {type: array, items: {type: string}, description: "The names of JSONL files"}
+        export: {type: array, items: {type: string}, description: "The directories of exports, whose files have names such as `DIRECTORY/manifest.json`"}
         columns: {type: array, items: {type: string}, description: "The names of files whose lines are batches of up to 4,096 rows: {@code {\"type\": \"Item\", \"rows\": 2, \"columns\": {\"name\": [\"a\", null]}}}. A column is a list, or packed as in the result of a query. Edges have `edge` in place of `type`, and in `from` and `to` a list with a column for each part of the key."}
         by: {type: array, items: {type: string}, description: "In an open graph, such as `Customer=mail`: the property that identifies the nodes of a label, or parallel relationships of a type. A label that is no word needs backticks."}
         file: {type: array, items: {type: string, contentMediaType: "application/octet-stream"}}

@@ -2,13 +2,16 @@ package dev.hedgerow.server.live.archives;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.hedgerow.exports.ExportReader;
+import dev.hedgerow.client.Address;
+import dev.hedgerow.client.HedgerowClient;
+import dev.hedgerow.client.Load;
 import dev.hedgerow.server.live.LiveServer;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -50,7 +53,7 @@ class ExportsTest {
                 Path to = server.files().resolve(format);
                 assertThat(export(server, to, format, commit).at("/output/commit").asString())
                         .isEqualTo(commit);
-                ExportReader.convert(to, folder.resolve("rows"));
+
                 server.post(
                         "/v1/graphs",
                         Map.of(
@@ -58,11 +61,14 @@ class ExportsTest {
                                 format,
                                 "schema",
                                 Files.readString(to.resolve("schema.pg"))));
-                server.post(
-                        "/v1/graphs/" + format + "/load",
-                        Files.readString(folder.resolve("rows")),
-                        "Content-Type",
-                        "application/x-ndjson");
+                try (var client =
+                        HedgerowClient.connect(
+                                new Address(server.url(""), Optional.of(server.token())))) {
+                    client.graph(format)
+                            .load(
+                                    new Load("main", List.of(), List.of(), List.of(to), "", null),
+                                    Load.Listener.NONE);
+                }
                 assertThat(server.get("/v1/graphs/" + format + "/export").body()).isEqualTo(rows);
             }
         }
