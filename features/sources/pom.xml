@@ -16,6 +16,8 @@
     <dependency><groupId>dev.hedgerow</groupId><artifactId>egress</artifactId></dependency>
     <dependency><groupId>dev.hedgerow</groupId><artifactId>files</artifactId></dependency>
     <dependency><groupId>dev.hedgerow</groupId><artifactId>schema</artifactId></dependency>
+    <dependency><groupId>dev.hedgerow</groupId><artifactId>exports</artifactId></dependency>
+    <dependency><groupId>dev.hedgerow</groupId><artifactId>cells</artifactId></dependency>
     <dependency><groupId>dev.hedgerow</groupId><artifactId>connectors</artifactId></dependency>
     <dependency><groupId>dev.hedgerow</groupId><artifactId>graph</artifactId></dependency>
     <dependency><groupId>dev.hedgerow</groupId><artifactId>dynamodb</artifactId></dependency>

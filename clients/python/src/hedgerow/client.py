@@ -18,6 +18,7 @@ from ._address import find
 from ._frames import Frame
 from ._json import build
 from ._login import at_provider, current_token, login_file, save
+from ._remotes import address_of, token_for
 from ._schemas import directory_texts, schema_text
 from ._tables import write_records
 from ._transport import Call, Transport, new_key, pages, path
@@ -39,7 +40,7 @@ from .models import (
     Token,
     Usage,
 )
-from .operation import Operation, operation_of
+from .operation import Operation, await_written, operation_of
 from .sources import Sources
 
 if TYPE_CHECKING:
@@ -104,6 +105,34 @@ class Client:
         """The graphs that can be undeleted."""
         found = pages(self._transport, path("deleted-graphs"), "graphs")
         return [build(DeletedGraph, each) for each in found]
+
+    def clone(
+        self,
+        address: str | os.PathLike[str],
+        name: str | None = None,
+        *,
+        depth: int | None = None,
+        follow: bool = False,
+        token: str | None = None,
+        progress: bool | None = None,
+    ) -> Graph:
+        """Copies a graph from another server or a publication, so that it can pull later commits.
+
+        Args:
+            address: ``https://SERVER/GRAPH``, ``https://HOST/PATH/manifest.json``,
+                ``s3://BUCKET/PREFIX``, or a directory of the server.
+            name: By default that of the origin.
+            depth: From a server, the number of commits of history; by default 1,000.
+            follow: Let the server keep pulling. It then stores the token.
+            token: For the other server. Else ``HEDGEROW_SOURCE_PASSWORD``, or a login there.
+            progress: Whether to show a progress bar.
+        """
+        origin = address_of(address)
+        given = {"name": name, "depth": depth, "token": token or token_for(origin)}
+        body = {"address": origin, "follow": follow}
+        body.update({field: value for field, value in given.items() if value is not None})
+        call = Call("POST", path("clones"), body=body, key=new_key())
+        return Graph(self._transport, await_written(call, self._transport, "clone", progress)["graph"])
 
     def usage(
         self,

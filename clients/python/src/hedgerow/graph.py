@@ -13,6 +13,7 @@ from . import _loads, _methods
 from ._frames import Frame
 from ._http import Response
 from ._json import build
+from ._remotes import address_of, token_for
 from ._schemas import schema_text
 from ._transport import Call, Transport, download, new_key, pages, path, unpack
 from .automation import Lock, Schedules
@@ -20,6 +21,7 @@ from .draft import Draft, drafted
 from .errors import HedgerowError, InvalidRequestError
 from .imports import Datasets
 from .models import (
+    Pulled,
     Branch,
     Commit,
     Diff,
@@ -644,6 +646,47 @@ class Graph:
         call = Call("GET", self._path("export"), {"at": view(at), "format": format})
         write = download if format == "jsonl" else unpack
         return write(self._transport, call, file)["hedgerow-commit"]
+
+    def pull(
+        self,
+        *,
+        reset: bool = False,
+        address: str | os.PathLike[str] | None = None,
+        token: str | None = None,
+        progress: bool | None = None,
+    ) -> Pulled:
+        """Brings the main of a clone up to date, and changes no other branch.
+
+        Args:
+            reset: Tag the present state, and follow an origin that was restored or replaced.
+            address: The new address of the origin.
+            token: As for :meth:`Client.clone`. A replica has its own, which this one replaces.
+            progress: Whether to show a progress bar.
+        """
+        moved = None if address is None else address_of(address)
+        if token is None:
+            source = self._get("source")
+            if moved or source["mode"] != "replica":
+                token = token_for(moved or source["address"])
+        body = _given({"reset": reset, "address": moved, "token": token})
+        call = Call("POST", self._path("pull"), body=body)
+        return build(Pulled, await_written(call, self._transport, f"pull {self.name}", progress))
+
+    def publish(
+        self,
+        location: str | os.PathLike[str],
+        *,
+        every: timedelta | None = None,
+        replace: bool = False,
+        key: str | None = None,
+    ) -> Operation:
+        """Creates or updates a publication in S3 or a directory of the server, for clones.
+
+        ``every`` also sets a schedule. ``replace`` starts over in the place of a publication.
+        """
+        every_ms = None if every is None else every // timedelta(milliseconds=1)
+        body = _given({"to": address_of(location), "everyMs": every_ms, "replace": replace})
+        return operation_of(self._transport, self._post("publish", body, key))
 
     def start_export(
         self,

@@ -139,6 +139,8 @@ class Commit:
     merged_from: str | None = None
     #: False if its state is older than the retention of the graph
     readable: bool = True
+    #: In a clone, the commit of the origin whose rows, time, actor and message it has
+    origin: str | None = None
     #: Whether this is the first response to a repeated request
     replayed: bool = False
     #: For a load, the number of rows read, also rows without a change
@@ -840,6 +842,24 @@ class Usage:
     graph: str | None = None
     #: Absent in the sum of a tenant
     graph_id: str | None = None
+
+
+@dataclass(frozen=True, slots=True)
+class Pulled:
+    """The result of a clone or pull."""
+
+    graph: str
+    #: The origin's commit that main now has
+    origin: str
+    #: The number of the origin's commits that were replayed
+    commits: int
+    #: Whether all rows were downloaded
+    snapshot: bool
+    counts: dict[str, Counts]
+    #: The size of all downloads
+    bytes: int
+    #: What the caller should know, such as the branches that delay an erasure
+    notes: tuple[str, ...]
 
 
 @dataclass(frozen=True, slots=True)

@@ -513,6 +513,20 @@ export interface CheckQuery {
     at?: string;
 }
 
+/** A request to clone a graph. */
+export interface CloneGraph {
+    /** `https://SERVER/GRAPH`, or a publication or export: `https://HOST/PATH/manifest.json`, `s3://BUCKET/PREFIX`, or a directory of the server */
+    address: string;
+    /** Default: that of the origin */
+    name?: string;
+    /** From a server, the number of commits to replay after the snapshot. Default: 1,000 */
+    depth?: number;
+    /** Whether the server keeps pulling */
+    follow?: boolean;
+    /** For the origin's server; stored, encrypted, only with `follow` */
+    token?: string;
+}
+
 /** A request to end a review without a merge. */
 export interface CloseReview {
     reason?: string;
@@ -583,6 +597,8 @@ export interface Commit {
     counts: Record<string, Counts>;
     /** False if its state is older than the retention of the graph */
     readable: boolean;
+    /** In a clone, the commit of the origin whose rows, time, actor and message it has */
+    origin?: string;
 }
 
 /** A page of commits of a branch, newest first. `next` is the position of the next page, with older commits. */
@@ -1013,6 +1029,8 @@ export interface Feed {
     commits: Delta[];
     /** The `after` of the next request */
     next: string;
+    /** From which an open graph derives ids; only for callers who may write */
+    seed?: string;
 }
 
 /** Decisions about a file. */
@@ -2181,6 +2199,42 @@ export interface ProviderVolume {
     lastOperation?: Operation;
 }
 
+/** A request to publish a graph. */
+export interface Publish {
+    /** A directory of the server or `s3://BUCKET/PREFIX`, within the setting `export-locations` */
+    to: string;
+    /** Also sets a schedule with this interval */
+    everyMs?: number;
+    /** Whether to start over in the place of the tenant's publication there */
+    replace?: boolean;
+}
+
+/** A request to pull. */
+export interface PullGraph {
+    /** Whether to tag the present state and take a snapshot, whatever history the origin has */
+    reset?: boolean;
+    /** The new address of the origin */
+    address?: string;
+    /** For the origin's server. If an administrator gives one to a replica, it replaces the stored one. */
+    token?: string;
+}
+
+/** The result of a clone or pull. */
+export interface Pulled {
+    graph: string;
+    /** The origin's commit that main now has */
+    origin: string;
+    /** The number of the origin's commits that were replayed */
+    commits: number;
+    /** Whether all rows were downloaded */
+    snapshot: boolean;
+    counts: Record<string, Counts>;
+    /** The size of all downloads */
+    bytes: number;
+    /** What the caller should know, such as the branches that delay an erasure */
+    notes: string[];
+}
+
 /** A request to run an action regularly, with either an interval or a cron expression. */
 export interface PutSchedule {
     action: string;
@@ -3045,7 +3099,8 @@ export interface SlowQuery {
 export interface Source {
     graph: string;
     address: string;
-    mode: "follow" | "refresh";
+    /** `clone` and `replica` have another graph as their source, and a replica pulls by itself */
+    mode: "follow" | "refresh" | "clone" | "replica";
     /** Stale while a snapshot is pending; behind while the log is late or cannot be read */
     state: "fresh" | "stale" | "behind" | "paused";
     /** Since when and why it is not fresh */

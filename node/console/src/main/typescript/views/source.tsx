@@ -10,6 +10,8 @@ import { useAction } from "../operate/data";
 const POLL_MS = 2000;
 const DAY_MS = 86_400_000;
 const SPAN_MIN_MS = 60_000;
+const MODES = { follow: "Follows", refresh: "Refreshed from", clone: "Clone of", replica: "Replica of" };
+
 const TONES: Record<Source["state"], Tone> = { fresh: "good", stale: "warn", behind: "warn", paused: "bad" };
 
 /** A sawtooth: the lag grows while the graph is behind, and ends when it has caught up. */
@@ -56,7 +58,8 @@ export function SourceCard({ graph }: { graph: string }) {
         return null;
     }
     const { behind, failure, operation, skipped, state } = source;
-    const button = (label: string) =>
+    const isClone = source.mode === "clone" || source.mode === "replica";
+const button = (label: string) =>
         maySteer && (
             <Button
                 small
@@ -71,13 +74,13 @@ export function SourceCard({ graph }: { graph: string }) {
     return (
         <section className="card graph-source" aria-label="Source">
             <header>
-                <Chip tone={TONES[state]}>{state}</Chip>
+                {(source.mode !== "clone" || behind) && <Chip tone={TONES[state]}>{state}</Chip>}
                 <p>
-                    {source.mode === "follow" ? "Follows" : "Refreshed from"} <code>{source.address}</code>
+                    {MODES[source.mode]} <code>{source.address}</code>
                 </p>
                 {operation && <Link to={{ view: "operations", id: operation }}>Last operation</Link>}
-                {button(state === "paused" ? "Resume" : "Pause")}
-                {button("Rebuild")}
+                {source.mode !== "clone" && button(state === "paused" ? "Resume" : "Pause")}
+                {!isClone && button("Rebuild")}
                 {state === "paused" && failure?.detail.includes("source migrate") && button("Migrate")}
             </header>
             {behind && (
@@ -85,7 +88,7 @@ export function SourceCard({ graph }: { graph: string }) {
                     Fell behind <Time of={behind.since} />: {behind.reason}.
                 </p>
             )}
-            <Lag source={source} now={dataUpdatedAt} />
+            {isClone ? <p className="muted">{source.notes.join(" ")}</p> : <Lag source={source} now={dataUpdatedAt} />}
             {skipped.length > 0 && <p title={skipped.join("\n")}>{plural(skipped.length, "skipped row")}</p>}
             {failure && (
                 <p className={behind ? "" : "muted"}>

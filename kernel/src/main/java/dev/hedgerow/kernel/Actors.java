@@ -14,7 +14,7 @@ public final class Actors {
 
     private static final Pattern RESERVED =
             Pattern.compile(
-                    "(?i)rule of .*|expire-branches|the operator|.* via( .*)?|.* as reviewer");
+                    "(?i)origin:.*|rule of .*|expire-branches|the operator|.* via( .*)?|.* as reviewer");
 
     private Actors() {}
 

@@ -1,5 +1,6 @@
 package dev.hedgerow.cli;
 
+import dev.hedgerow.cli.imports.CloneCommands;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.hedgerow.cli.access.AuditCommand;
@@ -120,7 +121,8 @@ final class CommandTree {
             case "backup" -> new BackupCommands(session);
             case "branch" -> new BranchCommands(session);
             case "check" -> new CheckCommands(session);
-            case "cluster" -> new ClusterCommands(session);
+            case "clone", "pull", "publish" -> new CloneCommands(session);
+case "cluster" -> new ClusterCommands(session);
             case "completion" -> new CompletionCommands(session, root);
             case "config", "up" -> new LauncherCommands();
             case "console" -> new ConsoleCommand(session);

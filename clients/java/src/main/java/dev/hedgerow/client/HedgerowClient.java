@@ -1,5 +1,10 @@
 package dev.hedgerow.client;
 
+import java.util.function.Consumer;
+import dev.hedgerow.client.http.LongRunningCall;
+import dev.hedgerow.api.Operation;
+import dev.hedgerow.api.SourceEndpoints;
+import dev.hedgerow.api.Source;
 import dev.hedgerow.api.AccessEndpoints;
 import dev.hedgerow.api.Endpoint;
 import dev.hedgerow.api.Endpoints;
@@ -109,6 +114,16 @@ public final class HedgerowClient implements AutoCloseable {
     public GraphClient graph(String name) {
         return new GraphClient(transport, name);
     }
+
+/** Clones a graph from another server or a publication, and waits until the clone is complete. */
+public Source.Pulled cloneGraph(Source.CloneGraph request, Consumer<Operation.Progress> progress) {
+return LongRunningCall.await(transport, transport.withKey(transport.request(SourceEndpoints.CLONE_GRAPH, request), null), Source.Pulled.class, progress);
+}
+
+/** Brings the main of a clone up to date. */
+public Source.Pulled pull(String graph, Source.PullGraph request, Consumer<Operation.Progress> progress) {
+return LongRunningCall.await(transport, transport.request(SourceEndpoints.PULL_GRAPH, new SourceEndpoints.PullRequest(graph, request)), Source.Pulled.class, progress);
+}
 
     /** The operations of the node. */
     public Operations operations() {

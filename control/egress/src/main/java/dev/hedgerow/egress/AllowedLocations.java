@@ -50,7 +50,10 @@ public final class AllowedLocations {
                 new S3Service(S3Service.Settings.DEFAULT));
     }
 
-    public static boolean isS3(String address) {
+    /** Allows exactly one address, which the operator has named in a request. */
+public AllowedLocations only(String address) { return new AllowedLocations(setting, List.of(address), s3); }
+
+public static boolean isS3(String address) {
         return address.startsWith("s3://");
     }
 

@@ -1,5 +1,6 @@
 package dev.hedgerow.egress;
 
+import java.util.Optional;
 import java.io.InputStream;
 import java.util.List;
 
@@ -30,6 +31,16 @@ public interface Location {
     /** Creates or replaces a file, atomically and durably. */
     void write(String name, byte[] content);
 
-    /** Deletes a file, if it exists. */
+    /** At most so many bytes of a file; empty if it does not exist. */
+Optional<byte[]> find(String name, int bytesMax);
+
+/**
+ * Writes a file only if it has the expected content, or is absent as expected. Of several concurrent writers, one succeeds.
+ *
+ * @return false if nothing was written
+ */
+boolean compareAndSet(String name, Optional<byte[]> expected, byte[] content);
+
+/** Deletes a file, if it exists. */
     void delete(String name);
 }

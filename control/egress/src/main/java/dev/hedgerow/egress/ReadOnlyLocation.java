@@ -1,5 +1,6 @@
 package dev.hedgerow.egress;
 
+import java.util.Optional;
 import dev.hedgerow.kernel.Failure;
 import dev.hedgerow.kernel.HedgerowException;
 import java.io.File;
@@ -39,4 +40,8 @@ record ReadOnlyLocation(Location shared) implements Location {
     public String toString() {
         return shared.toString();
     }
+
+@Override public Optional<byte[]> find(String name, int bytesMax) { return shared.find(name, bytesMax); }
+
+@Override public boolean compareAndSet(String name, Optional<byte[]> expected, byte[] content) { throw refusal(); }
 }

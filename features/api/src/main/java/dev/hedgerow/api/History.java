@@ -124,16 +124,16 @@ public final class History {
      * @param mergedFrom the head of the merged branch
      * @param counts the numbers of inserted, changed and deleted rows by type
      * @param readable false if its state is older than the retention of the graph
-     */
-    public record Commit(
+     * @param origin in a clone, the commit of the origin whose rows, time, actor and message it has
+*/
+public record Commit(
             String commit,
             String branch,
             Optional<String> mergedFrom,
             Instant at,
             String actor,
             String message,
-            Map<String, Counts> counts,
-            boolean readable) {}
+            Map<String, Counts> counts, boolean readable, Optional<String> origin) {}
 
     /**
      * A page of commits of a branch, newest first. {@code next} is the position of the next page,
@@ -300,8 +300,9 @@ public final class History {
      * @param release the commit that readers see, if the branch has a pinned release
      * @param commits oldest first; empty if there is no commit after the position
      * @param next the {@code after} of the next request
-     */
-    public record Feed(
+     * @param seed from which an open graph derives ids; only for callers who may write
+*/
+public record Feed(
             String graph,
             String graphId,
             String branch,
@@ -309,7 +310,7 @@ public final class History {
             String head,
             Optional<String> release,
             List<Delta> commits,
-            String next) {}
+            String next, Optional<String> seed) {}
 
     /**
      * A page of commits that changed one node, newest first, each with this change.

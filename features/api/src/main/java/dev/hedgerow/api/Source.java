@@ -11,7 +11,8 @@ import java.util.Optional;
 /**
  * The database or directory to which some types of a graph's main are kept equal.
  *
- * @param state stale while a snapshot is pending; behind while the log is late or cannot be read
+ * @param mode {@code clone} and {@code replica} have another graph as their source, and a replica pulls by itself
+* @param state stale while a snapshot is pending; behind while the log is late or cannot be read
  * @param behind since when and why it is not fresh
  * @param failure the last one, also if it is over
  * @param operation the id of the latest rebuild or promotion
@@ -23,7 +24,7 @@ import java.util.Optional;
 public record Source(
         String graph,
         String address,
-        @Constraint(oneOf = {"follow", "refresh"}) String mode,
+        @Constraint(oneOf = {"follow", "refresh", "clone", "replica"}) String mode,
         @Constraint(oneOf = {"fresh", "stale", "behind", "paused"}) String state,
         Optional<Period> behind,
         Optional<Tenant> tenant,
@@ -127,4 +128,39 @@ public record Source(
     /** The graph that no longer has a source. */
     @SchemaName("RemovedSource")
     public record Removed(String graph) {}
+
+/**
+ * A request to clone a graph.
+ *
+ * @param address {@code https://SERVER/GRAPH}, or a publication or export: {@code https://HOST/PATH/manifest.json}, {@code s3://BUCKET/PREFIX}, or a directory of the server
+ * @param name default: that of the origin
+ * @param depth from a server, the number of commits to replay after the snapshot. Default: 1,000
+ * @param follow whether the server keeps pulling
+ * @param token for the origin's server; stored, encrypted, only with {@code follow}
+ */
+public record CloneGraph(String address, Optional<String> name, @Constraint(min = 0, max = 1_000) Optional<Integer> depth, Optional<Boolean> follow, Optional<String> token) {
+@Override public String toString() { return List.of(address, name, depth, follow).toString(); }
+}
+
+/**
+ * A request to pull.
+ *
+ * @param reset whether to tag the present state and take a snapshot, whatever history the origin has
+ * @param address the new address of the origin
+ * @param token for the origin's server. If an administrator gives one to a replica, it replaces the stored one.
+ */
+public record PullGraph(Optional<Boolean> reset, Optional<String> address, Optional<String> token) {
+@Override public String toString() { return List.of(reset, address).toString(); }
+}
+
+/**
+ * The result of a clone or pull.
+ *
+ * @param origin the origin's commit that main now has
+ * @param commits the number of the origin's commits that were replayed
+ * @param snapshot whether all rows were downloaded
+ * @param bytes the size of all downloads
+ * @param notes what the caller should know, such as the branches that delay an erasure
+ */
+public record Pulled(String graph, String origin, long commits, boolean snapshot, Map<String, Counts> counts, long bytes, List<String> notes) {}
 }

@@ -35,7 +35,7 @@ public final class Archives implements Feature {
     private final GraphBackup graphBackup;
     private final CellBackup cellBackup;
     private final BackupCheck backupCheck;
-    private final ExportGraph export;
+    private final ExportGraph export; private final PublishGraph publish;
     private final List<Route> routes;
     private final List<Chore> chores = new CopyOnWriteArrayList<>();
     private volatile int failedChecks;
@@ -54,7 +54,7 @@ public final class Archives implements Feature {
         graphBackup = new GraphBackup(core);
         cellBackup = new CellBackup(core, id);
         backupCheck = new BackupCheck(core);
-        export = new ExportGraph(core);
+        export = new ExportGraph(core); publish = new PublishGraph(core, export);
         core.graphs()
                 .onUse(graph -> {
                     idle.use(graph);
@@ -64,13 +64,13 @@ public final class Archives implements Feature {
         core.storage().onHibernated(Hibernation::storage);
         core.operationResource()
                 .addGraphKinds(
-                        ExportGraph.KIND, HibernateGraph.KIND, GraphBackup.KIND, BackupCheck.KIND);
+                        ExportGraph.KIND, PublishGraph.KIND, HibernateGraph.KIND, GraphBackup.KIND, BackupCheck.KIND);
         var archives = new ArchiveResource(core, hibernate, graphBackup, cellBackup, backupCheck);
 
         routes =
                 Feature.join(
                         Stream.of(
-                                archives.routes(),
+                                archives.routes(), List.of(publish.route()),
                                 new RestoreResource(core).routes(),
                                 new ExportResource(core, export).routes()));
     }
@@ -82,12 +82,12 @@ public final class Archives implements Feature {
 
     @Override
     public List<OperationType<?>> operationTypes() {
-        return List.of(hibernate, graphBackup, cellBackup, backupCheck, export);
+        return List.of(hibernate, graphBackup, cellBackup, backupCheck, export, publish);
     }
 
     @Override
     public List<GraphPart> parts() {
-        return List.of(new ArchivePart(core.store(), hibernation));
+        return List.of(new ArchivePart(core.store(), hibernation), publish);
     }
 
     @Override

@@ -63,9 +63,9 @@ final class ExportGraph implements OperationType<ExportGraph.Request> {
     public List<Target> targets(Request request) {
         return List.of(
                 Target.shared("graph", request.subject().graph()),
-                Target.exclusive(
-                        "location", HexFormat.of().formatHex(Digests.sha256(request.to()), 0, 8)));
-    }
+                target(request.to())); }
+
+static Target target(String location) { return Target.exclusive("location", HexFormat.of().formatHex(Digests.sha256(location), 0, 8)); }
 
     @Override
     public boolean canRunHere(Request request) {

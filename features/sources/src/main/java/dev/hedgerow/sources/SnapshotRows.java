@@ -32,21 +32,10 @@ final class SnapshotRows implements RowSource {
                         name ->
                                 seen.contains(name)
                                         ? Collections.emptyIterator()
-                                        : deletions(view, name));
+                                        : view.deletions(SourceSchema.find(view.schema(), name).orElseThrow()));
     }
 
-    private static Iterator<Row> deletions(GraphView view, String name) {
-        return switch (SourceSchema.find(view.schema(), name).orElseThrow()) {
-            case NodeType type ->
-                    StreamSupport.stream(view.nodes(type).spliterator(), false)
-                            .map(NetChanges::deletion)
-                            .iterator();
-            case EdgeType type ->
-                    StreamSupport.stream(view.edges(type).spliterator(), false)
-                            .map(NetChanges::deletion)
-                            .iterator();
-        };
-    }
+    
 
     @Override
     public Optional<Row> next() {

@@ -1,5 +1,7 @@
 package dev.hedgerow.sources;
 
+import java.util.stream.Stream;
+import dev.hedgerow.sources.clone.Clones;
 import static dev.hedgerow.sources.SourcePlanner.require;
 
 import dev.hedgerow.api.OfGraph;
@@ -214,7 +216,8 @@ final class SourceResource {
                                                             tx,
                                                             RefreshSource.target(id),
                                                             principal.actor());
-                                    addition.store(tx);
+                                    require(!Clones.isClone(tx, id), "A clone cannot have another source: remove its source first");
+addition.store(tx);
                                     return id;
                                 });
         return show(principal, id);
@@ -248,8 +251,7 @@ final class SourceResource {
                                         .value()));
         List<Source> page =
                 context.read(now ->
-                        only.orElseGet(() -> SourceStore.SETTINGS.all(now).keySet()).stream()
-                                .filter(id -> SourceStore.SETTINGS.find(now, id).isPresent())
+                        withSource(now, only)
                                 .map(GraphId::new)
                                 .filter(graphId -> authorizer.includes(principal, graphId))
                                 .map(id -> core.graphs().entry(now, id))
@@ -268,9 +270,14 @@ final class SourceResource {
         return new Source.Page(page, request.page().next(page, Source::graph));
     }
 
-    /** A source as it is now. It has no password. */
+    private Stream<String> withSource(Reader now, Optional<Set<String>> among) {
+return among.map(Set::stream).orElseGet(() -> Stream.concat(SourceStore.SETTINGS.all(now).keySet().stream(), Clones.ids(now).stream()))
+.filter(id -> SourceStore.SETTINGS.find(now, id).isPresent() || (Clones.isClone(now, id) && core.graphs().find(new GraphId(id)).isPresent()));
+}
+
+/** A source as it is now. It has no password. */
     private Source view(Reader now, Graph.CatalogEntry graph, boolean withMapping) {
-        String id = graph.id().value();
+        String id = graph.id().value(); if (Clones.isClone(now, id)) { return Clones.view(now, core.graphs().peek(graph)); }
         SourceStore.Settings settings = SourceStore.require(SourceStore.SETTINGS, now, id);
         SourceStore.Definition definition = SourceStore.require(SourceStore.DEFINITION, now, id);
         Optional<String> position =
@@ -364,7 +371,11 @@ final class SourceResource {
         return authorizer.branch(principal, needed, CHANGE_SOURCE, graph, Branch.MAIN);
     }
 
-    private void act(Transaction tx, Principal principal, String id, Action action) {
+    private void act(Transaction tx, Principal principal, String id, Action action) { if (Clones.isClone(tx, id)) {
+require(action == Action.PAUSE || action == Action.RESUME, "A clone can only be paused and resumed: use 'hedgerow pull'");
+Clones.pause(tx, new GraphId(id), Optional.of(ResponseFormats.time(core.store().time())).filter(_ -> action == Action.PAUSE));
+return;
+}
         SourceStore.Settings settings = SourceStore.require(SourceStore.SETTINGS, tx, id);
         Optional<SourceStore.Pause> pause = SourceStore.PAUSE.find(tx, id);
         boolean hasFailed = pause.filter(SourceStore.Pause::isFailure).isPresent();
@@ -414,7 +425,7 @@ final class SourceResource {
                 once.execute(
                                 call,
                                 "remove source " + id,
-                                tx -> {
+                                tx -> { if (Clones.isClone(tx, id)) { Clones.detach(tx, open.id()); return ""; }
                                     var _ = SourceStore.require(SourceStore.SETTINGS, tx, id);
                                     var _ =
                                             core.operations()

@@ -1,5 +1,7 @@
 package dev.hedgerow.sources;
 
+import java.util.stream.Stream;
+import dev.hedgerow.sources.clone.Clones;
 import dev.hedgerow.core.Core;
 import dev.hedgerow.core.Feature;
 import dev.hedgerow.core.event.Events;
@@ -16,13 +18,14 @@ public final class Sources implements Feature {
     private final Core core;
     private final SourceContext context;
     private final RefreshSource refresh;
-    private final List<Route> routes;
+    private final Clones clones; private final List<Route> routes;
     private volatile Optional<Sensor> sensor = Optional.empty();
 
     /**
      * @param workers of the node's operations; rebuilds leave one to others
+* @param isManaged whether a program has opened this server's directory
      */
-    public Sources(Core core, Reviews reviews, Promotions promotions, Events events, int workers) {
+    public Sources(Core core, Reviews reviews, Promotions promotions, Events events, int workers, boolean isManaged) {
         this.core = core;
         context = new SourceContext(core, core.authorizer(), events);
         context.workers().release(Math.max(0, workers - 2));
@@ -30,7 +33,7 @@ public final class Sources implements Feature {
                 new RefreshSource(
                         context, core.branches(), reviews.reviews(), reviews.checks(), promotions);
         core.staleness().add(new SourceLag(core.store()));
-        routes = new SourceResource(core, refresh).routes();
+        clones = new Clones(core, isManaged); routes = Feature.join(Stream.of(new SourceResource(core, refresh).routes(), clones.routes()));
     }
 
     @Override
@@ -45,16 +48,16 @@ public final class Sources implements Feature {
 
     @Override
     public List<GraphPart> parts() {
-        return List.of(new SourcePart(core));
+        return Stream.concat(Stream.of(new SourcePart(core)), clones.parts().stream()).toList();
     }
 
     @Override
-    public void start() {
+    public void start() { clones.start();
         sensor = Optional.of(new Sensor(refresh));
     }
 
     @Override
-    public void close() {
+    public void close() { clones.close();
         sensor.ifPresent(Sensor::close);
     }
 

@@ -1,5 +1,6 @@
 package dev.hedgerow.exports;
 
+import java.util.Optional;
 import dev.hedgerow.files.ColumnSink;
 import dev.hedgerow.files.Row;
 import dev.hedgerow.files.RowWriter;
@@ -107,8 +108,7 @@ public final class ExportWriter {
                         subject.epoch(),
                         subject.commit(),
                         format,
-                        tables,
-                        emitted);
+                        tables, emitted, Optional.empty());
         emit(
                 Manifest.FILE,
                 Manifest.JSON.writerWithDefaultPrettyPrinter().writeValueAsBytes(manifest));

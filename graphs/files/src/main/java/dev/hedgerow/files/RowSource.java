@@ -1,5 +1,6 @@
 package dev.hedgerow.files;
 
+import java.util.Iterator;
 import dev.hedgerow.files.text.Input;
 import java.io.InputStream;
 import java.nio.file.Path;
@@ -17,7 +18,10 @@ public interface RowSource extends AutoCloseable {
         return new RowList(name, rows.iterator());
     }
 
-    /** Opens a file for a source; INPUT_OUTPUT says why it cannot be read. */
+    /** The same for rows that are produced on demand. */
+static RowSource of(String name, Iterator<Row> rows) { return new RowList(name, rows); }
+
+/** Opens a file for a source; INPUT_OUTPUT says why it cannot be read. */
     static InputStream bytes(Path file) {
         return Input.open(file);
     }

@@ -168,7 +168,7 @@ final class ModulesTest {
                                     "reviews")),
                     Map.entry(
                             "sources",
-                            Set.of(
+                            Set.of("exports", "cells",
                                     "kernel",
                                     "store",
                                     "operations",

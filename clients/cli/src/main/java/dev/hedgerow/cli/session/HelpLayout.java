@@ -34,7 +34,7 @@ public final class HelpLayout {
                             "Versions",
                             "branch diff merge review log revert tag",
                             "cherry-pick check rule release history blame"),
-                    new Section("Automation", "", "source schedule webhook"),
+                    new Section("Automation", "", "clone pull publish source schedule webhook"),
                     new Section(
                             "Agents and access",
                             "mcp memory console token",

@@ -45,7 +45,7 @@ public final class CommitTable {
                 .forEach(run -> {
                     History.Commit newest = run.getFirst();
                     table.row(
-                            newest.commit(),
+                            newest.origin().orElse(newest.commit()),
                             TextFormat.moment(newest.at()),
                             newest.actor(),
                             what(run),

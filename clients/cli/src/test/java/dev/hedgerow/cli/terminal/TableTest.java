@@ -68,8 +68,7 @@ class TableTest {
                                 Instant.EPOCH,
                                 "app",
                                 message,
-                                counts,
-                                true);
+                                counts, true, Optional.empty());
         var first =
                 new History.Log(
                         "g",

@@ -118,15 +118,11 @@ public record GraphCreation(Engine engine, Authorizer authorizer, IdempotentExec
      * The same for staged rows. What would refuse them at the end is checked before they are
      * written.
      */
-    public Graph publish(
-            Principal principal,
-            String name,
-            Optional<String> key,
-            String act,
+    public Graph publish(Request request,
             Optional<GraphId> forked,
             Supplier<Graphs.Staged> stage) {
-        Graphs graphs = engine.graphs();
-        Optional<String> earlier = once.previousResult(principal, key, act);
+        Graphs graphs = engine.graphs(); Principal principal = request.principal(); String name = request.name();
+        Optional<String> earlier = once.previousResult(principal, request.key(), request.act());
         if (earlier.isPresent()) {
             return graphs.open(new GraphId(earlier.get()));
         }
@@ -137,13 +133,7 @@ public record GraphCreation(Engine engine, Authorizer authorizer, IdempotentExec
         engine.cells().catalog().precheck(principal.tenant(), principal.actor(), name);
         try (Graphs.Staged staged = engine.charged(principal.account(), stage)) {
             return create(
-                    new Request(
-                            principal,
-                            name,
-                            Requirements.NONE,
-                            key,
-                            act,
-                            forked.isPresent() ? "fork a graph" : "create a graph from a dump"),
+                    request,
                     false,
                     forked,
                     (tx, main) -> {

@@ -1,5 +1,6 @@
 package dev.hedgerow.core.cypher;
 
+import dev.hedgerow.graph.ClonedGraphs;
 import dev.hedgerow.api.Query;
 import dev.hedgerow.api.Query.RunningQueries;
 import dev.hedgerow.api.Query.SlowQueries;
@@ -166,13 +167,11 @@ public final class CypherResource {
     public Reply execute(Call call, CellViews.Form form, Execution execution) {
         long begun = clock.nanos();
         Principal runner = execution.runner();
-        QueryRequest query = execution.query();
         ViewAddress at = ViewAddress.parse(execution.at());
         if (execution.waitsForVectors()) {
-            awaitVectors(open(runner, execution.graph()), at, query);
-        }
+            awaitVectors(open(runner, execution.graph()), at, execution.query()); }
         Graph graph = open(runner, execution.graph());
-        query.minCommit().ifPresent(commit -> requireCommit(graph, commit));
+        QueryRequest query = withLocalCommit(graph, at, execution.query());
         var settings =
                 Settings.of(
                         new CheckedTransaction.OfRequest(
@@ -276,7 +275,14 @@ public final class CypherResource {
                                         graph, new ViewAddress.Head(from.branch()), timeout, true));
     }
 
-    /** Timestamps alone would take any later commit as proof that the graph has this one. */
+    /** On the main of a clone, {@code minCommit} is a commit of the origin. */
+private QueryRequest withLocalCommit(Graph graph, ViewAddress at, QueryRequest query) {
+Optional<CommitTimestamp> pulled = query.minCommit().filter(_ -> at.equals(ViewAddress.MAIN)).flatMap(commit -> engine.store().transact(tx -> ClonedGraphs.localCommit(tx, graph, commit)));
+pulled.or(query::minCommit).ifPresent(commit -> requireCommit(graph, commit));
+return pulled.map(query::withMinCommit).orElse(query);
+}
+
+/** Timestamps alone would take any later commit as proof that the graph has this one. */
     private static void requireCommit(Graph graph, CommitTimestamp commit) {
         if (!graph.hasCommit(commit)) {
             throw HedgerowException.of(

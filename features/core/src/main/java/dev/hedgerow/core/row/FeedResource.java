@@ -1,5 +1,6 @@
 package dev.hedgerow.core.row;
 
+import dev.hedgerow.schema.Schema;
 import dev.hedgerow.api.History;
 import dev.hedgerow.api.RowEndpoints;
 import dev.hedgerow.api.RowEndpoints.FeedRequest;
@@ -20,7 +21,7 @@ import java.util.Optional;
 import java.util.function.Supplier;
 
 /** Serves the change feed of a branch. */
-final class FeedResource {
+public final class FeedResource {
     private static final String READ_FEED = "read the feed";
 
     private final Engine engine;
@@ -72,10 +73,11 @@ final class FeedResource {
                 feed.head().toString(),
                 page.release(),
                 feed.parts().stream().map(FeedResource::delta).toList(),
-                feed.next().toString());
+                feed.next().toString(), Optional.of(graph.schema(branch)).filter(schema -> schema.isOpen() && Authorizer.allows(reader, Privilege.WRITE, graph.entry())).map(Schema::seed));
     }
 
-    private static History.Delta delta(Feed.Part part) {
+    /** A commit, or a part of one, as the feed and publications have it. */
+public static History.Delta delta(Feed.Part part) {
         return new History.Delta(
                 part.commit().id().toString(),
                 ResponseFormats.time(part.commit().time()),

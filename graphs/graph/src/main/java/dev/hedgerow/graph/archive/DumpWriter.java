@@ -47,8 +47,9 @@ public final class DumpWriter {
             Key root = context.keys().from();
             // the source stays behind, so the copy belongs to its writers
             Key ownership = new BranchKeys(context.id(), BranchRecord.MAIN).ownership();
-            for (Store.Version version : versions(context, now)) {
-                if (version.keepsNothing() || version.key().equals(ownership)) {
+            KeyRange ofOrigin = KeyRange.below(ownership);
+for (Store.Version version : versions(context, now)) {
+                if (version.keepsNothing() || version.key().equals(ownership) || ofOrigin.contains(version.key())) {
                     continue;
                 }
                 out.add(

@@ -317,17 +317,7 @@ public final class StagedDump extends StagedGraph {
     public void revert(MergeRequest.RevertTo request, MergeRequest.Progress progress) {
         assert isUnlisted : "a commit needs visible rows";
         // listeners could not open the graph, so its indexes are filled here
-        var quiet =
-                new GraphContext(
-                        id(),
-                        context.store(),
-                        context.environment(),
-                        context.schemas(),
-                        context.ancestry(),
-                        context.summaries(),
-                        context.loads(),
-                        (_, _) -> {},
-                        (_, _, _) -> {});
+        GraphContext quiet = context.quiet();
         var _ = new Reversion(quiet).revertTo(request, progress).orThrow();
         var _ = new IndexBackfill(quiet).fill(request.branch(), progress::at);
     }
@@ -341,21 +331,10 @@ public final class StagedDump extends StagedGraph {
     public Optional<CommitTimestamp> publish(Transaction tx, String actor, Branch.Rules rules) {
         if (!isUnlisted) {
             publishRows(tx);
-        } else if (tx.get(GraphKeys.unlisted(id())).isPresent()) {
-            tx.delete(GraphKeys.unlisted(id()));
-        } else {
-            throw HedgerowException.of(
-                    Failure.UNAVAILABLE,
-                    "The new graph %s was given up, because its operation had lost its lease: try again"
-                            .formatted(id()));
-        }
+        } else { unmark(tx); }
         // a revert can have changed the schema of main
         BranchRecord current = isUnlisted ? BranchRecord.read(tx, id(), Branch.MAIN) : main;
-        if (rules.isProtected() && current != null) {
-            tx.put(
-                    GraphKeys.branch(id(), Branch.MAIN),
-                    current.withRules(current.rules().atLeast(rules)).value(false));
-        }
+        if (current != null) { protect(tx, current, rules); }
         return Optional.ofNullable(created);
     }
 }

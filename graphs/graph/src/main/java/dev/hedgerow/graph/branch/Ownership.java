@@ -35,7 +35,13 @@ import org.jspecify.annotations.Nullable;
  * makes the commit.
  */
 public final class Ownership {
-    private static final Ownership NONE = new Ownership(Map.of());
+    /** Stands for all types and the schema, in a clone. No type has an empty name. */
+public static final String ALL = "";
+
+private static final String CLONE = "only a pull changes the branch main of a clone";
+private static final String CLONE_ADVICE = "create a branch, or change the origin";
+
+private static final Ownership NONE = new Ownership(Map.of());
     private static final ScopedValue<Consumer<Transaction>> OWNER = ScopedValue.newInstance();
     private static final String ADVICE =
             "change it in the source, or end that with 'hedgerow source remove'";
@@ -96,7 +102,7 @@ public final class Ownership {
     }
 
     public boolean covers(EntityType type) {
-        return types.containsKey(type.name());
+        return types.containsKey(type.name()) || types.containsKey(ALL);
     }
 
     /** Why a row cannot change from one state to another; null is no row. */
@@ -105,7 +111,8 @@ public final class Ownership {
             String place,
             @Nullable Map<Integer, Object> before,
             @Nullable Map<Integer, Object> after) {
-        List<String> properties = types.get(type.name());
+        if (types.containsKey(ALL) && !Objects.equals(before, after)) { return Optional.of(new Violation(place, CLONE, CLONE_ADVICE)); }
+List<String> properties = types.get(type.name());
         if (properties == null || Objects.equals(before, after)) {
             return Optional.empty();
         }
@@ -129,7 +136,7 @@ public final class Ownership {
      *
      * @throws HedgerowException SCHEMA_INVALID
      */
-    public void check(Schema before, Schema after) {
+    public void check(Schema before, Schema after) { if (types.containsKey(ALL) && before.version() != after.version()) { throw HedgerowException.of(Failure.SCHEMA_INVALID, "Cannot change the schema: %s; %s".formatted(CLONE, CLONE_ADVICE)); }
         types.forEach((name, properties) -> {
             if (!numbers(before, name, properties).equals(numbers(after, name, properties))) {
                 throw HedgerowException.of(

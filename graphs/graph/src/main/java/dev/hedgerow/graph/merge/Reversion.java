@@ -139,7 +139,7 @@ public final class Reversion {
                         new Commit.Provenance(
                                 Optional.empty(),
                                 request.part().map(_ -> earlier.commit()),
-                                Map.of()));
+                                Map.of(), Optional.empty()));
     }
 
     private static WriteOutcome outcome(MergeOutcome outcome) {

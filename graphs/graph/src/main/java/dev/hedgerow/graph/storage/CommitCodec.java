@@ -32,7 +32,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Encodes the log entries of commits. The value is {@code (actor, message, merge parent or null,
- * schema version, counts, changes, settled, authors)}, followed by {@code (review, restored commit,
+ * schema version, counts, changes, settled, authors)}, followed by {@code (review, restored commit, origin's commit,
  * (conflict, resolver)…)} if the commit has a {@link Provenance}. The changes are bytes, which need
  * not be decoded to list commits; or null, if they are in separate chunks; or the timestamp at
  * which the bulk load began that contains them. All forms are {@code (node or edge, kind, type,
@@ -148,7 +148,7 @@ public final class CommitCodec {
     private static void write(
             Transaction tx, BranchKeys space, Head head, Counts counts, @Nullable Object changes) {
         CommitCondition.require(tx, space::isOf);
-        Ownership.joinCommit(tx, space.branch());
+        Ownership.joinCommit(tx, space.branch()); Provenance provenance = Replay.current().map(each -> Provenance.ofOrigin(each.commit())).orElse(head.provenance());
         Tuple entry =
                 Tuple.of(
                         head.actor(),
@@ -162,7 +162,7 @@ public final class CommitCodec {
         tx.putVersionstamped(
                 GraphKeys.GRAPH,
                 space.commitTuple(),
-                head.provenance().equals(Provenance.NONE) ? entry : with(entry, head.provenance()));
+                provenance.equals(Provenance.NONE) ? entry : with(entry, provenance));
         tx.putVersionstamped(GraphKeys.GRAPH, space.headTuple(), Tuple.of(Tuple.COMMIT_STAMP));
         if (space.branch() != BranchRecord.MAIN) {
             tx.putVersionstamped(
@@ -188,7 +188,7 @@ public final class CommitCodec {
         if (!provenance.equals(Provenance.NONE)) {
             var parts = new ArrayList<@Nullable Object>();
             parts.add(provenance.review().orElse(null));
-            parts.add(provenance.restored().orElse(null));
+            parts.add(provenance.restored().orElse(null)); parts.add(provenance.origin().orElse(null));
             provenance
                     .resolvers()
                     .forEach((conflict, actor) -> parts.add(Tuple.of(conflict, actor)));
@@ -199,13 +199,13 @@ public final class CommitCodec {
 
     private static Provenance provenance(Tuple parts) {
         var resolvers = new TreeMap<String, String>();
-        for (int i = 2; i < parts.size(); i++) {
+        for (int i = 3; i < parts.size(); i++) {
             resolvers.put(parts.tuple(i).string(0), parts.tuple(i).string(1));
         }
         return new Provenance(
                 parts.isNull(0) ? Optional.empty() : Optional.of(parts.string(0)),
                 parts.isNull(1) ? Optional.empty() : Optional.of(parts.stamp(1)),
-                resolvers);
+                resolvers, parts.isNull(2) ? Optional.empty() : Optional.of(parts.stamp(2)));
     }
 
     /** The actor of a commit, and those of the commits that it merges. */

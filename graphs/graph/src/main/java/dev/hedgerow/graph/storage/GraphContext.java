@@ -59,7 +59,10 @@ public record GraphContext(
         return outcome;
     }
 
-    public TransactionOptions options(Optional<IdempotencyKey> key) {
+    /** The same without listeners, which could not open an unlisted graph. */
+public GraphContext quiet() { return new GraphContext(id, store, environment, schemas, ancestry, summaries, loads, (_, _) -> {}, (_, _, _) -> {}); }
+
+public TransactionOptions options(Optional<IdempotencyKey> key) {
         return key.map(k ->
                         TransactionOptions.DEFAULT.withToken(
                                 new TransactionOptions.Token(

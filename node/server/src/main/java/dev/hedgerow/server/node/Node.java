@@ -108,7 +108,7 @@ public final class Node implements AutoCloseable {
                         configuration.quotas(),
                         configuration.cell().grace(),
                         configuration.access().auditsReads());
-        features = Features.of(core, fleet, id, configuration, environment);
+        features = Features.of(core, fleet, id, configuration, isManaged, environment);
         routes = routes(configuration.data());
         engine.parts().install(features.collect(Feature::parts));
         if (restoredDataFolder.isDue()) {

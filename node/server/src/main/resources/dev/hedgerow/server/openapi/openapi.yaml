@@ -1513,6 +1513,28 @@ paths:
       responses:
         "200": {description: Success, content: {"application/json": {schema: {$ref: "#/components/schemas/RemovedSource"}}}}
         default: {$ref: "#/components/responses/problem"}
+  /v1/clones:
+    post:
+      tags: [Source]
+      operationId: cloneGraph
+      description: "Creates a graph in this server's cell whose main follows that of another graph. It appears complete or not at all. Needs the right to administer all graphs."
+      parameters:
+        - {$ref: "#/components/parameters/idempotencyKey"}
+      requestBody: {required: true, content: {"application/json": {schema: {$ref: "#/components/schemas/CloneGraph"}}}}
+      responses:
+        "200": {description: "With `Accept: text/event-stream` the response is a stream of `progress` events. The last event has the result (`written`) or is a `problem`.", content: {"application/json": {schema: {$ref: "#/components/schemas/Pulled"}}, "text/event-stream": {schema: {$ref: "#/components/schemas/Progress"}}}}
+        default: {$ref: "#/components/responses/problem"}
+  /v1/graphs/{graph}/pull:
+    post:
+      tags: [Source]
+      operationId: pullGraph
+      description: "Brings the main of a clone up to date, and changes no other branch. Needs the right to write to main, and for `reset` and `address` the right to administer all graphs. Fails with `wrong_state` if the origin was restored or replaced."
+      parameters:
+        - {name: graph, in: path, required: true, description: "The name or id of a graph", schema: {type: string}}
+      requestBody: {required: true, content: {"application/json": {schema: {$ref: "#/components/schemas/PullGraph"}}}}
+      responses:
+        "200": {description: "With `Accept: text/event-stream` the response is a stream of `progress` events. The last event has the result (`written`) or is a `problem`.", content: {"application/json": {schema: {$ref: "#/components/schemas/Pulled"}}, "text/event-stream": {schema: {$ref: "#/components/schemas/Progress"}}}}
+        default: {$ref: "#/components/responses/problem"}
   /v1/graphs/{graph}/storage:
     get:
       tags: [Storage]
@@ -1612,6 +1634,18 @@ paths:
         - {name: graph, in: path, required: true, description: "The name or id of a graph", schema: {type: string}}
         - {$ref: "#/components/parameters/idempotencyKey"}
       requestBody: {required: true, content: {"application/json": {schema: {$ref: "#/components/schemas/StartExport"}}}}
+      responses:
+        "202": {description: "An operation does the work", content: {"application/json": {schema: {$ref: "#/components/schemas/Operation"}}}}
+        default: {$ref: "#/components/responses/problem"}
+  /v1/graphs/{graph}/publish:
+    post:
+      tags: [Archive]
+      operationId: publishGraph
+      description: "Starts an operation that creates or updates a publication, from which other servers can clone and pull what readers of main see. It needs the right to administer. Its output has `to`, `commit` and `sequence`."
+      parameters:
+        - {name: graph, in: path, required: true, description: "The name or id of a graph", schema: {type: string}}
+        - {$ref: "#/components/parameters/idempotencyKey"}
+      requestBody: {required: true, content: {"application/json": {schema: {$ref: "#/components/schemas/Publish"}}}}
       responses:
         "202": {description: "An operation does the work", content: {"application/json": {schema: {$ref: "#/components/schemas/Operation"}}}}
         default: {$ref: "#/components/responses/problem"}
@@ -2972,6 +3006,17 @@ components:
         cypher: {type: string}
         at: {type: string, description: "A view. Default: `main`."}
       additionalProperties: false
+    CloneGraph:
+      description: "A request to clone a graph."
+      type: object
+      required: [address]
+      properties:
+        address: {type: string, description: "`https://SERVER/GRAPH`, or a publication or export: `https://HOST/PATH/manifest.json`, `s3://BUCKET/PREFIX`, or a directory of the server"}
+        name: {type: string, description: "Default: that of the origin"}
+        depth: {type: integer, minimum: 0, maximum: 1000, description: "From a server, the number of commits to replay after the snapshot. Default: 1,000"}
+        follow: {type: boolean, description: "Whether the server keeps pulling"}
+        token: {type: string, description: "For the origin's server; stored, encrypted, only with `follow`"}
+      additionalProperties: false
     CloseReview:
       description: "A request to end a review without a merge."
       type: object
@@ -3032,6 +3077,7 @@ components:
         message: {type: string}
         counts: {type: object, additionalProperties: {$ref: "#/components/schemas/Counts"}, description: "The numbers of inserted, changed and deleted rows by type"}
         readable: {type: boolean, description: "False if its state is older than the retention of the graph"}
+        origin: {type: string, description: "In a clone, the commit of the origin whose rows, time, actor and message it has"}
     CommitPage:
       description: "A page of commits of a branch, newest first. `next` is the position of the next page, with older commits."
       type: object
@@ -3413,6 +3459,7 @@ components:
         release: {type: string, description: "The commit that readers see, if the branch has a pinned release"}
         commits: {type: array, items: {$ref: "#/components/schemas/Delta"}, description: "Oldest first; empty if there is no commit after the position"}
         next: {type: string, description: "The `after` of the next request"}
+        seed: {type: string, description: "From which an open graph derives ids; only for callers who may write"}
     FileChoice:
       description: "Decisions about a file."
       type: object
@@ -4406,6 +4453,35 @@ components:
         cell: {type: string}
         snapshots: {type: array, items: {$ref: "#/components/schemas/VolumeSnapshot"}}
         lastOperation: {$ref: "#/components/schemas/Operation"}
+    Publish:
+      description: "A request to publish a graph."
+      type: object
+      required: [to]
+      properties:
+        to: {type: string, description: "A directory of the server or `s3://BUCKET/PREFIX`, within the setting `export-locations`"}
+        everyMs: {type: integer, minimum: 5000, description: "Also sets a schedule with this interval"}
+        replace: {type: boolean, description: "Whether to start over in the place of the tenant's publication there"}
+      additionalProperties: false
+    PullGraph:
+      description: "A request to pull."
+      type: object
+      properties:
+        reset: {type: boolean, description: "Whether to tag the present state and take a snapshot, whatever history the origin has"}
+        address: {type: string, description: "The new address of the origin"}
+        token: {type: string, description: "For the origin's server. If an administrator gives one to a replica, it replaces the stored one."}
+      additionalProperties: false
+    Pulled:
+      description: "The result of a clone or pull."
+      type: object
+      required: [graph, origin, commits, snapshot, counts, bytes, notes]
+      properties:
+        graph: {type: string}
+        origin: {type: string, description: "The origin's commit that main now has"}
+        commits: {type: integer, description: "The number of the origin's commits that were replayed"}
+        snapshot: {type: boolean, description: "Whether all rows were downloaded"}
+        counts: {type: object, additionalProperties: {$ref: "#/components/schemas/Counts"}}
+        bytes: {type: integer, description: "The size of all downloads"}
+        notes: {type: array, items: {type: string}, description: "What the caller should know, such as the branches that delay an erasure"}
     PutSchedule:
       description: "A request to run an action regularly, with either an interval or a cron expression."
       type: object
@@ -5125,7 +5201,7 @@ components:
       properties:
         graph: {type: string}
         address: {type: string}
-        mode: {type: string, enum: [follow, refresh]}
+        mode: {type: string, enum: [follow, refresh, clone, replica], description: "`clone` and `replica` have another graph as their source, and a replica pulls by itself"}
         state: {type: string, enum: [fresh, stale, behind, paused], description: "Stale while a snapshot is pending; behind while the log is late or cannot be read"}
         behind: {$ref: "#/components/schemas/SourcePeriod", description: "Since when and why it is not fresh"}
         tenant: {$ref: "#/components/schemas/SourceTenant"}

@@ -1,5 +1,7 @@
 package dev.hedgerow.server.live.core;
 
+import dev.hedgerow.server.live.ClonePair.Kind;
+import dev.hedgerow.server.live.ClonePair;
 import static dev.hedgerow.server.live.GraphTour.SHOP;
 import static dev.hedgerow.server.live.GraphTour.done;
 import static dev.hedgerow.server.live.GraphTour.ok;
@@ -118,17 +120,39 @@ final class FeatureModelTest {
 
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
-    void featuresAgreeWithTheModel(boolean open) {
-        isOpen = open;
-        try {
-            create();
+    void featuresAgreeWithTheModel(boolean open) throws IOException { isOpen = open; try (var local = ClonePair.reader(folder.resolve("clone"), server)) { create(); var clone = new ClonePair(server, local, "shop", open ? Kind.OPEN : Kind.TYPED); ok(clone.cloneWith(Map.of()));
             for (int i = 0; i < 4; i++) {
                 write("main", main);
             }
             tree.plant(server, main);
             var steps =
-                    new ArrayList<Runnable>(
-                            List.of(
+                    new ArrayList<>(steps());
+            for (int round = 0; round < Scale.of(10, 1); round++) {
+                Collections.shuffle(steps, random);
+                for (Runnable step : steps) {
+                    write("main", main);
+                    write("main", main);
+                    tree.change(server);
+                    step.run();
+                    check(SHOP);
+                    feed.consumer().follow(); feed.pull(clone);
+                }
+            }
+            feed.consumer().catchUp();
+            tree.all().forEach((name, people) -> check(SHOP, name, people));
+            tree.assertDeepAndPruned();
+            promote(mention());
+            done(server, server.delete(SHOP + "?purge=true"));
+            known.values().forEach(this::assertInNoFile);
+            assertThat(server.audit("&graph=shop"))
+                    .filteredOn(entry -> entry.endsWith("|approve a review|shop|done"))
+                    .hasSize(approvals);
+        } catch (AssertionError | RuntimeException e) {
+            throw new AssertionError("seed %d%n%s".formatted(seed, String.join("\n", story)), e);
+        }
+    }
+
+private List<Runnable> steps() { return List.of(
                                     this::review,
                                     this::review,
                                     this::abandon,
@@ -150,34 +174,10 @@ final class FeatureModelTest {
                                     () -> load(isOpen),
                                     this::hibernate,
                                     this::restoreBackup,
-                                    () -> feed.changeSchema(open),
+                                    () -> feed.changeSchema(isOpen),
                                     feed::restore,
                                     feed::restoreInPlace,
-                                    this::move));
-            for (int round = 0; round < Scale.of(10, 1); round++) {
-                Collections.shuffle(steps, random);
-                for (Runnable step : steps) {
-                    write("main", main);
-                    write("main", main);
-                    tree.change(server);
-                    step.run();
-                    check(SHOP);
-                    feed.consumer().follow();
-                }
-            }
-            feed.consumer().catchUp();
-            tree.all().forEach((name, people) -> check(SHOP, name, people));
-            tree.assertDeepAndPruned();
-            promote(mention());
-            done(server, server.delete(SHOP + "?purge=true"));
-            known.values().forEach(this::assertInNoFile);
-            assertThat(server.audit("&graph=shop"))
-                    .filteredOn(entry -> entry.endsWith("|approve a review|shop|done"))
-                    .hasSize(approvals);
-        } catch (AssertionError | RuntimeException e) {
-            throw new AssertionError("seed %d%n%s".formatted(seed, String.join("\n", story)), e);
-        }
-    }
+                                    this::move); }
 
     private void create() {
         ok(

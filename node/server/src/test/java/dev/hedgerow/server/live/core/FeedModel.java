@@ -1,5 +1,6 @@
 package dev.hedgerow.server.live.core;
 
+import dev.hedgerow.server.live.ClonePair;
 import static dev.hedgerow.server.live.GraphTour.SHOP;
 import static dev.hedgerow.server.live.GraphTour.done;
 import static dev.hedgerow.server.live.GraphTour.ok;
@@ -40,7 +41,7 @@ final class FeedModel {
     /** The properties of the typed graph's extra type, each with its declaration. */
     private final Map<String, String> properties = new TreeMap<>();
 
-    private boolean isOpen;
+    private boolean isOpen; private boolean wasRestored;
     private String type = "";
     private int serial;
 
@@ -51,7 +52,17 @@ final class FeedModel {
         consumer = new FeedConsumer(server, random, SHOP);
     }
 
-    FeedConsumer consumer() {
+    /** Pulls a clone on another server, which must then have what readers of main see. */
+void pull(ClonePair pair) {
+Answer pulled = pair.pull(wasRestored ? Map.of("reset", true) : Map.of());
+story.add("pull " + pulled.body());
+ok(pulled);
+wasRestored = false;
+pair.assertEqual();
+pair.local().get(SHOP + "/tags").json().get("tags").forEach(tag -> ok(pair.local().delete(SHOP + "/tags/" + tag.get("name").asString())));
+}
+
+FeedConsumer consumer() {
         return consumer;
     }
 
@@ -222,7 +233,7 @@ final class FeedModel {
         String lost = run("main", "CREATE (:P {k: 'lost', mail: 'lost', name: 'lost', v: 1})");
         consumer.catchUp();
 
-        post("/restore", Map.of());
+        post("/restore", Map.of()); wasRestored = true;
 
         assertThat(server.get(SHOP + "/feed?after=" + lost).code()).isEqualTo("commit_not_found");
         consumer.requireSnapshot();

@@ -274,14 +274,21 @@ class OpenapiLiveTest {
             recorded("export", server.get("/v1/graphs/tour/export"));
             var to = Map.of("to", server.files() + "/tour");
             server.ended(
-                    recorded("startExport", server.post("/v1/graphs/tour/export", to)).text("id"));
+                    recorded("startExport", server.post("/v1/graphs/tour/export", to)).text("id")); clones();
             var lines = Map.of("Content-Type", "application/x-ndjson");
             String row = "{\"type\": \"Town\", \"data\": {\"code\": \"C\"}}\n";
             String load = "/v1/graphs/tour/load?message=more";
             recorded("load", server.ask(server.token(), "POST", load, row, lines));
         }
 
-        private void search() {
+        private void clones() {
+String to = server.files() + "/published";
+server.ended(recorded("publishGraph", server.post("/v1/graphs/tour/publish", Map.of("to", to))).text("id"));
+recorded("cloneGraph", server.post("/v1/clones", Map.of("address", to, "name", "cloned")));
+recorded("pullGraph", server.post("/v1/graphs/cloned/pull", Map.of()));
+}
+
+private void search() {
             server.post(
                     "/v1/graphs",
                     Map.of(
