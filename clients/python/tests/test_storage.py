@@ -65,7 +65,8 @@ def test_graph_hibernates_and_returns_from_its_backup(shop: hedgerow.Graph) -> N
         assert client.check_cell_backup().wait().output["chunks"] > 0
         copy = client.restore_backup(shop.name, backup=made, name=shop.name + "-restored")
         assert copy.info().commit == shop.info().commit
-        assert copy.restored and "tokens" in [each.kind for each in copy.restored.omitted]
+        assert copy.restored
+        assert "tokens" in [each.kind for each in copy.restored.omitted]
         with pytest.raises(hedgerow.NotFoundError, match="earlier time"):
             client.restore_backup(shop.name, at="2999-01-01T00:00:00Z", name="future")
         assert client.check_archive().problems == ()

@@ -132,7 +132,9 @@ class Client:
         body = {"address": origin, "follow": follow}
         body.update({field: value for field, value in given.items() if value is not None})
         call = Call("POST", path("clones"), body=body, key=new_key())
-        return Graph(self._transport, await_written(call, self._transport, "clone", progress)["graph"])
+        return Graph(
+            self._transport, await_written(call, self._transport, "clone", progress)["graph"]
+        )
 
     def usage(
         self,

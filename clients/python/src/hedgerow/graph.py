@@ -21,7 +21,6 @@ from .draft import Draft, drafted
 from .errors import HedgerowError, InvalidRequestError
 from .imports import Datasets
 from .models import (
-    Pulled,
     Branch,
     Commit,
     Diff,
@@ -30,6 +29,8 @@ from .models import (
     MergePreview,
     MovePlan,
     NodeChange,
+    Pulled,
+    Pushed,
     Release,
     Resolution,
     RestoreReport,
@@ -671,6 +672,29 @@ class Graph:
         body = _given({"reset": reset, "address": moved, "token": token})
         call = Call("POST", self._path("pull"), body=body)
         return build(Pulled, await_written(call, self._transport, f"pull {self.name}", progress))
+
+    def push(
+        self,
+        branch: str,
+        *,
+        message: str | None = None,
+        name: str | None = None,
+        replace: bool = False,
+        token: str | None = None,
+    ) -> Pushed:
+        """Proposes a branch of a clone to its origin. A later push adds to the same review.
+
+        Args:
+            branch: The local branch.
+            message: For the review; by default those of the commits.
+            name: Of the branch in the origin.
+            replace: Close the review, delete its branch in the origin, and start a new one.
+            token: As for :meth:`Client.clone`.
+        """
+        token = token or token_for(self._get("source")["address"])
+        body = {"branch": branch, "message": message, "name": name, "replace": replace}
+        call = Call("POST", self._path("push"), body=_given({**body, "token": token}))
+        return build(Pushed, await_written(call, self._transport, f"push {branch}", None))
 
     def publish(
         self,

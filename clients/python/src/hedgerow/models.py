@@ -863,6 +863,22 @@ class Pulled:
 
 
 @dataclass(frozen=True, slots=True)
+class Pushed:
+    """The origin's review after a push."""
+
+    #: Its name in the origin
+    branch: str
+    review: str
+    #: ``merged`` if a rule has merged it at once
+    state: str
+    #: Its page in the origin's console
+    url: str
+    #: The number of changes that this push has sent
+    rows: int
+    notes: tuple[str, ...]
+
+
+@dataclass(frozen=True, slots=True)
 class Property:
     """A property with its type in the schema language."""
 

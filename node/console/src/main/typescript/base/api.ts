@@ -2235,6 +2235,33 @@ export interface Pulled {
     notes: string[];
 }
 
+/** A request to push. */
+export interface PushBranch {
+    branch: string;
+    /** For the review. Default: those of the local commits */
+    message?: string;
+    /** Of the branch in the origin. Default: the local one */
+    name?: string;
+    /** Whether to close the review, delete its branch with what others have committed there, and start over */
+    replace?: boolean;
+    /** For the origin's server; never stored */
+    token?: string;
+}
+
+/** The origin's review after a push. */
+export interface Pushed {
+    /** Its name in the origin */
+    branch: string;
+    review: string;
+    /** `merged` if a rule has merged it at once */
+    state: string;
+    /** Its page in the origin's console */
+    url: string;
+    /** The number of changes that this push has sent */
+    rows: number;
+    notes: string[];
+}
+
 /** A request to run an action regularly, with either an interval or a cron expression. */
 export interface PutSchedule {
     action: string;

@@ -1,6 +1,5 @@
 package dev.hedgerow.cli;
 
-import dev.hedgerow.cli.imports.CloneCommands;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.hedgerow.cli.access.AuditCommand;
@@ -50,6 +49,7 @@ import dev.hedgerow.cli.command.UsageCommand;
 import dev.hedgerow.cli.command.UseCommands;
 import dev.hedgerow.cli.demo.DemoCommand;
 import dev.hedgerow.cli.export.ExportCommand;
+import dev.hedgerow.cli.imports.CloneCommands;
 import dev.hedgerow.cli.imports.DatasetCommands;
 import dev.hedgerow.cli.imports.ImportCommand;
 import dev.hedgerow.cli.imports.SourceCommands;
@@ -121,8 +121,8 @@ final class CommandTree {
             case "backup" -> new BackupCommands(session);
             case "branch" -> new BranchCommands(session);
             case "check" -> new CheckCommands(session);
-            case "clone", "pull", "publish" -> new CloneCommands(session);
-case "cluster" -> new ClusterCommands(session);
+            case "clone", "pull", "push", "publish" -> new CloneCommands(session);
+            case "cluster" -> new ClusterCommands(session);
             case "completion" -> new CompletionCommands(session, root);
             case "config", "up" -> new LauncherCommands();
             case "console" -> new ConsoleCommand(session);

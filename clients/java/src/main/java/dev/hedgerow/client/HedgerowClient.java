@@ -1,16 +1,15 @@
 package dev.hedgerow.client;
 
-import java.util.function.Consumer;
-import dev.hedgerow.client.http.LongRunningCall;
-import dev.hedgerow.api.Operation;
-import dev.hedgerow.api.SourceEndpoints;
-import dev.hedgerow.api.Source;
 import dev.hedgerow.api.AccessEndpoints;
 import dev.hedgerow.api.Endpoint;
 import dev.hedgerow.api.Endpoints;
 import dev.hedgerow.api.NoParameters;
+import dev.hedgerow.api.Operation;
 import dev.hedgerow.api.PageRequest;
 import dev.hedgerow.api.Paged;
+import dev.hedgerow.api.Source;
+import dev.hedgerow.api.SourceEndpoints;
+import dev.hedgerow.client.http.LongRunningCall;
 import dev.hedgerow.client.http.Transport;
 import dev.hedgerow.kernel.Environment;
 import java.net.URLEncoder;
@@ -18,6 +17,7 @@ import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Supplier;
 
@@ -115,15 +115,41 @@ public final class HedgerowClient implements AutoCloseable {
         return new GraphClient(transport, name);
     }
 
-/** Clones a graph from another server or a publication, and waits until the clone is complete. */
-public Source.Pulled cloneGraph(Source.CloneGraph request, Consumer<Operation.Progress> progress) {
-return LongRunningCall.await(transport, transport.withKey(transport.request(SourceEndpoints.CLONE_GRAPH, request), null), Source.Pulled.class, progress);
-}
+    /**
+     * Clones a graph from another server or a publication, and waits until the clone is complete.
+     */
+    public Source.Pulled cloneGraph(
+            Source.CloneGraph request, Consumer<Operation.Progress> progress) {
+        return LongRunningCall.await(
+                transport,
+                transport.withKey(transport.request(SourceEndpoints.CLONE_GRAPH, request), null),
+                Source.Pulled.class,
+                progress);
+    }
 
-/** Brings the main of a clone up to date. */
-public Source.Pulled pull(String graph, Source.PullGraph request, Consumer<Operation.Progress> progress) {
-return LongRunningCall.await(transport, transport.request(SourceEndpoints.PULL_GRAPH, new SourceEndpoints.PullRequest(graph, request)), Source.Pulled.class, progress);
-}
+    /** Proposes a branch of a clone to its origin. */
+    public Source.Pushed push(
+            String graph, Source.PushBranch request, Consumer<Operation.Progress> progress) {
+        return LongRunningCall.await(
+                transport,
+                transport.request(
+                        SourceEndpoints.PUSH_BRANCH,
+                        new SourceEndpoints.PushRequest(graph, request)),
+                Source.Pushed.class,
+                progress);
+    }
+
+    /** Brings the main of a clone up to date. */
+    public Source.Pulled pull(
+            String graph, Source.PullGraph request, Consumer<Operation.Progress> progress) {
+        return LongRunningCall.await(
+                transport,
+                transport.request(
+                        SourceEndpoints.PULL_GRAPH,
+                        new SourceEndpoints.PullRequest(graph, request)),
+                Source.Pulled.class,
+                progress);
+    }
 
     /** The operations of the node. */
     public Operations operations() {

@@ -165,7 +165,8 @@ public record Load(
                         Optional.empty(),
                         Optional.empty(),
                         false,
-                        Optional.empty());
+                        Optional.empty(),
+                        false);
         HttpRequest.Builder request =
                 transport
                         .withKey(transport.request(RowEndpoints.LOAD, target), key)

@@ -1,14 +1,14 @@
 package dev.hedgerow.egress;
 
-import java.net.Inet6Address;
-import java.util.ArrayList;
 import dev.hedgerow.kernel.Failure;
 import dev.hedgerow.kernel.HedgerowException;
+import java.net.Inet6Address;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.URI;
 import java.net.URISyntaxException;
 import java.net.UnknownHostException;
+import java.util.ArrayList;
 import java.util.List;
 
 /**
@@ -29,16 +29,22 @@ public final class AllowedHosts {
         this.entries = entries.stream().map(AllowedHosts::entry).toList();
     }
 
-    /** Allows exactly the host of a URL that the operator has named in a request, whatever its addresses are. */
-public AllowedHosts only(URI url) throws UnknownHostException {
-var all = new ArrayList<>(List.of(url.getRawAuthority()));
-for (InetAddress address : InetAddress.getAllByName(url.getHost())) {
-all.add(address instanceof Inet6Address ? "[" + address.getHostAddress() + "]" : address.getHostAddress());
-}
-return new AllowedHosts(setting, all);
-}
+    /**
+     * Allows exactly the host of a URL that the operator has named in a request, whatever its
+     * addresses are.
+     */
+    public AllowedHosts only(URI url) throws UnknownHostException {
+        var all = new ArrayList<>(List.of(url.getRawAuthority()));
+        for (InetAddress address : InetAddress.getAllByName(url.getHost())) {
+            all.add(
+                    address instanceof Inet6Address
+                            ? "[" + address.getHostAddress() + "]"
+                            : address.getHostAddress());
+        }
+        return new AllowedHosts(setting, all);
+    }
 
-private static URI entry(String text) {
+    private static URI entry(String text) {
         try {
             var entry = new URI("//" + text);
             if (entry.getHost() != null

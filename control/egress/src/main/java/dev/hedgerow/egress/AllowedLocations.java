@@ -51,9 +51,11 @@ public final class AllowedLocations {
     }
 
     /** Allows exactly one address, which the operator has named in a request. */
-public AllowedLocations only(String address) { return new AllowedLocations(setting, List.of(address), s3); }
+    public AllowedLocations only(String address) {
+        return new AllowedLocations(setting, List.of(address), s3);
+    }
 
-public static boolean isS3(String address) {
+    public static boolean isS3(String address) {
         return address.startsWith("s3://");
     }
 

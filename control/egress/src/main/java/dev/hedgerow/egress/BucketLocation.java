@@ -2,15 +2,16 @@ package dev.hedgerow.egress;
 
 import static java.net.HttpURLConnection.HTTP_CONFLICT;
 import static java.net.HttpURLConnection.HTTP_PRECON_FAILED;
-import java.io.IOException;
-import java.util.Optional;
-import java.util.Arrays;
+
 import dev.hedgerow.kernel.Failure;
 import dev.hedgerow.kernel.HedgerowException;
 import java.io.ByteArrayInputStream;
+import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
+import java.util.Arrays;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.Function;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -126,31 +127,52 @@ record BucketLocation(String bucket, String prefix, S3Service s3) implements Loc
                         client -> client.deleteObject(request -> request.bucket(bucket).key(key)));
     }
 
-@SuppressWarnings("ArrayRecordComponent")
-private record Tagged(byte[] content, String tag) {}
+    @SuppressWarnings("ArrayRecordComponent")
+    private record Tagged(byte[] content, String tag) {}
 
-private Optional<Tagged> tagged(String name, int bytesMax) {
-String key = prefix + AllowedLocations.relative(name);
-return call("read %s/%s".formatted(this, name), client -> {
-try (var object = client.getObject(request -> request.bucket(bucket).key(key))) {
-return Optional.of(new Tagged(object.readNBytes(bytesMax), object.response().eTag()));
-} catch (NoSuchKeyException _) { return Optional.empty(); } catch (IOException e) { throw new UncheckedIOException(e); }
-});
-}
+    private Optional<Tagged> tagged(String name, int bytesMax) {
+        String key = prefix + AllowedLocations.relative(name);
+        return call(
+                "read %s/%s".formatted(this, name),
+                client -> {
+                    try (var object =
+                            client.getObject(request -> request.bucket(bucket).key(key))) {
+                        return Optional.of(
+                                new Tagged(object.readNBytes(bytesMax), object.response().eTag()));
+                    } catch (NoSuchKeyException _) {
+                        return Optional.empty();
+                    } catch (IOException e) {
+                        throw new UncheckedIOException(e);
+                    }
+                });
+    }
 
-@Override public Optional<byte[]> find(String name, int bytesMax) { return tagged(name, bytesMax).map(Tagged::content); }
+    @Override
+    public Optional<byte[]> find(String name, int bytesMax) {
+        return tagged(name, bytesMax).map(Tagged::content);
+    }
 
-@Override
-public boolean compareAndSet(String name, Optional<byte[]> expected, byte[] content) {
-Optional<Tagged> found = tagged(name, expected.map(each -> each.length).orElse(0) + 1);
-if (!Arrays.equals(found.map(Tagged::content).orElse(null), expected.orElse(null))) { return false; }
-var request = PutObjectRequest.builder().bucket(bucket).key(prefix + name);
-found.ifPresentOrElse(each -> request.ifMatch(each.tag()), () -> request.ifNoneMatch("*"));
-return call("write %s/%s".formatted(this, name), client -> {
-try { var _ = client.putObject(request.build(), RequestBody.fromBytes(content)); return true; } catch (AwsServiceException e) {
-if (e.statusCode() != HTTP_PRECON_FAILED && e.statusCode() != HTTP_CONFLICT) { throw e; }
-return false;
-}
-});
-}
+    @Override
+    public boolean compareAndSet(String name, Optional<byte[]> expected, byte[] content) {
+        Optional<Tagged> found = tagged(name, expected.map(each -> each.length).orElse(0) + 1);
+        if (!Arrays.equals(found.map(Tagged::content).orElse(null), expected.orElse(null))) {
+            return false;
+        }
+        var request = PutObjectRequest.builder().bucket(bucket).key(prefix + name);
+        found.ifPresentOrElse(each -> request.ifMatch(each.tag()), () -> request.ifNoneMatch("*"));
+        return call(
+                "write %s/%s".formatted(this, name),
+                client -> {
+                    try {
+                        var _ = client.putObject(request.build(), RequestBody.fromBytes(content));
+                        return true;
+                    } catch (AwsServiceException e) {
+                        if (e.statusCode() != HTTP_PRECON_FAILED
+                                && e.statusCode() != HTTP_CONFLICT) {
+                            throw e;
+                        }
+                        return false;
+                    }
+                });
+    }
 }

@@ -1,29 +1,29 @@
 package dev.hedgerow.egress;
 
-import java.util.concurrent.locks.ReentrantLock;
-import java.nio.channels.FileChannel;
-import java.util.Arrays;
 import dev.hedgerow.kernel.Failure;
 import dev.hedgerow.kernel.HedgerowException;
 import dev.hedgerow.kernel.Platform;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
+import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.nio.file.attribute.BasicFileAttributes;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.concurrent.locks.ReentrantLock;
 import java.util.stream.Stream;
 
 /** A directory. Each access checks the real path again, because links can appear at any time. */
 record FolderLocation(Path folder, AllowedLocations allowed) implements Location {
-/** A file lock belongs to the whole process, so its threads take turns here. */
-private static final ReentrantLock IN_PROCESS = new ReentrantLock();
+    /** A file lock belongs to the whole process, so its threads take turns here. */
+    private static final ReentrantLock IN_PROCESS = new ReentrantLock();
 
     @Override
     public List<Location.File> list() {
@@ -135,19 +135,41 @@ private static final ReentrantLock IN_PROCESS = new ReentrantLock();
         }
     }
 
-@Override
-public Optional<byte[]> find(String name, int bytesMax) {
-if (Files.notExists(resolve(name))) { return Optional.empty(); }
-try (InputStream content = read(name)) { return Optional.of(content.readNBytes(bytesMax)); } catch (IOException e) { throw HedgerowException.ofFile(e, "Cannot read %s/%s".formatted(this, name)); }
-}
+    @Override
+    public Optional<byte[]> find(String name, int bytesMax) {
+        if (Files.notExists(resolve(name))) {
+            return Optional.empty();
+        }
+        try (InputStream content = read(name)) {
+            return Optional.of(content.readNBytes(bytesMax));
+        } catch (IOException e) {
+            throw HedgerowException.ofFile(e, "Cannot read %s/%s".formatted(this, name));
+        }
+    }
 
-@Override
-public boolean compareAndSet(String name, Optional<byte[]> expected, byte[] content) {
-IN_PROCESS.lock();
-try (var lockFile = FileChannel.open(resolve(".lock"), StandardOpenOption.CREATE, StandardOpenOption.WRITE); var lock = lockFile.tryLock()) {
-boolean matches = lock != null && Arrays.equals(find(name, expected.map(each -> each.length).orElse(0) + 1).orElse(null), expected.orElse(null));
-if (matches) { write(name, content); }
-return matches;
-} catch (IOException e) { throw HedgerowException.ofFile(e, "Cannot lock " + this); } finally { IN_PROCESS.unlock(); }
-}
+    @Override
+    public boolean compareAndSet(String name, Optional<byte[]> expected, byte[] content) {
+        IN_PROCESS.lock();
+        try (var lockFile =
+                        FileChannel.open(
+                                resolve(".lock"),
+                                StandardOpenOption.CREATE,
+                                StandardOpenOption.WRITE);
+                var lock = lockFile.tryLock()) {
+            boolean matches =
+                    lock != null
+                            && Arrays.equals(
+                                    find(name, expected.map(each -> each.length).orElse(0) + 1)
+                                            .orElse(null),
+                                    expected.orElse(null));
+            if (matches) {
+                write(name, content);
+            }
+            return matches;
+        } catch (IOException e) {
+            throw HedgerowException.ofFile(e, "Cannot lock " + this);
+        } finally {
+            IN_PROCESS.unlock();
+        }
+    }
 }

@@ -1,8 +1,8 @@
 package dev.hedgerow.egress;
 
-import java.util.Optional;
 import java.io.InputStream;
 import java.util.List;
+import java.util.Optional;
 
 /**
  * A directory, or a prefix of a bucket, that the operator has allowed. Names are relative to it,
@@ -32,15 +32,16 @@ public interface Location {
     void write(String name, byte[] content);
 
     /** At most so many bytes of a file; empty if it does not exist. */
-Optional<byte[]> find(String name, int bytesMax);
+    Optional<byte[]> find(String name, int bytesMax);
 
-/**
- * Writes a file only if it has the expected content, or is absent as expected. Of several concurrent writers, one succeeds.
- *
- * @return false if nothing was written
- */
-boolean compareAndSet(String name, Optional<byte[]> expected, byte[] content);
+    /**
+     * Writes a file only if it has the expected content, or is absent as expected. Of several
+     * concurrent writers, one succeeds.
+     *
+     * @return false if nothing was written
+     */
+    boolean compareAndSet(String name, Optional<byte[]> expected, byte[] content);
 
-/** Deletes a file, if it exists. */
+    /** Deletes a file, if it exists. */
     void delete(String name);
 }

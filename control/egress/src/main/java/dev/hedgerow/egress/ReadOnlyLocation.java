@@ -1,11 +1,11 @@
 package dev.hedgerow.egress;
 
-import java.util.Optional;
 import dev.hedgerow.kernel.Failure;
 import dev.hedgerow.kernel.HedgerowException;
 import java.io.File;
 import java.io.InputStream;
 import java.util.List;
+import java.util.Optional;
 
 /** A location whose files belong to another store. */
 record ReadOnlyLocation(Location shared) implements Location {
@@ -41,7 +41,13 @@ record ReadOnlyLocation(Location shared) implements Location {
         return shared.toString();
     }
 
-@Override public Optional<byte[]> find(String name, int bytesMax) { return shared.find(name, bytesMax); }
+    @Override
+    public Optional<byte[]> find(String name, int bytesMax) {
+        return shared.find(name, bytesMax);
+    }
 
-@Override public boolean compareAndSet(String name, Optional<byte[]> expected, byte[] content) { throw refusal(); }
+    @Override
+    public boolean compareAndSet(String name, Optional<byte[]> expected, byte[] content) {
+        throw refusal();
+    }
 }

@@ -81,9 +81,12 @@ public record QueryRequest(
                 text, other, parameters, minCommit, limits, merged, id, owner, dbms);
     }
 
-    public QueryRequest withMinCommit(CommitTimestamp commit) { return new QueryRequest(text, language, parameters, Optional.of(commit), limits, merged, id, owner, dbms); }
+    public QueryRequest withMinCommit(CommitTimestamp commit) {
+        return new QueryRequest(
+                text, language, parameters, Optional.of(commit), limits, merged, id, owner, dbms);
+    }
 
-public QueryRequest withId(Optional<String> name) {
+    public QueryRequest withId(Optional<String> name) {
         return new QueryRequest(
                 text, language, parameters, minCommit, limits, merged, name, owner, dbms);
     }

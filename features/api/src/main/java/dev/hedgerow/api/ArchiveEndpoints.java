@@ -45,22 +45,29 @@ public interface ArchiveEndpoints {
 
     record StartExportRequest(String graph, Graph.StartExport body) {}
 
-/**
- * Starts an operation that creates or updates a publication, from which other servers can clone and pull what readers of main see.
- * It needs the right to administer. Its output has {@code to}, {@code commit} and {@code sequence}.
- */
-Endpoint<PublishRequest, Operation> PUBLISH_GRAPH = Endpoint.post("/v1/graphs/{graph}/publish", PublishRequest.class, Operation.class).withStatus(202);
+    /**
+     * Starts an operation that creates or updates a publication, from which other servers can clone
+     * and pull what readers of main see. It needs the right to administer. Its output has {@code
+     * to}, {@code commit} and {@code sequence}.
+     */
+    Endpoint<PublishRequest, Operation> PUBLISH_GRAPH =
+            Endpoint.post("/v1/graphs/{graph}/publish", PublishRequest.class, Operation.class)
+                    .withStatus(202);
 
-record PublishRequest(String graph, Publish body) {}
+    record PublishRequest(String graph, Publish body) {}
 
-/**
- * A request to publish a graph.
- *
- * @param to a directory of the server or {@code s3://BUCKET/PREFIX}, within the setting {@code export-locations}
- * @param everyMs also sets a schedule with this interval
- * @param replace whether to start over in the place of the tenant's publication there
- */
-record Publish(String to, @Constraint(min = 5_000) Optional<Long> everyMs, Optional<Boolean> replace) {}
+    /**
+     * A request to publish a graph.
+     *
+     * @param to a directory of the server or {@code s3://BUCKET/PREFIX}, within the setting {@code
+     *     export-locations}
+     * @param everyMs also sets a schedule with this interval
+     * @param replace whether to start over in the place of the tenant's publication there
+     */
+    record Publish(
+            String to,
+            @Constraint(min = 5_000) Optional<Long> everyMs,
+            Optional<Boolean> replace) {}
 
     /** Keeps the rows of the graph in the archive location, until the next request for them. */
     Endpoint<OfGraph, Operation> HIBERNATE_GRAPH =

@@ -125,15 +125,17 @@ public final class History {
      * @param counts the numbers of inserted, changed and deleted rows by type
      * @param readable false if its state is older than the retention of the graph
      * @param origin in a clone, the commit of the origin whose rows, time, actor and message it has
-*/
-public record Commit(
+     */
+    public record Commit(
             String commit,
             String branch,
             Optional<String> mergedFrom,
             Instant at,
             String actor,
             String message,
-            Map<String, Counts> counts, boolean readable, Optional<String> origin) {}
+            Map<String, Counts> counts,
+            boolean readable,
+            Optional<String> origin) {}
 
     /**
      * A page of commits of a branch, newest first. {@code next} is the position of the next page,
@@ -301,8 +303,8 @@ public record Commit(
      * @param commits oldest first; empty if there is no commit after the position
      * @param next the {@code after} of the next request
      * @param seed from which an open graph derives ids; only for callers who may write
-*/
-public record Feed(
+     */
+    public record Feed(
             String graph,
             String graphId,
             String branch,
@@ -310,7 +312,8 @@ public record Feed(
             String head,
             Optional<String> release,
             List<Delta> commits,
-            String next, Optional<String> seed) {}
+            String next,
+            Optional<String> seed) {}
 
     /**
      * A page of commits that changed one node, newest first, each with this change.

@@ -59,6 +59,8 @@ public interface RowEndpoints {
      * @param on a branch. Default: {@code main}.
      * @param zone of the times without an offset, such as {@code Europe/Berlin} or {@code UTC}.
      *     Default: such times are refused.
+     * @param fromClone whether the ids in the NDJSON rows are those of a clone. One that the caller
+     *     cannot choose is replaced with a hash, the same one in each load.
      */
     record LoadInGraph(
             String graph,
@@ -69,7 +71,8 @@ public interface RowEndpoints {
                             byDefault = "merge")
                     Optional<String> mode,
             boolean preview,
-            Optional<String> zone) {}
+            Optional<String> zone,
+            boolean fromClone) {}
 
     /** Reads a node by its key. */
     Endpoint<ShowNodeRequest, FindResult.NodeAt> SHOW_NODE =

@@ -11,8 +11,9 @@ import java.util.Optional;
 /**
  * The database or directory to which some types of a graph's main are kept equal.
  *
- * @param mode {@code clone} and {@code replica} have another graph as their source, and a replica pulls by itself
-* @param state stale while a snapshot is pending; behind while the log is late or cannot be read
+ * @param mode {@code clone} and {@code replica} have another graph as their source, and a replica
+ *     pulls by itself
+ * @param state stale while a snapshot is pending; behind while the log is late or cannot be read
  * @param behind since when and why it is not fresh
  * @param failure the last one, also if it is over
  * @param operation the id of the latest rebuild or promotion
@@ -129,38 +130,99 @@ public record Source(
     @SchemaName("RemovedSource")
     public record Removed(String graph) {}
 
-/**
- * A request to clone a graph.
- *
- * @param address {@code https://SERVER/GRAPH}, or a publication or export: {@code https://HOST/PATH/manifest.json}, {@code s3://BUCKET/PREFIX}, or a directory of the server
- * @param name default: that of the origin
- * @param depth from a server, the number of commits to replay after the snapshot. Default: 1,000
- * @param follow whether the server keeps pulling
- * @param token for the origin's server; stored, encrypted, only with {@code follow}
- */
-public record CloneGraph(String address, Optional<String> name, @Constraint(min = 0, max = 1_000) Optional<Integer> depth, Optional<Boolean> follow, Optional<String> token) {
-@Override public String toString() { return List.of(address, name, depth, follow).toString(); }
-}
+    /**
+     * A request to clone a graph.
+     *
+     * @param address {@code https://SERVER/GRAPH}, or a publication or export: {@code
+     *     https://HOST/PATH/manifest.json}, {@code s3://BUCKET/PREFIX}, or a directory of the
+     *     server
+     * @param name default: that of the origin
+     * @param depth from a server, the number of commits to replay after the snapshot. Default:
+     *     1,000
+     * @param follow whether the server keeps pulling
+     * @param token for the origin's server; stored, encrypted, only with {@code follow}
+     */
+    public record CloneGraph(
+            String address,
+            Optional<String> name,
+            @Constraint(min = 0, max = 1_000) Optional<Integer> depth,
+            Optional<Boolean> follow,
+            Optional<String> token) {
+        @Override
+        public String toString() {
+            return List.of(address, name, depth, follow).toString();
+        }
+    }
 
-/**
- * A request to pull.
- *
- * @param reset whether to tag the present state and take a snapshot, whatever history the origin has
- * @param address the new address of the origin
- * @param token for the origin's server. If an administrator gives one to a replica, it replaces the stored one.
- */
-public record PullGraph(Optional<Boolean> reset, Optional<String> address, Optional<String> token) {
-@Override public String toString() { return List.of(reset, address).toString(); }
-}
+    /**
+     * A request to pull.
+     *
+     * @param reset whether to tag the present state and take a snapshot, whatever history the
+     *     origin has
+     * @param address the new address of the origin
+     * @param token for the origin's server. If an administrator gives one to a replica, it replaces
+     *     the stored one.
+     */
+    public record PullGraph(
+            Optional<Boolean> reset, Optional<String> address, Optional<String> token) {
+        @Override
+        public String toString() {
+            return List.of(reset, address).toString();
+        }
+    }
 
-/**
- * The result of a clone or pull.
- *
- * @param origin the origin's commit that main now has
- * @param commits the number of the origin's commits that were replayed
- * @param snapshot whether all rows were downloaded
- * @param bytes the size of all downloads
- * @param notes what the caller should know, such as the branches that delay an erasure
- */
-public record Pulled(String graph, String origin, long commits, boolean snapshot, Map<String, Counts> counts, long bytes, List<String> notes) {}
+    /**
+     * The result of a clone or pull.
+     *
+     * @param origin the origin's commit that main now has
+     * @param commits the number of the origin's commits that were replayed
+     * @param snapshot whether all rows were downloaded
+     * @param bytes the size of all downloads
+     * @param notes what the caller should know, such as the branches that delay an erasure
+     */
+    public record Pulled(
+            String graph,
+            String origin,
+            long commits,
+            boolean snapshot,
+            Map<String, Counts> counts,
+            long bytes,
+            List<String> notes) {}
+
+    /**
+     * A request to push.
+     *
+     * @param message for the review. Default: those of the local commits
+     * @param name of the branch in the origin. Default: the local one
+     * @param replace whether to close the review, delete its branch with what others have committed
+     *     there, and start over
+     * @param token for the origin's server; never stored
+     */
+    public record PushBranch(
+            String branch,
+            @Constraint(max = 2000) Optional<String> message,
+            Optional<String> name,
+            Optional<Boolean> replace,
+            Optional<String> token) {
+        @Override
+        public String toString() {
+            return List.of(branch, name, replace).toString();
+        }
+    }
+
+    /**
+     * The origin's review after a push.
+     *
+     * @param branch its name in the origin
+     * @param state {@code merged} if a rule has merged it at once
+     * @param url its page in the origin's console
+     * @param rows the number of changes that this push has sent
+     */
+    public record Pushed(
+            String branch,
+            String review,
+            String state,
+            String url,
+            long rows,
+            List<String> notes) {}
 }

@@ -53,17 +53,37 @@ public interface SourceEndpoints {
     Endpoint<OfGraph, Source.Removed> REMOVE_SOURCE =
             Endpoint.delete("/v1/graphs/{graph}/source", OfGraph.class, Source.Removed.class);
 
-/**
- * Creates a graph in this server's cell whose main follows that of another graph. It appears complete or not at all.
- * Needs the right to administer all graphs.
- */
-Endpoint<Source.CloneGraph, Source.Pulled> CLONE_GRAPH = Endpoint.post("/v1/clones", Source.CloneGraph.class, Source.Pulled.class).withProgress().at(Site.NODE);
+    /**
+     * Creates a graph in this server's cell whose main follows that of another graph. It appears
+     * complete or not at all. Needs the right to administer all graphs.
+     */
+    Endpoint<Source.CloneGraph, Source.Pulled> CLONE_GRAPH =
+            Endpoint.post("/v1/clones", Source.CloneGraph.class, Source.Pulled.class)
+                    .withProgress()
+                    .at(Site.NODE);
 
-/**
- * Brings the main of a clone up to date, and changes no other branch. Needs the right to write to main, and for {@code reset} and {@code address} the right to
- * administer all graphs. Fails with {@code wrong_state} if the origin was restored or replaced.
- */
-Endpoint<PullRequest, Source.Pulled> PULL_GRAPH = Endpoint.post("/v1/graphs/{graph}/pull", PullRequest.class, Source.Pulled.class).withProgress().withoutKey();
+    /**
+     * Brings the main of a clone up to date, and changes no other branch. Needs the right to write
+     * to main, and for {@code reset} and {@code address} the right to administer all graphs. Fails
+     * with {@code wrong_state} if the origin was restored or replaced.
+     */
+    Endpoint<PullRequest, Source.Pulled> PULL_GRAPH =
+            Endpoint.post("/v1/graphs/{graph}/pull", PullRequest.class, Source.Pulled.class)
+                    .withProgress()
+                    .withoutKey();
 
-record PullRequest(String graph, Source.PullGraph body) {}
+    record PullRequest(String graph, Source.PullGraph body) {}
+
+    /**
+     * Proposes a branch of a clone to its origin, as a branch and a review there. A later push adds
+     * a round to that review, and a repetition finishes an interrupted one. Needs the right to
+     * write to the branch on both servers. Fails with {@code wrong_state} once the review has
+     * ended.
+     */
+    Endpoint<PushRequest, Source.Pushed> PUSH_BRANCH =
+            Endpoint.post("/v1/graphs/{graph}/push", PushRequest.class, Source.Pushed.class)
+                    .withProgress()
+                    .withoutKey();
+
+    record PushRequest(String graph, Source.PushBranch body) {}
 }

@@ -35,7 +35,8 @@ public final class Archives implements Feature {
     private final GraphBackup graphBackup;
     private final CellBackup cellBackup;
     private final BackupCheck backupCheck;
-    private final ExportGraph export; private final PublishGraph publish;
+    private final ExportGraph export;
+    private final PublishGraph publish;
     private final List<Route> routes;
     private final List<Chore> chores = new CopyOnWriteArrayList<>();
     private volatile int failedChecks;
@@ -54,7 +55,8 @@ public final class Archives implements Feature {
         graphBackup = new GraphBackup(core);
         cellBackup = new CellBackup(core, id);
         backupCheck = new BackupCheck(core);
-        export = new ExportGraph(core); publish = new PublishGraph(core, export);
+        export = new ExportGraph(core);
+        publish = new PublishGraph(core, export);
         core.graphs()
                 .onUse(graph -> {
                     idle.use(graph);
@@ -64,13 +66,18 @@ public final class Archives implements Feature {
         core.storage().onHibernated(Hibernation::storage);
         core.operationResource()
                 .addGraphKinds(
-                        ExportGraph.KIND, PublishGraph.KIND, HibernateGraph.KIND, GraphBackup.KIND, BackupCheck.KIND);
+                        ExportGraph.KIND,
+                        PublishGraph.KIND,
+                        HibernateGraph.KIND,
+                        GraphBackup.KIND,
+                        BackupCheck.KIND);
         var archives = new ArchiveResource(core, hibernate, graphBackup, cellBackup, backupCheck);
 
         routes =
                 Feature.join(
                         Stream.of(
-                                archives.routes(), List.of(publish.route()),
+                                archives.routes(),
+                                List.of(publish.route()),
                                 new RestoreResource(core).routes(),
                                 new ExportResource(core, export).routes()));
     }

@@ -61,11 +61,13 @@ final class ExportGraph implements OperationType<ExportGraph.Request> {
 
     @Override
     public List<Target> targets(Request request) {
-        return List.of(
-                Target.shared("graph", request.subject().graph()),
-                target(request.to())); }
+        return List.of(Target.shared("graph", request.subject().graph()), target(request.to()));
+    }
 
-static Target target(String location) { return Target.exclusive("location", HexFormat.of().formatHex(Digests.sha256(location), 0, 8)); }
+    static Target target(String location) {
+        return Target.exclusive(
+                "location", HexFormat.of().formatHex(Digests.sha256(location), 0, 8));
+    }
 
     @Override
     public boolean canRunHere(Request request) {

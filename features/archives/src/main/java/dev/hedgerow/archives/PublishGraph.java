@@ -1,86 +1,169 @@
 package dev.hedgerow.archives;
 
 import dev.hedgerow.api.ArchiveEndpoints;
-import dev.hedgerow.kernel.HedgerowException;
-import dev.hedgerow.core.route.Route;
-import java.time.Duration;
+import dev.hedgerow.api.Operation;
 import dev.hedgerow.core.Core;
-import dev.hedgerow.kernel.Failure;
-import dev.hedgerow.core.route.Call;
-import dev.hedgerow.kernel.GraphId;
-import dev.hedgerow.operations.OperationType;
-import dev.hedgerow.operations.Target;
-import java.util.List;
-import dev.hedgerow.operations.Schedules;
-import dev.hedgerow.database.host.GraphPart;
 import dev.hedgerow.core.access.Privilege;
-import dev.hedgerow.store.Transaction;
-import dev.hedgerow.store.KeyRange;
-import dev.hedgerow.operations.Steps;
+import dev.hedgerow.core.route.Call;
+import dev.hedgerow.core.route.Route;
+import dev.hedgerow.database.ErasureReport.Copy;
+import dev.hedgerow.database.host.GraphPart;
+import dev.hedgerow.graph.Graph.CatalogEntry;
+import dev.hedgerow.kernel.Failure;
+import dev.hedgerow.kernel.GraphId;
+import dev.hedgerow.kernel.HedgerowException;
+import dev.hedgerow.operations.OperationType;
 import dev.hedgerow.operations.Origin;
 import dev.hedgerow.operations.Schedule;
-import dev.hedgerow.database.ErasureReport.Copy;
-import dev.hedgerow.graph.Graph.CatalogEntry;
-import dev.hedgerow.api.Operation;
+import dev.hedgerow.operations.Schedules;
+import dev.hedgerow.operations.Steps;
+import dev.hedgerow.operations.Target;
+import dev.hedgerow.store.KeyRange;
+import dev.hedgerow.store.Transaction;
+import java.time.Duration;
+import java.util.List;
 
 /** Operation that brings a publication up to date, and the route that starts and schedules it. */
-record PublishGraph(Core core, ExportGraph export) implements OperationType<PublishGraph.Request>, GraphPart {
-static final String KIND = "publish";
-private static final String PUBLISH = "publish a graph";
-private static final int LOCATIONS_MAX = 10;
-private static final long EVERY_MIN_MS = 5_000;
-private static final int FAILURES_MAX = 1_000;
+record PublishGraph(Core core, ExportGraph export)
+        implements OperationType<PublishGraph.Request>, GraphPart {
+    static final String KIND = "publish";
+    private static final String PUBLISH = "publish a graph";
+    private static final int LOCATIONS_MAX = 10;
+    private static final long EVERY_MIN_MS = 5_000;
+    private static final int FAILURES_MAX = 1_000;
 
-/** The stored request. */
-record Request(String graph, String to, boolean replaces) {}
+    /** The stored request. */
+    record Request(String graph, String to, boolean replaces) {}
 
-Route route() { return Route.of(ArchiveEndpoints.PUBLISH_GRAPH, this::start).needs(Privilege.ADMINISTER, PUBLISH); }
+    Route route() {
+        return Route.of(ArchiveEndpoints.PUBLISH_GRAPH, this::start)
+                .needs(Privilege.ADMINISTER, PUBLISH);
+    }
 
-private Operation start(Call call, ArchiveEndpoints.PublishRequest request) {
-var body = request.body();
-GraphId graph = core.authorizer().whole(call.principal(), PUBLISH, request.graph()).id();
-String to = core.egress().exportLocations().open(body.to()).toString();
-if (body.everyMs().filter(every -> every < EVERY_MIN_MS).isPresent()) {
-throw Call.invalid("The interval of a publication must be at least %d ms, got %d".formatted(EVERY_MIN_MS, body.everyMs().get()));
-}
-Origin origin = call.principal().origin();
-return core.operationResource().start(call, "publish %s\n%s".formatted(graph, body), tx -> {
-var _ = core.graphs().entry(tx, graph);
-Publisher.State known = Publisher.states(tx, graph.value()).getOrDefault(to, Publisher.State.NEW);
-if (Publisher.record(tx, graph.value(), to, known) > LOCATIONS_MAX) {
-throw HedgerowException.of(Failure.LIMIT_EXCEEDED, "A graph can be published to at most %d locations: use one of them".formatted(LOCATIONS_MAX));
-}
-body.everyMs().ifPresent(every -> new Schedules(core.operations()).put(tx, Publisher.schedule(graph.value(), to), this, new Request(graph.value(), to, false), new Schedule.Plan(Duration.ofMillis(every), Schedule.Overlap.SKIP, FAILURES_MAX), origin));
-return core.operations().enqueue(tx, this, new Request(graph.value(), to, body.replace().orElse(false)), origin);
-});
-}
+    private Operation start(Call call, ArchiveEndpoints.PublishRequest request) {
+        var body = request.body();
+        GraphId graph = core.authorizer().whole(call.principal(), PUBLISH, request.graph()).id();
+        String to = core.egress().exportLocations().open(body.to()).toString();
+        if (body.everyMs().filter(every -> every < EVERY_MIN_MS).isPresent()) {
+            throw Call.invalid(
+                    "The interval of a publication must be at least %d ms, got %d"
+                            .formatted(EVERY_MIN_MS, body.everyMs().get()));
+        }
+        Origin origin = call.principal().origin();
+        return core.operationResource()
+                .start(
+                        call,
+                        "publish %s\n%s".formatted(graph, body),
+                        tx -> {
+                            var _ = core.graphs().entry(tx, graph);
+                            Publisher.State known =
+                                    Publisher.states(tx, graph.value())
+                                            .getOrDefault(to, Publisher.State.NEW);
+                            if (Publisher.record(tx, graph.value(), to, known) > LOCATIONS_MAX) {
+                                throw HedgerowException.of(
+                                        Failure.LIMIT_EXCEEDED,
+                                        "A graph can be published to at most %d locations: use one of them"
+                                                .formatted(LOCATIONS_MAX));
+                            }
+                            body.everyMs()
+                                    .ifPresent(every ->
+                                            new Schedules(core.operations())
+                                                    .put(
+                                                            tx,
+                                                            Publisher.schedule(graph.value(), to),
+                                                            this,
+                                                            new Request(graph.value(), to, false),
+                                                            new Schedule.Plan(
+                                                                    Duration.ofMillis(every),
+                                                                    Schedule.Overlap.SKIP,
+                                                                    FAILURES_MAX),
+                                                            origin));
+                            return core.operations()
+                                    .enqueue(
+                                            tx,
+                                            this,
+                                            new Request(
+                                                    graph.value(),
+                                                    to,
+                                                    body.replace().orElse(false)),
+                                            origin);
+                        });
+    }
 
-@Override public String kind() { return KIND; }
+    @Override
+    public String kind() {
+        return KIND;
+    }
 
-@Override public Class<Request> request() { return Request.class; }
+    @Override
+    public Class<Request> request() {
+        return Request.class;
+    }
 
-@Override public List<Target> targets(Request request) { return List.of(Target.shared("graph", request.graph()), ExportGraph.target(request.to())); }
+    @Override
+    public List<Target> targets(Request request) {
+        return List.of(Target.shared("graph", request.graph()), ExportGraph.target(request.to()));
+    }
 
-@Override public Duration retention() { return Duration.ofHours(6); }
+    @Override
+    public Duration retention() {
+        return Duration.ofHours(6);
+    }
 
-@Override
-public void run(Request request, Steps steps) {
-steps.output(steps.run("publish", Publisher.Published.class, () -> new Publisher(core, export, request.graph(), request.to(), steps).run(request.replaces())));
-}
+    @Override
+    public void run(Request request, Steps steps) {
+        steps.output(
+                steps.run(
+                        "publish",
+                        Publisher.Published.class,
+                        () ->
+                                new Publisher(core, export, request.graph(), request.to(), steps)
+                                        .run(request.replaces())));
+    }
 
-@Override public String name() { return "publications"; }
+    @Override
+    public String name() {
+        return "publications";
+    }
 
-@Override public List<KeyRange> keys(GraphId graph) { return List.of(KeyRange.single(Publisher.STATES.key(graph.value()))); }
+    @Override
+    public List<KeyRange> keys(GraphId graph) {
+        return List.of(KeyRange.single(Publisher.STATES.key(graph.value())));
+    }
 
-/** Starts a run of each publication, which deletes the files of the earlier epoch. */
-@Override
-public List<Copy> eraseCopies(GraphId graph, Steps steps) {
-var origin = Origin.of(steps.origin().actor(), steps.origin().tenant());
-return core.store().transact(tx -> Publisher.states(tx, graph.value()).keySet().stream().map(to -> new Copy("publication", "%s, until the operation %s has succeeded".formatted(to, core.operations().enqueue(tx, this, new Request(graph.value(), to, false), origin)))).toList());
-}
+    /** Starts a run of each publication, which deletes the files of the earlier epoch. */
+    @Override
+    public List<Copy> eraseCopies(GraphId graph, Steps steps) {
+        var origin = Origin.of(steps.origin().actor(), steps.origin().tenant());
+        return core.store()
+                .transact(tx ->
+                        Publisher.states(tx, graph.value()).keySet().stream()
+                                .map(to ->
+                                        new Copy(
+                                                "publication",
+                                                "%s, until the operation %s has succeeded"
+                                                        .formatted(
+                                                                to,
+                                                                core.operations()
+                                                                        .enqueue(
+                                                                                tx,
+                                                                                this,
+                                                                                new Request(
+                                                                                        graph
+                                                                                                .value(),
+                                                                                        to,
+                                                                                        false),
+                                                                                origin))))
+                                .toList());
+    }
 
-@Override
-public List<Omission> replaced(Transaction tx, CatalogEntry graph, GraphId successor) {
-return Publisher.states(tx, graph.id().value()).keySet().stream().map(to -> new Omission("publication", "%s stops until you publish it with --replace".formatted(to))).toList();
-}
+    @Override
+    public List<Omission> replaced(Transaction tx, CatalogEntry graph, GraphId successor) {
+        return Publisher.states(tx, graph.id().value()).keySet().stream()
+                .map(to ->
+                        new Omission(
+                                "publication",
+                                "%s stops until you publish it with --replace".formatted(to)))
+                .toList();
+    }
 }

@@ -1,259 +1,411 @@
 package dev.hedgerow.archives;
 
-import java.io.IOException;
-import dev.hedgerow.kernel.HedgerowException;
-import java.time.Duration;
+import dev.hedgerow.api.History;
 import dev.hedgerow.core.Core;
-import java.util.regex.Pattern;
-import dev.hedgerow.kernel.Failure;
 import dev.hedgerow.core.route.JsonRecords;
-import dev.hedgerow.kernel.GraphId;
-import dev.hedgerow.store.Reader;
-import dev.hedgerow.graph.Graphs;
-import java.util.Set;
-import java.io.ByteArrayOutputStream;
-import java.util.TreeMap;
-import java.util.stream.IntStream;
-import java.util.Optional;
-import java.util.List;
-import dev.hedgerow.operations.Schedules;
-import java.util.Comparator;
-import dev.hedgerow.kernel.ResourceAccount;
-import dev.hedgerow.egress.Location;
-import dev.hedgerow.kernel.Ids;
-import dev.hedgerow.store.Transaction;
-import dev.hedgerow.kernel.CommitTimestamp;
-import java.util.stream.Stream;
-import tools.jackson.databind.json.JsonMapper;
-import dev.hedgerow.database.host.Copies;
-import java.util.ArrayList;
-import dev.hedgerow.operations.Steps;
-import java.time.Instant;
-import java.util.Map;
-import java.util.TreeSet;
-import java.util.zip.GZIPOutputStream;
-import java.util.function.ToLongFunction;
-import java.util.regex.Matcher;
-import java.io.UncheckedIOException;
 import dev.hedgerow.core.row.FeedResource;
+import dev.hedgerow.database.host.Copies;
+import dev.hedgerow.egress.Location;
+import dev.hedgerow.exports.Manifest;
 import dev.hedgerow.exports.Manifest.LogFile;
 import dev.hedgerow.exports.Manifest.Publication;
-import dev.hedgerow.exports.Manifest;
-import dev.hedgerow.query.Release;
-import dev.hedgerow.api.History;
-import dev.hedgerow.graph.Feed;
 import dev.hedgerow.graph.Branch;
+import dev.hedgerow.graph.Feed;
 import dev.hedgerow.graph.Graph;
+import dev.hedgerow.graph.Graphs;
+import dev.hedgerow.kernel.CommitTimestamp;
+import dev.hedgerow.kernel.Failure;
+import dev.hedgerow.kernel.GraphId;
+import dev.hedgerow.kernel.HedgerowException;
+import dev.hedgerow.kernel.Ids;
+import dev.hedgerow.kernel.ResourceAccount;
+import dev.hedgerow.operations.Schedules;
+import dev.hedgerow.operations.Steps;
+import dev.hedgerow.query.Release;
+import dev.hedgerow.store.Reader;
+import dev.hedgerow.store.Transaction;
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.function.ToLongFunction;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import java.util.zip.GZIPOutputStream;
+import tools.jackson.databind.json.JsonMapper;
 
 /**
- * One run of a publication: it adds a log file or a snapshot, and then replaces the manifest by compare-and-set. Other files never
- * change, and their names are never reused, so readers need only GET.
+ * One run of a publication: it adds a log file or a snapshot, and then replaces the manifest by
+ * compare-and-set. Other files never change, and their names are never reused, so readers need only
+ * GET.
  */
 final class Publisher {
-static final JsonRecords<States> STATES = new JsonRecords<>(Archives.SPACE, "publications", States.class);
+    static final JsonRecords<States> STATES =
+            new JsonRecords<>(Archives.SPACE, "publications", States.class);
 
-/** A log file or the folder of a snapshot, with the sequence number of the manifest that added it. */
-private static final Pattern OWN = Pattern.compile("(?:log|snapshots)/\\.?(\\d{1,18})-[^/]+/?");
+    /**
+     * A log file or the folder of a snapshot, with the sequence number of the manifest that added
+     * it.
+     */
+    private static final Pattern OWN = Pattern.compile("(?:log|snapshots)/\\.?(\\d{1,18})-[^/]+/?");
 
-private static final int FILES_MAX = 100;
+    private static final int FILES_MAX = 100;
 
-/** So many log files stay after a new snapshot, for the readers that are a little behind. */
-private static final int OVERLAP = 10;
+    /** So many log files stay after a new snapshot, for the readers that are a little behind. */
+    private static final int OVERLAP = 10;
 
-/** A smaller log never causes a new snapshot. */
-private static final long LOG_BYTES_MIN = 1 << 20;
+    /** A smaller log never causes a new snapshot. */
+    private static final long LOG_BYTES_MIN = 1 << 20;
 
-/** More changes than this in one run become a snapshot. */
-private static final long RUN_BYTES_MAX = 32 << 20;
+    /** More changes than this in one run become a snapshot. */
+    private static final long RUN_BYTES_MAX = 32 << 20;
 
-private static final long JOINED_BYTES_MAX = 4 << 20;
-private static final Duration RENEWAL = Duration.ofMinutes(10);
-private static final Duration KEPT = Duration.ofDays(1);
+    private static final long JOINED_BYTES_MAX = 4 << 20;
+    private static final Duration RENEWAL = Duration.ofMinutes(10);
+    private static final Duration KEPT = Duration.ofDays(1);
 
-/** The publications of a graph, by location. */
-record States(Map<String, State> all) {}
+    /** The publications of a graph, by location. */
+    record States(Map<String, State> all) {}
 
-/**
- * @param manifests the SHA-256 of the last one that was found, and of the one that was to replace it
- * @param mark the last sweep
- */
-record State(List<String> manifests, Optional<Mark> mark) {
-static final State NEW = new State(List.of(), Optional.empty());
-}
+    /**
+     * @param manifests the SHA-256 of the last one that was found, and of the one that was to
+     *     replace it
+     * @param mark the last sweep
+     */
+    record State(List<String> manifests, Optional<Mark> mark) {
+        static final State NEW = new State(List.of(), Optional.empty());
+    }
 
-/** What was in use at a sweep. The next sweep deletes the older files besides these. */
-record Mark(Instant time, String publication, long epoch, long sequence, Set<String> live) {}
+    /** What was in use at a sweep. The next sweep deletes the older files besides these. */
+    record Mark(Instant time, String publication, long epoch, long sequence, Set<String> live) {}
 
-/** The output of the operation. */
-record Published(String to, String commit, long sequence) {}
+    /** The output of the operation. */
+    record Published(String to, String commit, long sequence) {}
 
-private final Core core;
-private final ExportGraph export;
-private final Graph graph;
-private final String to;
-private final Location location;
-private final Steps steps;
-private long sequence;
+    private final Core core;
+    private final ExportGraph export;
+    private final Graph graph;
+    private final String to;
+    private final Location location;
+    private final Steps steps;
+    private long sequence;
 
-Publisher(Core core, ExportGraph export, String graph, String to, Steps steps) {
-this.core = core; this.export = export; this.graph = core.graphs().open(new GraphId(graph)); this.to = to; this.steps = steps;
-location = core.egress().exportLocations().open(to);
-}
+    Publisher(Core core, ExportGraph export, String graph, String to, Steps steps) {
+        this.core = core;
+        this.export = export;
+        this.graph = core.graphs().open(new GraphId(graph));
+        this.to = to;
+        this.steps = steps;
+        location = core.egress().exportLocations().open(to);
+    }
 
-static Map<String, State> states(Reader reader, String graph) { return STATES.find(reader, graph).map(States::all).orElse(Map.of()); }
+    static Map<String, State> states(Reader reader, String graph) {
+        return STATES.find(reader, graph).map(States::all).orElse(Map.of());
+    }
 
-/** Returns the number of the graph's publications. */
-static int record(Transaction tx, String graph, String to, State state) {
-var all = new TreeMap<>(states(tx, graph));
-all.put(to, state);
-return STATES.put(tx, graph, new States(all)).all().size();
-}
+    /** Returns the number of the graph's publications. */
+    static int record(Transaction tx, String graph, String to, State state) {
+        var all = new TreeMap<>(states(tx, graph));
+        all.put(to, state);
+        return STATES.put(tx, graph, new States(all)).all().size();
+    }
 
-static String schedule(String graph, String to) { return graph + "/publish-" + ExportGraph.target(to).id(); }
+    static String schedule(String graph, String to) {
+        return graph + "/publish-" + ExportGraph.target(to).id();
+    }
 
-private State state(Reader reader) { return states(reader, graph.id().value()).getOrDefault(to, State.NEW); }
+    private State state(Reader reader) {
+        return states(reader, graph.id().value()).getOrDefault(to, State.NEW);
+    }
 
-Published run(boolean replaces) {
-if (core.egress().archive().isReadOnly()) { throw HedgerowException.of(Failure.WRONG_STATE, "A restored copy of a cell cannot publish, because its original may"); }
-Optional<byte[]> found = location.find(Manifest.FILE, Manifest.BYTES_MAX);
-Optional<Manifest> before = found.map(Manifest::parse);
-requireOwn(found, before.flatMap(Manifest::publication), replaces);
-sequence = before.flatMap(Manifest::publication).map(Publication::sequence).orElse(0L) + 1;
-Manifest next = next(before.filter(_ -> !replaces));
-Publication published = next.publication().orElseThrow();
-if (published.sequence() == sequence) {
-byte[] content = next.encode();
-List<String> digests = Stream.concat(found.stream().filter(_ -> !replaces), Stream.of(content)).map(ArchiveFiles::sha256).toList();
-steps.commit("manifest " + steps.epoch(), tx -> record(tx, graph.id().value(), to, new State(digests, state(tx).mark())));
-if (!location.compareAndSet(Manifest.FILE, found, content)) { throw foreign(); }
-}
-sweep(published, next.epoch());
-return new Published(to, published.head(), published.sequence());
-}
+    Published run(boolean replaces) {
+        if (core.egress().archive().isReadOnly()) {
+            throw HedgerowException.of(
+                    Failure.WRONG_STATE,
+                    "A restored copy of a cell cannot publish, because its original may");
+        }
+        Optional<byte[]> found = location.find(Manifest.FILE, Manifest.BYTES_MAX);
+        Optional<Manifest> before = found.map(Manifest::parse);
+        requireOwn(found, before.flatMap(Manifest::publication), replaces);
+        sequence = before.flatMap(Manifest::publication).map(Publication::sequence).orElse(0L) + 1;
+        Manifest next = next(before.filter(_ -> !replaces));
+        Publication published = next.publication().orElseThrow();
+        if (published.sequence() == sequence) {
+            byte[] content = next.encode();
+            List<String> digests =
+                    Stream.concat(found.stream().filter(_ -> !replaces), Stream.of(content))
+                            .map(ArchiveFiles::sha256)
+                            .toList();
+            steps.commit(
+                    "manifest " + steps.epoch(),
+                    tx -> record(tx, graph.id().value(), to, new State(digests, state(tx).mark())));
+            if (!location.compareAndSet(Manifest.FILE, found, content)) {
+                throw foreign();
+            }
+        }
+        sweep(published, next.epoch());
+        return new Published(to, published.head(), published.sequence());
+    }
 
-private void requireOwn(Optional<byte[]> found, Optional<Publication> before, boolean replaces) {
-boolean isOccupied = found.isEmpty() ? location.list().stream().anyMatch(file -> !file.name().startsWith(".") && !OWN.matcher(file.name()).lookingAt())
-: before.filter(each -> each.tenant().equals(graph.entry().tenant())).isEmpty();
-if (isOccupied) { throw HedgerowException.of(Failure.ALREADY_EXISTS, "%s has other files: publish to an empty location".formatted(to)); }
-if (found.isPresent() && !replaces && !core.store().transact(this::state).manifests().contains(ArchiveFiles.sha256(found.get()))) { throw foreign(); }
-}
+    private void requireOwn(
+            Optional<byte[]> found, Optional<Publication> before, boolean replaces) {
+        boolean isOccupied =
+                found.isEmpty()
+                        ? location.list().stream()
+                                .anyMatch(file ->
+                                        !file.name().startsWith(".")
+                                                && !OWN.matcher(file.name()).lookingAt())
+                        : before.filter(each -> each.tenant().equals(graph.entry().tenant()))
+                                .isEmpty();
+        if (isOccupied) {
+            throw HedgerowException.of(
+                    Failure.ALREADY_EXISTS,
+                    "%s has other files: publish to an empty location".formatted(to));
+        }
+        if (found.isPresent()
+                && !replaces
+                && !core.store()
+                        .transact(this::state)
+                        .manifests()
+                        .contains(ArchiveFiles.sha256(found.get()))) {
+            throw foreign();
+        }
+    }
 
-private HedgerowException foreign() {
-return HedgerowException.of(Failure.WRONG_STATE, "Cannot publish to %s: another publisher has written its manifest, or this graph was restored since. Publish with --replace to start over".formatted(to));
-}
+    private HedgerowException foreign() {
+        return HedgerowException.of(
+                Failure.WRONG_STATE,
+                "Cannot publish to %s: another publisher has written its manifest, or this graph was restored since. Publish with --replace to start over"
+                        .formatted(to));
+    }
 
-/** The manifest for the present state, whose files are written. It is the earlier one if that will do. */
-private Manifest next(Optional<Manifest> before) {
-// The head comes first, so that it is never beyond a release that is pinned meanwhile.
-CommitTimestamp newest = graph.head(Branch.MAIN);
-Optional<Release> release = core.queries().releases().find(graph, Branch.MAIN);
-CommitTimestamp head = release.map(Release::commit).orElse(newest);
-long epoch = core.store().transact(tx -> Graphs.epoch(tx, graph.id()));
-Optional<Publication> last = before.flatMap(Manifest::publication);
-Optional<List<LogFile>> log = last.filter(_ -> before.orElseThrow().epoch() == epoch).flatMap(each -> extended(each, head));
-Optional<Instant> renewBy = new Schedules(core.operations()).find(schedule(graph.id().value(), to)).flatMap(each -> each.plan().every()).map(every -> core.store().time().plus(RENEWAL.plus(every).multipliedBy(2)));
-if (log.isPresent() && last.orElseThrow().head().equals(head.toString()) && last.get().renewBy().isPresent() == renewBy.isPresent()
-&& renewBy.filter(time -> time.isAfter(last.get().renewBy().orElseThrow().plus(RENEWAL))).isEmpty()) { return before.orElseThrow(); }
-boolean continues = log.isPresent() && !outgrows(log.get(), before.orElseThrow());
-String folder = continues ? last.orElseThrow().folder() : unusedName("snapshots", "/");
-if (last.isEmpty()) { steps.commit("record", tx -> Copies.recordExport(tx, graph.id(), to)); }
-Manifest snapshot = continues ? before.orElseThrow() : snapshot(head, folder);
-List<LogFile> files = log.filter(_ -> snapshot.epoch() == epoch).orElse(List.of());
-return snapshot.with(new Publication(last.map(Publication::id).orElseGet(new Ids(core.environment())::body), graph.entry().tenant(), sequence, renewBy, head.toString(), release.isPresent(), folder,
-continues ? files : files.subList(Math.max(0, files.size() - OVERLAP), files.size())));
-}
+    /**
+     * The manifest for the present state, whose files are written. It is the earlier one if that
+     * will do.
+     */
+    private Manifest next(Optional<Manifest> before) {
+        // The head comes first, so that it is never beyond a release that is pinned meanwhile.
+        CommitTimestamp newest = graph.head(Branch.MAIN);
+        Optional<Release> release = core.queries().releases().find(graph, Branch.MAIN);
+        CommitTimestamp head = release.map(Release::commit).orElse(newest);
+        long epoch = core.store().transact(tx -> Graphs.epoch(tx, graph.id()));
+        Optional<Publication> last = before.flatMap(Manifest::publication);
+        Optional<List<LogFile>> log =
+                last.filter(_ -> before.orElseThrow().epoch() == epoch)
+                        .flatMap(each -> extended(each, head));
+        Optional<Instant> renewBy =
+                new Schedules(core.operations())
+                        .find(schedule(graph.id().value(), to))
+                        .flatMap(each -> each.plan().every())
+                        .map(every ->
+                                core.store().time().plus(RENEWAL.plus(every).multipliedBy(2)));
+        if (log.isPresent()
+                && last.orElseThrow().head().equals(head.toString())
+                && last.get().renewBy().isPresent() == renewBy.isPresent()
+                && renewBy.filter(time ->
+                                time.isAfter(last.get().renewBy().orElseThrow().plus(RENEWAL)))
+                        .isEmpty()) {
+            return before.orElseThrow();
+        }
+        boolean continues = log.isPresent() && !outgrows(log.get(), before.orElseThrow());
+        String folder = continues ? last.orElseThrow().folder() : unusedName("snapshots", "/");
+        if (last.isEmpty()) {
+            steps.commit("record", tx -> Copies.recordExport(tx, graph.id(), to));
+        }
+        Manifest snapshot = continues ? before.orElseThrow() : snapshot(head, folder);
+        List<LogFile> files = log.filter(_ -> snapshot.epoch() == epoch).orElse(List.of());
+        return snapshot.with(
+                new Publication(
+                        last.map(Publication::id).orElseGet(new Ids(core.environment())::body),
+                        graph.entry().tenant(),
+                        sequence,
+                        renewBy,
+                        head.toString(),
+                        release.isPresent(),
+                        folder,
+                        continues
+                                ? files
+                                : files.subList(
+                                        Math.max(0, files.size() - OVERLAP), files.size())));
+    }
 
-private String unusedName(String folder, String ending) { return "%s/%d-%s%s".formatted(folder, sequence, new Ids(core.environment()).body(), ending); }
+    private String unusedName(String folder, String ending) {
+        return "%s/%d-%s%s".formatted(folder, sequence, new Ids(core.environment()).body(), ending);
+    }
 
-private static boolean outgrows(List<LogFile> log, Manifest snapshot) {
-long bytes = log.reversed().stream().takeWhile(each -> commit(each.upTo()).isAfter(commit(snapshot.commit()))).mapToLong(each -> each.file().bytes()).sum();
-return log.size() > FILES_MAX || bytes > Math.max(LOG_BYTES_MIN, snapshot.files().stream().mapToLong(Manifest.File::bytes).sum());
-}
+    private static boolean outgrows(List<LogFile> log, Manifest snapshot) {
+        long bytes =
+                log.reversed().stream()
+                        .takeWhile(each -> commit(each.upTo()).isAfter(commit(snapshot.commit())))
+                        .mapToLong(each -> each.file().bytes())
+                        .sum();
+        return log.size() > FILES_MAX
+                || bytes
+                        > Math.max(
+                                LOG_BYTES_MIN,
+                                snapshot.files().stream().mapToLong(Manifest.File::bytes).sum());
+    }
 
-private static CommitTimestamp commit(String id) { return CommitTimestamp.parse(id).orElseThrow(); }
+    private static CommitTimestamp commit(String id) {
+        return CommitTimestamp.parse(id).orElseThrow();
+    }
 
-private Manifest snapshot(CommitTimestamp head, String folder) {
-var subject = new ExportGraph.Subject(graph.id().value(), head.toString(), Manifest.Format.PARQUET, ResourceAccount.current().owner());
-return export.write(subject, (name, content) -> location.write(folder + name, content), (done, total) -> steps.progress().at(done, total, "rows"));
-}
+    private Manifest snapshot(CommitTimestamp head, String folder) {
+        var subject =
+                new ExportGraph.Subject(
+                        graph.id().value(),
+                        head.toString(),
+                        Manifest.Format.PARQUET,
+                        ResourceAccount.current().owner());
+        return export.write(
+                subject,
+                (name, content) -> location.write(folder + name, content),
+                (done, total) -> steps.progress().at(done, total, "rows"));
+    }
 
-/** The log up to a commit; empty if only a snapshot can get there. */
-private Optional<List<LogFile>> extended(Publication last, CommitTimestamp head) {
-CommitTimestamp after = commit(last.head());
-if (!head.isAfter(after)) { return Optional.of(last.log()).filter(_ -> head.equals(after)); }
-return changes(after, head).map(content -> {
-var log = new ArrayList<>(last.log());
-if (log.size() >= FILES_MAX) { join(log); }
-log.add(write(last.head(), head.toString(), content));
-return log;
-});
-}
+    /** The log up to a commit; empty if only a snapshot can get there. */
+    private Optional<List<LogFile>> extended(Publication last, CommitTimestamp head) {
+        CommitTimestamp after = commit(last.head());
+        if (!head.isAfter(after)) {
+            return Optional.of(last.log()).filter(_ -> head.equals(after));
+        }
+        return changes(after, head)
+                .map(content -> {
+                    var log = new ArrayList<>(last.log());
+                    if (log.size() >= FILES_MAX) {
+                        join(log);
+                    }
+                    log.add(write(last.head(), head.toString(), content));
+                    return log;
+                });
+    }
 
-private LogFile write(String after, String upTo, byte[] content) {
-var file = Manifest.File.of(unusedName("log", ".jsonl.gz"), content);
-location.write(file.name(), content);
-return new LogFile(after, upTo, file);
-}
+    private LogFile write(String after, String upTo, byte[] content) {
+        var file = Manifest.File.of(unusedName("log", ".jsonl.gz"), content);
+        location.write(file.name(), content);
+        return new LogFile(after, upTo, file);
+    }
 
-/** Joins the smallest run of ten files, unless it is large. Concatenated gzip files are one (RFC 1952). */
-private void join(List<LogFile> log) {
-ToLongFunction<List<LogFile>> bytes = files -> files.stream().mapToLong(each -> each.file().bytes()).sum();
-List<LogFile> run = IntStream.range(0, log.size() - 2 * OVERLAP).mapToObj(first -> log.subList(first, first + OVERLAP)).min(Comparator.comparingLong(bytes)).orElseThrow();
-if (bytes.applyAsLong(run) > JOINED_BYTES_MAX) { return; }
-var content = new ByteArrayOutputStream();
-for (LogFile each : run) {
-byte[] read = location.find(each.file().name(), (int) each.file().bytes()).orElse(new byte[0]);
-if (!Manifest.File.of(each.file().name(), read).equals(each.file())) {
-// The log then outgrows its limit, and a snapshot replaces the damaged file.
-return;
-}
-content.writeBytes(read);
-}
-LogFile joined = write(run.getFirst().after(), run.getLast().upTo(), content.toByteArray());
-run.clear();
-run.add(joined);
-}
+    /**
+     * Joins the smallest run of ten files, unless it is large. Concatenated gzip files are one (RFC
+     * 1952).
+     */
+    private void join(List<LogFile> log) {
+        ToLongFunction<List<LogFile>> bytes =
+                files -> files.stream().mapToLong(each -> each.file().bytes()).sum();
+        List<LogFile> run =
+                IntStream.range(0, log.size() - 2 * OVERLAP)
+                        .mapToObj(first -> log.subList(first, first + OVERLAP))
+                        .min(Comparator.comparingLong(bytes))
+                        .orElseThrow();
+        if (bytes.applyAsLong(run) > JOINED_BYTES_MAX) {
+            return;
+        }
+        var content = new ByteArrayOutputStream();
+        for (LogFile each : run) {
+            byte[] read =
+                    location.find(each.file().name(), (int) each.file().bytes())
+                            .orElse(new byte[0]);
+            if (!Manifest.File.of(each.file().name(), read).equals(each.file())) {
+                // The log then outgrows its limit, and a snapshot replaces the damaged file.
+                return;
+            }
+            content.writeBytes(read);
+        }
+        LogFile joined = write(run.getFirst().after(), run.getLast().upTo(), content.toByteArray());
+        run.clear();
+        run.add(joined);
+    }
 
-private Optional<byte[]> changes(CommitTimestamp after, CommitTimestamp head) {
-var content = new ByteArrayOutputStream();
-long bytes = 0;
-try (var out = new GZIPOutputStream(content)) {
-var position = Feed.Position.after(after);
-for (boolean isDone = false; !isDone; ) {
-steps.progress().at(bytes, "bytes");
-Feed.Position from = position;
-Feed page = core.engine().charged(ResourceAccount.current().owner(), () -> graph.feed(Branch.MAIN, from, 1_000, 10_000));
-List<History.Delta> commits = page.parts().stream().filter(each -> !each.commit().id().isAfter(head)).map(FeedResource::delta).toList();
-byte[] line = JsonMapper.shared().writeValueAsBytes(commits);
-bytes += line.length;
-if (commits.isEmpty() || bytes > RUN_BYTES_MAX || commits.stream().anyMatch(History.Delta::needsSnapshot)) { return Optional.empty(); }
-out.write(line);
-out.write('\n');
-position = page.next();
-isDone = commits.getLast().last() && commits.getLast().commit().equals(head.toString());
-}
-} catch (HedgerowException e) {
-if (e.failure() != Failure.HISTORY_GONE) { throw e; }
-return Optional.empty();
-} catch (IOException e) { throw new UncheckedIOException(e); }
-return Optional.of(content.toByteArray());
-}
+    private Optional<byte[]> changes(CommitTimestamp after, CommitTimestamp head) {
+        var content = new ByteArrayOutputStream();
+        long bytes = 0;
+        try (var out = new GZIPOutputStream(content)) {
+            var position = Feed.Position.after(after);
+            for (boolean isDone = false; !isDone; ) {
+                steps.progress().at(bytes, "bytes");
+                Feed.Position from = position;
+                Feed page =
+                        core.engine()
+                                .charged(
+                                        ResourceAccount.current().owner(),
+                                        () -> graph.feed(Branch.MAIN, from, 1_000, 10_000));
+                List<History.Delta> commits =
+                        page.parts().stream()
+                                .filter(each -> !each.commit().id().isAfter(head))
+                                .map(FeedResource::delta)
+                                .toList();
+                byte[] line = JsonMapper.shared().writeValueAsBytes(commits);
+                bytes += line.length;
+                if (commits.isEmpty()
+                        || bytes > RUN_BYTES_MAX
+                        || commits.stream().anyMatch(History.Delta::needsSnapshot)) {
+                    return Optional.empty();
+                }
+                out.write(line);
+                out.write('\n');
+                position = page.next();
+                isDone =
+                        commits.getLast().last()
+                                && commits.getLast().commit().equals(head.toString());
+            }
+        } catch (HedgerowException e) {
+            if (e.failure() != Failure.HISTORY_GONE) {
+                throw e;
+            }
+            return Optional.empty();
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+        return Optional.of(content.toByteArray());
+    }
 
-/** Deletes the files that have been unused for a day, or all unused ones after an erasure or a replacement. */
-private void sweep(Publication published, long epoch) {
-var live = new TreeSet<>(published.log().stream().map(each -> each.file().name()).toList());
-live.add(published.folder());
-var now = new Mark(core.store().time(), published.id(), epoch, published.sequence(), live);
-Optional<Mark> last = core.store().transact(this::state).mark().filter(each -> each.epoch() == epoch && each.publication().equals(published.id()));
-if (last.filter(each -> each.time().plus(KEPT).isAfter(core.store().expiryTime())).isPresent()) { return; }
-Mark mark = last.orElse(now);
-for (Location.File file : location.list()) {
-Matcher own = OWN.matcher(file.name());
-if (own.lookingAt() && Long.parseLong(own.group(1)) <= mark.sequence() && !mark.live().contains(own.group())) {
-steps.progress().check();
-location.delete(file.name());
-}
-}
-var _ = core.store().transact(tx -> record(tx, graph.id().value(), to, new State(state(tx).manifests(), Optional.of(now))));
-}
+    /**
+     * Deletes the files that have been unused for a day, or all unused ones after an erasure or a
+     * replacement.
+     */
+    private void sweep(Publication published, long epoch) {
+        var live = new TreeSet<>(published.log().stream().map(each -> each.file().name()).toList());
+        live.add(published.folder());
+        var now = new Mark(core.store().time(), published.id(), epoch, published.sequence(), live);
+        Optional<Mark> last =
+                core.store()
+                        .transact(this::state)
+                        .mark()
+                        .filter(each ->
+                                each.epoch() == epoch && each.publication().equals(published.id()));
+        if (last.filter(each -> each.time().plus(KEPT).isAfter(core.store().expiryTime()))
+                .isPresent()) {
+            return;
+        }
+        Mark mark = last.orElse(now);
+        for (Location.File file : location.list()) {
+            Matcher own = OWN.matcher(file.name());
+            if (own.lookingAt()
+                    && Long.parseLong(own.group(1)) <= mark.sequence()
+                    && !mark.live().contains(own.group())) {
+                steps.progress().check();
+                location.delete(file.name());
+            }
+        }
+        var _ =
+                core.store()
+                        .transact(tx ->
+                                record(
+                                        tx,
+                                        graph.id().value(),
+                                        to,
+                                        new State(state(tx).manifests(), Optional.of(now))));
+    }
 }

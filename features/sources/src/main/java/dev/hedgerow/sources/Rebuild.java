@@ -274,7 +274,7 @@ final class Rebuild {
                                     (done, _) -> steps.progress().at(done, "rows"),
                                     LoadRequest.Mode.SYNC,
                                     Optional.empty(),
-                                    false))
+                                    LoadRequest.IdMap.NONE))
                     .orThrow()
                     .commit();
         }

@@ -5,15 +5,12 @@ import dev.hedgerow.connectors.SourceSchema;
 import dev.hedgerow.files.Row;
 import dev.hedgerow.files.RowSource;
 import dev.hedgerow.graph.GraphView;
-import dev.hedgerow.schema.EdgeType;
-import dev.hedgerow.schema.NodeType;
 import java.util.Collections;
 import java.util.HashSet;
 import java.util.Iterator;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
-import java.util.stream.StreamSupport;
 
 /**
  * The rows of a snapshot for a load in the mode {@code sync}. That compares only types with a row,
@@ -32,10 +29,10 @@ final class SnapshotRows implements RowSource {
                         name ->
                                 seen.contains(name)
                                         ? Collections.emptyIterator()
-                                        : view.deletions(SourceSchema.find(view.schema(), name).orElseThrow()));
+                                        : view.deletions(
+                                                SourceSchema.find(view.schema(), name)
+                                                        .orElseThrow()));
     }
-
-    
 
     @Override
     public Optional<Row> next() {

@@ -1,7 +1,5 @@
 package dev.hedgerow.sources;
 
-import java.util.stream.Stream;
-import dev.hedgerow.sources.clone.Clones;
 import static dev.hedgerow.sources.SourcePlanner.require;
 
 import dev.hedgerow.api.OfGraph;
@@ -36,6 +34,7 @@ import dev.hedgerow.sources.SourcePlanner.Proposal;
 import dev.hedgerow.sources.SourcePlanner.Upstream;
 import dev.hedgerow.sources.SourceStore.Fault;
 import dev.hedgerow.sources.SourceStore.Period;
+import dev.hedgerow.sources.clone.Clones;
 import dev.hedgerow.store.Reader;
 import dev.hedgerow.store.Transaction;
 import java.time.Duration;
@@ -46,6 +45,7 @@ import java.util.HexFormat;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Stream;
 
 /**
  * Gives graphs a source, and steers it. Readers of a graph see its source, writers touch it, and
@@ -216,8 +216,10 @@ final class SourceResource {
                                                             tx,
                                                             RefreshSource.target(id),
                                                             principal.actor());
-                                    require(!Clones.isClone(tx, id), "A clone cannot have another source: remove its source first");
-addition.store(tx);
+                                    require(
+                                            !Clones.isClone(tx, id),
+                                            "A clone cannot have another source: remove its source first");
+                                    addition.store(tx);
                                     return id;
                                 });
         return show(principal, id);
@@ -271,13 +273,23 @@ addition.store(tx);
     }
 
     private Stream<String> withSource(Reader now, Optional<Set<String>> among) {
-return among.map(Set::stream).orElseGet(() -> Stream.concat(SourceStore.SETTINGS.all(now).keySet().stream(), Clones.ids(now).stream()))
-.filter(id -> SourceStore.SETTINGS.find(now, id).isPresent() || (Clones.isClone(now, id) && core.graphs().find(new GraphId(id)).isPresent()));
-}
+        return among.map(Set::stream)
+                .orElseGet(() ->
+                        Stream.concat(
+                                SourceStore.SETTINGS.all(now).keySet().stream(),
+                                Clones.ids(now).stream()))
+                .filter(id ->
+                        SourceStore.SETTINGS.find(now, id).isPresent()
+                                || (Clones.isClone(now, id)
+                                        && core.graphs().find(new GraphId(id)).isPresent()));
+    }
 
-/** A source as it is now. It has no password. */
+    /** A source as it is now. It has no password. */
     private Source view(Reader now, Graph.CatalogEntry graph, boolean withMapping) {
-        String id = graph.id().value(); if (Clones.isClone(now, id)) { return Clones.view(now, core.graphs().peek(graph)); }
+        String id = graph.id().value();
+        if (Clones.isClone(now, id)) {
+            return Clones.view(now, core.graphs().peek(graph));
+        }
         SourceStore.Settings settings = SourceStore.require(SourceStore.SETTINGS, now, id);
         SourceStore.Definition definition = SourceStore.require(SourceStore.DEFINITION, now, id);
         Optional<String> position =
@@ -371,11 +383,18 @@ return among.map(Set::stream).orElseGet(() -> Stream.concat(SourceStore.SETTINGS
         return authorizer.branch(principal, needed, CHANGE_SOURCE, graph, Branch.MAIN);
     }
 
-    private void act(Transaction tx, Principal principal, String id, Action action) { if (Clones.isClone(tx, id)) {
-require(action == Action.PAUSE || action == Action.RESUME, "A clone can only be paused and resumed: use 'hedgerow pull'");
-Clones.pause(tx, new GraphId(id), Optional.of(ResponseFormats.time(core.store().time())).filter(_ -> action == Action.PAUSE));
-return;
-}
+    private void act(Transaction tx, Principal principal, String id, Action action) {
+        if (Clones.isClone(tx, id)) {
+            require(
+                    action == Action.PAUSE || action == Action.RESUME,
+                    "A clone can only be paused and resumed: use 'hedgerow pull'");
+            Clones.pause(
+                    tx,
+                    new GraphId(id),
+                    Optional.of(ResponseFormats.time(core.store().time()))
+                            .filter(_ -> action == Action.PAUSE));
+            return;
+        }
         SourceStore.Settings settings = SourceStore.require(SourceStore.SETTINGS, tx, id);
         Optional<SourceStore.Pause> pause = SourceStore.PAUSE.find(tx, id);
         boolean hasFailed = pause.filter(SourceStore.Pause::isFailure).isPresent();
@@ -425,7 +444,11 @@ return;
                 once.execute(
                                 call,
                                 "remove source " + id,
-                                tx -> { if (Clones.isClone(tx, id)) { Clones.detach(tx, open.id()); return ""; }
+                                tx -> {
+                                    if (Clones.isClone(tx, id)) {
+                                        Clones.detach(tx, open.id());
+                                        return "";
+                                    }
                                     var _ = SourceStore.require(SourceStore.SETTINGS, tx, id);
                                     var _ =
                                             core.operations()

@@ -1,7 +1,5 @@
 package dev.hedgerow.sources;
 
-import java.util.stream.Stream;
-import dev.hedgerow.sources.clone.Clones;
 import dev.hedgerow.core.Core;
 import dev.hedgerow.core.Feature;
 import dev.hedgerow.core.event.Events;
@@ -10,22 +8,31 @@ import dev.hedgerow.database.host.GraphPart;
 import dev.hedgerow.operations.OperationType;
 import dev.hedgerow.releases.Promotions;
 import dev.hedgerow.reviews.Reviews;
+import dev.hedgerow.sources.clone.Clones;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /** Graphs that follow other databases, tables and files. */
 public final class Sources implements Feature {
     private final Core core;
     private final SourceContext context;
     private final RefreshSource refresh;
-    private final Clones clones; private final List<Route> routes;
+    private final Clones clones;
+    private final List<Route> routes;
     private volatile Optional<Sensor> sensor = Optional.empty();
 
     /**
      * @param workers of the node's operations; rebuilds leave one to others
-* @param isManaged whether a program has opened this server's directory
+     * @param isManaged whether a program has opened this server's directory
      */
-    public Sources(Core core, Reviews reviews, Promotions promotions, Events events, int workers, boolean isManaged) {
+    public Sources(
+            Core core,
+            Reviews reviews,
+            Promotions promotions,
+            Events events,
+            int workers,
+            boolean isManaged) {
         this.core = core;
         context = new SourceContext(core, core.authorizer(), events);
         context.workers().release(Math.max(0, workers - 2));
@@ -33,7 +40,10 @@ public final class Sources implements Feature {
                 new RefreshSource(
                         context, core.branches(), reviews.reviews(), reviews.checks(), promotions);
         core.staleness().add(new SourceLag(core.store()));
-        clones = new Clones(core, isManaged); routes = Feature.join(Stream.of(new SourceResource(core, refresh).routes(), clones.routes()));
+        clones = new Clones(core, isManaged);
+        routes =
+                Feature.join(
+                        Stream.of(new SourceResource(core, refresh).routes(), clones.routes()));
     }
 
     @Override
@@ -52,12 +62,14 @@ public final class Sources implements Feature {
     }
 
     @Override
-    public void start() { clones.start();
+    public void start() {
+        clones.start();
         sensor = Optional.of(new Sensor(refresh));
     }
 
     @Override
-    public void close() { clones.close();
+    public void close() {
+        clones.close();
         sensor.ifPresent(Sensor::close);
     }
 

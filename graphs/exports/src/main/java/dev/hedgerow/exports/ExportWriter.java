@@ -1,6 +1,5 @@
 package dev.hedgerow.exports;
 
-import java.util.Optional;
 import dev.hedgerow.files.ColumnSink;
 import dev.hedgerow.files.Row;
 import dev.hedgerow.files.RowWriter;
@@ -25,6 +24,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
 import java.util.function.BiConsumer;
@@ -108,7 +108,9 @@ public final class ExportWriter {
                         subject.epoch(),
                         subject.commit(),
                         format,
-                        tables, emitted, Optional.empty());
+                        tables,
+                        emitted,
+                        Optional.empty());
         emit(
                 Manifest.FILE,
                 Manifest.JSON.writerWithDefaultPrettyPrinter().writeValueAsBytes(manifest));

@@ -1,6 +1,5 @@
 package dev.hedgerow.exports;
 
-import java.time.Instant;
 import dev.hedgerow.kernel.Digests;
 import dev.hedgerow.kernel.Failure;
 import dev.hedgerow.kernel.HedgerowException;
@@ -10,6 +9,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.DigestOutputStream;
 import java.security.MessageDigest;
+import java.time.Instant;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Locale;
@@ -26,7 +26,7 @@ import tools.jackson.databind.json.JsonMapper;
  * @param version of this layout
  * @param epoch the erasure epoch of the graph before its rows were read
  * @param files all but the manifest and the log
-* @param publication present if later commits follow this export
+ * @param publication present if later commits follow this export
  */
 public record Manifest(
         int version,
@@ -36,7 +36,8 @@ public record Manifest(
         String commit,
         Format format,
         List<Table> tables,
-        List<File> files, Optional<Publication> publication) {
+        List<File> files,
+        Optional<Publication> publication) {
     public static final int VERSION = 1;
     public static final int BYTES_MAX = 16 << 20;
 
@@ -94,34 +95,67 @@ public record Manifest(
     }
 
     /**
- * What makes an export a publication (decision 0165).
- *
- * @param id changes when the publication is replaced, after which its history can be another one
- * @param sequence counts its manifests
- * @param renewBy when a scheduled publisher will have written the next manifest at the latest
- * @param head the newest commit that readers may see
- * @param isRelease whether readers must not see the commits before the head on their own
- * @param folder has the files of the export
- * @param log consecutive pieces up to the head. It can begin before the export's commit.
- */
-public record Publication(String id, String tenant, long sequence, Optional<Instant> renewBy, String head, boolean isRelease, String folder, List<LogFile> log) {
-public Publication {
-Objects.requireNonNull(id); Objects.requireNonNull(tenant); Objects.requireNonNull(head);
-log = List.copyOf(log);
-if (!folder.matches("snapshots/[\\w-]{1,100}/")) { throw new IllegalArgumentException("not the folder of a snapshot"); }
-}
-}
+     * What makes an export a publication (decision 0165).
+     *
+     * @param id changes when the publication is replaced, after which its history can be another
+     *     one
+     * @param sequence counts its manifests
+     * @param renewBy when a scheduled publisher will have written the next manifest at the latest
+     * @param head the newest commit that readers may see
+     * @param isRelease whether readers must not see the commits before the head on their own
+     * @param folder has the files of the export
+     * @param log consecutive pieces up to the head. It can begin before the export's commit.
+     */
+    public record Publication(
+            String id,
+            String tenant,
+            long sequence,
+            Optional<Instant> renewBy,
+            String head,
+            boolean isRelease,
+            String folder,
+            List<LogFile> log) {
+        public Publication {
+            Objects.requireNonNull(id);
+            Objects.requireNonNull(tenant);
+            Objects.requireNonNull(head);
+            log = List.copyOf(log);
+            if (!folder.matches("snapshots/[\\w-]{1,100}/")) {
+                throw new IllegalArgumentException("not the folder of a snapshot");
+            }
+        }
+    }
 
-/** A gzip file with the commits after one and up to another. Each line has the {@code commits} of a page of the feed. */
-public record LogFile(String after, String upTo, File file) {
-public LogFile { Objects.requireNonNull(after); Objects.requireNonNull(upTo); Objects.requireNonNull(file); }
-}
+    /**
+     * A gzip file with the commits after one and up to another. Each line has the {@code commits}
+     * of a page of the feed.
+     */
+    public record LogFile(String after, String upTo, File file) {
+        public LogFile {
+            Objects.requireNonNull(after);
+            Objects.requireNonNull(upTo);
+            Objects.requireNonNull(file);
+        }
+    }
 
-public Manifest with(Publication published) { return new Manifest(version, graph, graphId, epoch, commit, format, tables, files, Optional.of(published)); }
+    public Manifest with(Publication published) {
+        return new Manifest(
+                version,
+                graph,
+                graphId,
+                epoch,
+                commit,
+                format,
+                tables,
+                files,
+                Optional.of(published));
+    }
 
-public byte[] encode() { return JSON.writeValueAsBytes(this); }
+    public byte[] encode() {
+        return JSON.writeValueAsBytes(this);
+    }
 
-/** The failure for an export that does not match its manifest. */
+    /** The failure for an export that does not match its manifest. */
     public static HedgerowException damaged(String place, String problem) {
         return HedgerowException.of(
                 Failure.ROWS_INVALID,

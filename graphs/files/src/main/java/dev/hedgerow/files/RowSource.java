@@ -1,9 +1,9 @@
 package dev.hedgerow.files;
 
-import java.util.Iterator;
 import dev.hedgerow.files.text.Input;
 import java.io.InputStream;
 import java.nio.file.Path;
+import java.util.Iterator;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
@@ -19,9 +19,11 @@ public interface RowSource extends AutoCloseable {
     }
 
     /** The same for rows that are produced on demand. */
-static RowSource of(String name, Iterator<Row> rows) { return new RowList(name, rows); }
+    static RowSource of(String name, Iterator<Row> rows) {
+        return new RowList(name, rows);
+    }
 
-/** Opens a file for a source; INPUT_OUTPUT says why it cannot be read. */
+    /** Opens a file for a source; INPUT_OUTPUT says why it cannot be read. */
     static InputStream bytes(Path file) {
         return Input.open(file);
     }

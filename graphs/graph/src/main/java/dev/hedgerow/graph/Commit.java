@@ -33,23 +33,29 @@ public record Commit(
      * @param review the id of the review that the commit merges
      * @param restored the commit from which a partial revert copies its rows
      * @param resolvers by conflict id, who chose a value that neither side had
-* @param origin in a clone, the commit of the origin that this one repeats
+     * @param origin in a clone, the commit of the origin that this one repeats
      */
     public record Provenance(
             Optional<String> review,
             Optional<CommitTimestamp> restored,
-            Map<String, String> resolvers, Optional<CommitTimestamp> origin) {
+            Map<String, String> resolvers,
+            Optional<CommitTimestamp> origin) {
         public static final Provenance NONE =
                 new Provenance(Optional.empty(), Optional.empty(), Map.of(), Optional.empty());
 
         public static Provenance ofReview(String review) {
-            return new Provenance(Optional.of(review), Optional.empty(), Map.of(), Optional.empty());
+            return new Provenance(
+                    Optional.of(review), Optional.empty(), Map.of(), Optional.empty());
         }
 
         public Provenance withResolvers(Map<String, String> actors) {
-            return new Provenance(review, restored, actors, origin); }
+            return new Provenance(review, restored, actors, origin);
+        }
 
-public static Provenance ofOrigin(CommitTimestamp origin) { return new Provenance(Optional.empty(), Optional.empty(), Map.of(), Optional.of(origin)); }
+        public static Provenance ofOrigin(CommitTimestamp origin) {
+            return new Provenance(
+                    Optional.empty(), Optional.empty(), Map.of(), Optional.of(origin));
+        }
     }
 
     /** The time of the commit, which in a clone is that in the origin. */

@@ -404,11 +404,21 @@ public final class GraphView implements AutoCloseable {
     }
 
     /** The rows of a load that empties a type. They are read on demand. */
-public Iterator<Row> deletions(EntityType type) {
-return mapped(branchOverlay.scan(space -> space.rows(type)), entry -> RowMapper.row(schema(), rowMapper.change(Change.Kind.DELETED, GraphKeys.ref(type, entry.key()), null, null))).iterator();
-}
+    public Iterator<Row> deletions(EntityType type) {
+        return mapped(
+                        branchOverlay.scan(space -> space.rows(type)),
+                        entry ->
+                                RowMapper.row(
+                                        schema(),
+                                        rowMapper.change(
+                                                Change.Kind.DELETED,
+                                                GraphKeys.ref(type, entry.key()),
+                                                null,
+                                                null)))
+                .iterator();
+    }
 
-/** The datasets, ordered by name. */
+    /** The datasets, ordered by name. */
     public List<Dataset> datasets() {
         try (var datasets = new Datasets(context, branchOverlay, rowMapper)) {
             return datasets.list();

@@ -1,6 +1,5 @@
 package dev.hedgerow.graph;
 
-import dev.hedgerow.graph.archive.UnlistedGraph;
 import dev.hedgerow.graph.Branch.Rules;
 import dev.hedgerow.graph.Graph.CatalogEntry;
 import dev.hedgerow.graph.archive.DumpPart;
@@ -8,6 +7,7 @@ import dev.hedgerow.graph.archive.DumpWriter;
 import dev.hedgerow.graph.archive.StagedDump;
 import dev.hedgerow.graph.archive.StagedFork;
 import dev.hedgerow.graph.archive.StagedGraph;
+import dev.hedgerow.graph.archive.UnlistedGraph;
 import dev.hedgerow.graph.branch.Branches;
 import dev.hedgerow.graph.branch.Ownership;
 import dev.hedgerow.graph.erase.VectorSweep;
@@ -128,33 +128,39 @@ public final class Graphs {
         register(tx, id, request.tenant(), request.name(), request.actor(), Optional.empty());
         Schema first = schema.isOpen() ? schema.seeded(ids.body() + ids.body()) : schema;
         createMain(tx, id, first, request.actor(), main);
-return id; }
+        return id;
+    }
 
-private void createMain(Transaction tx, GraphId id, Schema schema, String actor, Rules main) {
-Branches.createMain(tx, context(id), schema, actor, main);
-var head = new CommitCodec.Head(actor, "create graph", Optional.empty(), schema.version());
-CommitCodec.write(tx, new BranchKeys(id, BranchRecord.MAIN), head, Counts.NONE, List.of());
-}
+    private void createMain(Transaction tx, GraphId id, Schema schema, String actor, Rules main) {
+        Branches.createMain(tx, context(id), schema, actor, main);
+        var head = new CommitCodec.Head(actor, "create graph", Optional.empty(), schema.version());
+        CommitCodec.write(tx, new BranchKeys(id, BranchRecord.MAIN), head, Counts.NONE, List.of());
+    }
 
-/**
- * Creates an {@linkplain UnlistedGraphs unlisted} graph. The caller writes it, fills its indexes, and {@linkplain #stage stages} it.
- *
- * @param seed of an open graph's derived ids; random if empty
- */
-public Graph createUnlisted(String tenant, String name, String actor, Schema schema, Optional<String> seed) {
-GraphId id = ids.graph();
-Schema first = schema.seeded(seed.orElseGet(() -> ids.body() + ids.body()));
-CatalogEntry entry = store.transact(tx -> {
-createMain(tx, id, first, actor, Rules.NONE);
-var mark = new CatalogEntry(id, tenant, name, tx.stamp(), actor);
-tx.put(GraphKeys.unlisted(id), encode(mark, Optional.empty()));
-return mark;
-});
-return new Graph(context(id).quiet(), entry);
-}
+    /**
+     * Creates an {@linkplain UnlistedGraphs unlisted} graph. The caller writes it, fills its
+     * indexes, and {@linkplain #stage stages} it.
+     *
+     * @param seed of an open graph's derived ids; random if empty
+     */
+    public Graph createUnlisted(
+            String tenant, String name, String actor, Schema schema, Optional<String> seed) {
+        GraphId id = ids.graph();
+        Schema first = schema.seeded(seed.orElseGet(() -> ids.body() + ids.body()));
+        CatalogEntry entry =
+                store.transact(tx -> {
+                    createMain(tx, id, first, actor, Rules.NONE);
+                    var mark = new CatalogEntry(id, tenant, name, tx.stamp(), actor);
+                    tx.put(GraphKeys.unlisted(id), encode(mark, Optional.empty()));
+                    return mark;
+                });
+        return new Graph(context(id).quiet(), entry);
+    }
 
-/** Prepares an unlisted graph for {@link #publish}, whose transaction the consumer joins. */
-public Staged stage(Graph unlisted, Consumer<Transaction> inPublish) { return new Staged(new UnlistedGraph(context(unlisted.id()), inPublish)); }
+    /** Prepares an unlisted graph for {@link #publish}, whose transaction the consumer joins. */
+    public Staged stage(Graph unlisted, Consumer<Transaction> inPublish) {
+        return new Staged(new UnlistedGraph(context(unlisted.id()), inPublish));
+    }
 
     /**
      * @param created the first commit of main; empty if that is the commit of this transaction

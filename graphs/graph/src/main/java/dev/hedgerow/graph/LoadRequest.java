@@ -19,7 +19,7 @@ import java.util.TreeMap;
  * @param mode for rows that name no operation
  * @param tables for an open graph whose sources have labels and relationship types, and not its
  *     stored rows
- * @param mapsIds see {@link WriteRequest#mapsIds}
+ * @param mapsIds which unknown ids stand for others
  */
 public record LoadRequest(
         String branch,
@@ -30,7 +30,7 @@ public record LoadRequest(
         Progress progress,
         Mode mode,
         Optional<Tables> tables,
-        boolean mapsIds) {
+        IdMap mapsIds) {
     public LoadRequest {
         sources = List.copyOf(sources);
     }
@@ -52,7 +52,7 @@ public record LoadRequest(
                 progress,
                 Mode.MERGE,
                 Optional.empty(),
-                false);
+                IdMap.NONE);
     }
 
     /** A request without an idempotency key and without progress reports. */
@@ -79,7 +79,7 @@ public record LoadRequest(
     }
 
     /** Returns this request with {@link #mapsIds} set. */
-    public LoadRequest mappingIds(boolean maps) {
+    public LoadRequest mappingIds(IdMap maps) {
         return new LoadRequest(
                 branch, sources, message, actor, idempotencyKey, progress, mode, tables, maps);
     }
@@ -105,6 +105,17 @@ public record LoadRequest(
     public LoadRequest withSources(List<RowSource> others) {
         return new LoadRequest(
                 branch, others, message, actor, idempotencyKey, progress, mode, tables, mapsIds);
+    }
+
+    /**
+     * The ids that a load replaces with hashes, if its branch lacks them.
+     *
+     * @param ofNodes see {@link WriteRequest#mapsIds}
+     * @param ofClone those of relationships, and derived ones that are not what {@code MERGE} would
+     *     derive (decision 0166)
+     */
+    public record IdMap(boolean ofNodes, boolean ofClone) {
+        public static final IdMap NONE = new IdMap(false, false);
     }
 
     /** Receives the progress of a load. */

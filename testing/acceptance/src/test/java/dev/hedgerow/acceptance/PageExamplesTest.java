@@ -314,4 +314,12 @@ final class PageExamplesTest {
                 .extracting(problem -> problem.substring(0, problem.indexOf(':')))
                 .containsExactly("line 7", "line 8", "line 10", "line 15");
     }
+
+@Test @LongTier
+void pageAboutOfflineWorkWorksAsWritten() throws IOException {
+var examples = new ArrayList<>(PageExamples.of("```console\n$ export HEDGEROW_SOURCE_PASSWORD=%s\n```\n".formatted(node.token().orElseThrow())));
+examples.addAll(examples("docs/how-to/versions/offline.md"));
+assertThat(examples).hasSize(12);
+assertThat(PageExamples.run(node, folder, examples)).isEmpty();
+}
 }

@@ -168,7 +168,9 @@ final class ModulesTest {
                                     "reviews")),
                     Map.entry(
                             "sources",
-                            Set.of("exports", "cells",
+                            Set.of(
+                                    "exports",
+                                    "cells",
                                     "kernel",
                                     "store",
                                     "operations",

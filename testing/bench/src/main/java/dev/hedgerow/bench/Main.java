@@ -98,6 +98,7 @@ public final class Main {
                         new ForwardBench(),
                         new ManyGraphsBench(option(args, "--only=").orElse("")),
                         new ReviewBench(),
+                        new RemotesBench(option(args, "--only=").orElse("")),
                         new TreesBench(
                                 option(args, "--python=").orElse("python3"),
                                 option(args, "--only=").orElse(""),

@@ -1,78 +1,216 @@
 package dev.hedgerow.cli.imports;
 
-import dev.hedgerow.cli.session.Session;
-import java.util.function.Consumer;
-import dev.hedgerow.cli.command.TokenCommands;
-import java.util.function.Function;
-import dev.hedgerow.cli.terminal.ProgressBar;
+import dev.hedgerow.api.ArchiveEndpoints;
+import dev.hedgerow.api.OfGraph;
+import dev.hedgerow.api.Operation;
+import dev.hedgerow.api.Source;
 import dev.hedgerow.api.SourceEndpoints;
 import dev.hedgerow.cli.command.OperationCommands;
-import java.util.Optional;
-import dev.hedgerow.cli.terminal.TextFormat;
-import java.nio.file.Path;
-import dev.hedgerow.api.Operation;
+import dev.hedgerow.cli.command.TokenCommands;
+import dev.hedgerow.cli.session.GraphAddress;
+import dev.hedgerow.cli.session.Session;
 import dev.hedgerow.cli.terminal.CellFormat;
+import dev.hedgerow.cli.terminal.ProgressBar;
+import dev.hedgerow.cli.terminal.TextFormat;
+import dev.hedgerow.exports.Manifest;
+import java.nio.file.Path;
+import java.util.Optional;
+import java.util.function.Consumer;
+import java.util.function.Function;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
-import dev.hedgerow.api.OfGraph;
-import dev.hedgerow.exports.Manifest;
-import dev.hedgerow.api.ArchiveEndpoints;
-import dev.hedgerow.api.Source;
 
-/** The commands {@code clone}, {@code pull} and {@code publish}. */
+/** The commands {@code clone}, {@code pull}, {@code push} and {@code publish}. */
 public final class CloneCommands {
-private static final String ADDRESS = "https://SERVER/GRAPH, or a publication or export: https://HOST/PATH/manifest.json, s3://BUCKET/PREFIX, or a directory of the server";
-private static final String TOKEN = "The token for another server comes from HEDGEROW_SOURCE_PASSWORD, or from a login there.";
+    private static final String ADDRESS =
+            "https://SERVER/GRAPH, or a publication or export: https://HOST/PATH/manifest.json, s3://BUCKET/PREFIX, or a directory of the server";
+    private static final String TOKEN =
+            "The token for another server comes from HEDGEROW_SOURCE_PASSWORD, or from a login there.";
 
-private final Session session;
+    private final Session session;
 
-public CloneCommands(Session session) { this.session = session; }
+    public CloneCommands(Session session) {
+        this.session = session;
+    }
 
-@Command(name = "clone", description = "Copy a graph from another server or a publication, so that it can pull later commits", footer = {"", TOKEN})
-int cloneGraph(@Parameters(index = "0", paramLabel = "ADDRESS", description = ADDRESS) String address,
-@Parameters(index = "1", arity = "0..1", paramLabel = "NAME", description = "Default: the name of the origin") Optional<String> name,
-@Option(names = "--depth", paramLabel = "N", description = "Keep up to so many commits of history, from a server; default: 1000") Optional<Integer> depth,
-@Option(names = "--follow", description = "Let the server keep pulling, as a read replica; it stores the token") boolean follow) {
-var request = new Source.CloneGraph(absolute(address), name, depth, Optional.of(follow), token(address));
-return report("Cloned", progress -> session.node().cloneGraph(request, progress));
-}
+    @Command(
+            name = "clone",
+            description =
+                    "Copy a graph from another server or a publication, so that it can pull later commits",
+            footer = {"", TOKEN})
+    int cloneGraph(
+            @Parameters(index = "0", paramLabel = "ADDRESS", description = ADDRESS) String address,
+            @Parameters(
+                            index = "1",
+                            arity = "0..1",
+                            paramLabel = "NAME",
+                            description = "Default: the name of the origin")
+                    Optional<String> name,
+            @Option(
+                            names = "--depth",
+                            paramLabel = "N",
+                            description =
+                                    "Keep up to so many commits of history, from a server; default: 1000")
+                    Optional<Integer> depth,
+            @Option(
+                            names = "--follow",
+                            description =
+                                    "Let the server keep pulling, as a read replica; it stores the token")
+                    boolean follow) {
+        var request =
+                new Source.CloneGraph(
+                        absolute(address), name, depth, Optional.of(follow), token(address));
+        return report("Cloned", progress -> session.node().cloneGraph(request, progress));
+    }
 
-@Command(name = "pull", description = "Bring the main branch of a clone up to date", footer = {"", TOKEN})
-int pull(@Parameters(paramLabel = "GRAPH") String graph,
-@Option(names = "--reset", description = "Tag the present state, and follow an origin that was restored or replaced") boolean reset,
-@Option(names = "--from", paramLabel = "ADDRESS", description = "The new address of the origin") Optional<String> from) {
-Source source = session.node().call(SourceEndpoints.SHOW_SOURCE, new OfGraph(graph));
-// A login expires, so it must not replace the token that a replica has.
-boolean hasOwn = source.mode().equals("replica") && from.isEmpty() && password().isEmpty();
-var request = new Source.PullGraph(Optional.of(reset), from.map(CloneCommands::absolute), hasOwn ? Optional.empty() : token(from.orElse(source.address())));
-return report("Pulled", progress -> session.node().pull(graph, request, progress));
-}
+    @Command(
+            name = "pull",
+            description = "Bring the main branch of a clone up to date",
+            footer = {"", TOKEN})
+    int pull(
+            @Parameters(paramLabel = "GRAPH") String graph,
+            @Option(
+                            names = "--reset",
+                            description =
+                                    "Tag the present state, and follow an origin that was restored or replaced")
+                    boolean reset,
+            @Option(
+                            names = "--from",
+                            paramLabel = "ADDRESS",
+                            description = "The new address of the origin")
+                    Optional<String> from) {
+        Source source = session.node().call(SourceEndpoints.SHOW_SOURCE, new OfGraph(graph));
+        // A login expires, so it must not replace the token that a replica has.
+        boolean hasOwn = source.mode().equals("replica") && from.isEmpty() && password().isEmpty();
+        var request =
+                new Source.PullGraph(
+                        Optional.of(reset),
+                        from.map(CloneCommands::absolute),
+                        hasOwn ? Optional.empty() : token(from.orElse(source.address())));
+        return report("Pulled", progress -> session.node().pull(graph, request, progress));
+    }
 
-@Command(name = "publish", description = "Write a graph and its later commits to files that other servers can clone")
-int publish(@Parameters(index = "0", paramLabel = "GRAPH") String graph,
-@Parameters(index = "1", paramLabel = "LOCATION", description = "s3://BUCKET/PREFIX, or a directory of the server") String location,
-@Option(names = "--every", paramLabel = "TIME", description = "Also set a schedule that repeats this, such as 10s") Optional<String> every,
-@Option(names = "--replace", description = "Start over in the place of the publication that is there") boolean replace) {
-var body = new ArchiveEndpoints.Publish(absolute(location), every.map(text -> TokenCommands.Durations.parse(text).toMillis()), Optional.of(replace));
-return OperationCommands.watch(session, session.node().call(ArchiveEndpoints.PUBLISH_GRAPH, new ArchiveEndpoints.PublishRequest(graph, body)).id());
-}
+    @Command(
+            name = "push",
+            description = "Propose a branch of a clone to its origin, as a review",
+            footer = {"", TOKEN})
+    int push(
+            @Parameters(paramLabel = "GRAPH@BRANCH") GraphAddress address,
+            @Option(
+                            names = {"-m", "--message"},
+                            paramLabel = "TEXT",
+                            description = "For the review; default: the messages of the commits")
+                    Optional<String> message,
+            @Option(
+                            names = "--as",
+                            paramLabel = "BRANCH",
+                            description = "The name of the branch in the origin")
+                    Optional<String> name,
+            @Option(
+                            names = "--replace",
+                            description =
+                                    "Close the review, delete its branch in the origin, and start a new one")
+                    boolean replace) {
+        String origin =
+                session.node()
+                        .call(SourceEndpoints.SHOW_SOURCE, new OfGraph(address.graph()))
+                        .address();
+        var request =
+                new Source.PushBranch(
+                        address.branch(), message, name, Optional.of(replace), token(origin));
+        Source.Pushed pushed;
+        try (var bar = new ProgressBar(session.terminal(), session.environment().clock())) {
+            pushed = session.node().push(address.graph(), request, bar::show);
+        }
+        return session.answer(
+                pushed,
+                _ -> {
+                    session.print(
+                            "Pushed %s to %s. Review %s is %s: %s"
+                                    .formatted(
+                                            TextFormat.plural(pushed.rows(), "row"),
+                                            pushed.branch(),
+                                            pushed.review(),
+                                            pushed.state(),
+                                            pushed.url()));
+                    pushed.notes().forEach(session::print);
+                });
+    }
 
-private static String absolute(String address) { return address.contains("://") || address.startsWith("/") ? address : Path.of(address).toAbsolutePath().normalize().toString(); }
+    @Command(
+            name = "publish",
+            description =
+                    "Write a graph and its later commits to files that other servers can clone")
+    int publish(
+            @Parameters(index = "0", paramLabel = "GRAPH") String graph,
+            @Parameters(
+                            index = "1",
+                            paramLabel = "LOCATION",
+                            description = "s3://BUCKET/PREFIX, or a directory of the server")
+                    String location,
+            @Option(
+                            names = "--every",
+                            paramLabel = "TIME",
+                            description = "Also set a schedule that repeats this, such as 10s")
+                    Optional<String> every,
+            @Option(
+                            names = "--replace",
+                            description =
+                                    "Start over in the place of the publication that is there")
+                    boolean replace) {
+        var body =
+                new ArchiveEndpoints.Publish(
+                        absolute(location),
+                        every.map(text -> TokenCommands.Durations.parse(text).toMillis()),
+                        Optional.of(replace));
+        return OperationCommands.watch(
+                session,
+                session.node()
+                        .call(
+                                ArchiveEndpoints.PUBLISH_GRAPH,
+                                new ArchiveEndpoints.PublishRequest(graph, body))
+                        .id());
+    }
 
-private Optional<String> password() { return session.variable("HEDGEROW_SOURCE_PASSWORD").filter(text -> !text.isEmpty()); }
+    private static String absolute(String address) {
+        return address.contains("://") || address.startsWith("/")
+                ? address
+                : Path.of(address).toAbsolutePath().normalize().toString();
+    }
 
-private Optional<String> token(String address) {
-return address.matches("https?://.*") && !address.endsWith("/" + Manifest.FILE) ? password().or(() -> session.loginFor(address)) : Optional.empty();
-}
+    private Optional<String> password() {
+        return session.variable("HEDGEROW_SOURCE_PASSWORD").filter(text -> !text.isEmpty());
+    }
 
-private int report(String verb, Function<Consumer<Operation.Progress>, Source.Pulled> work) {
-Source.Pulled pulled;
-try (var bar = new ProgressBar(session.terminal(), session.environment().clock())) { pulled = work.apply(bar::show); }
-return session.answer(pulled, _ -> {
-session.print(pulled.commits() == 0 && !pulled.snapshot() ? "%s is up to date at the origin's %s".formatted(pulled.graph(), pulled.origin())
-: "%s %s at the origin's %s, from %s%s (%s): %s".formatted(verb, pulled.graph(), pulled.origin(), pulled.snapshot() ? "a snapshot and " : "", TextFormat.plural(pulled.commits(), "commit"), TextFormat.bytes(pulled.bytes()), CellFormat.changes(pulled.counts())));
-pulled.notes().forEach(session::print);
-});
-}
+    private Optional<String> token(String address) {
+        return address.matches("https?://.*") && !address.endsWith("/" + Manifest.FILE)
+                ? password().or(() -> session.loginFor(address))
+                : Optional.empty();
+    }
+
+    private int report(String verb, Function<Consumer<Operation.Progress>, Source.Pulled> work) {
+        Source.Pulled pulled;
+        try (var bar = new ProgressBar(session.terminal(), session.environment().clock())) {
+            pulled = work.apply(bar::show);
+        }
+        return session.answer(
+                pulled,
+                _ -> {
+                    session.print(
+                            pulled.commits() == 0 && !pulled.snapshot()
+                                    ? "%s is up to date at the origin's %s"
+                                            .formatted(pulled.graph(), pulled.origin())
+                                    : "%s %s at the origin's %s, from %s%s (%s): %s"
+                                            .formatted(
+                                                    verb,
+                                                    pulled.graph(),
+                                                    pulled.origin(),
+                                                    pulled.snapshot() ? "a snapshot and " : "",
+                                                    TextFormat.plural(pulled.commits(), "commit"),
+                                                    TextFormat.bytes(pulled.bytes()),
+                                                    CellFormat.changes(pulled.counts())));
+                    pulled.notes().forEach(session::print);
+                });
+    }
 }

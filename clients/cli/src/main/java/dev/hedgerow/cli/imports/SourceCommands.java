@@ -282,7 +282,9 @@ public final class SourceCommands implements PlainCommand.Group {
         table.row("mode", source.mode());
         source.tenant().ifPresent(each -> table.row("tenant", each.column() + "=" + each.value()));
         table.row("state", state(source));
-        if (!source.types().isEmpty()) { table.row("types", String.join(", ", source.types())); }
+        if (!source.types().isEmpty()) {
+            table.row("types", String.join(", ", source.types()));
+        }
         source.log()
                 .ifPresent(log ->
                         table.row(

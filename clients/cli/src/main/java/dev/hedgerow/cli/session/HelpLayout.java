@@ -34,7 +34,8 @@ public final class HelpLayout {
                             "Versions",
                             "branch diff merge review log revert tag",
                             "cherry-pick check rule release history blame"),
-                    new Section("Automation", "", "clone pull publish source schedule webhook"),
+                    new Section(
+                            "Automation", "", "clone pull push publish source schedule webhook"),
                     new Section(
                             "Agents and access",
                             "mcp memory console token",

@@ -126,12 +126,15 @@ public final class Session {
     }
 
     /** The token of {@code hedgerow login}, if an address is on exactly that server. */
-public Optional<String> loginFor(String address) {
-Path file = SavedLogin.file(this);
-return SavedLogin.read(file).map(SavedLogin::url).filter(url -> address.startsWith(url.replaceFirst("/$", "") + "/")).map(url -> SavedLogin.token(file, url, world.clock().instant()));
-}
+    public Optional<String> loginFor(String address) {
+        Path file = SavedLogin.file(this);
+        return SavedLogin.read(file)
+                .map(SavedLogin::url)
+                .filter(url -> address.startsWith(url.replaceFirst("/$", "") + "/"))
+                .map(url -> SavedLogin.token(file, url, world.clock().instant()));
+    }
 
-/** A client for a node that sends this token, or none. */
+    /** A client for a node that sends this token, or none. */
     public HedgerowClient connect(String url, Optional<String> token) {
         return HedgerowClient.connect(
                 Address.find(

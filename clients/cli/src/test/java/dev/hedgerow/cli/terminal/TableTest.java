@@ -68,7 +68,9 @@ class TableTest {
                                 Instant.EPOCH,
                                 "app",
                                 message,
-                                counts, true, Optional.empty());
+                                counts,
+                                true,
+                                Optional.empty());
         var first =
                 new History.Log(
                         "g",

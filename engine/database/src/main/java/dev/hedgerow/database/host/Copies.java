@@ -88,7 +88,9 @@ public final class Copies {
                                 "names of branches and tags, saved queries, schemas, and other values that people have typed into messages or reviews"));
         sources.put(
                 "outside",
-                (_, _) -> Stream.of("source files, exports, readers of the change feed, and clones until they pull"));
+                (_, _) ->
+                        Stream.of(
+                                "source files, exports, readers of the change feed, and clones until they pull"));
     }
 
     /** Records a backup, so that later reports name it. */

@@ -118,10 +118,10 @@ public record GraphCreation(Engine engine, Authorizer authorizer, IdempotentExec
      * The same for staged rows. What would refuse them at the end is checked before they are
      * written.
      */
-    public Graph publish(Request request,
-            Optional<GraphId> forked,
-            Supplier<Graphs.Staged> stage) {
-        Graphs graphs = engine.graphs(); Principal principal = request.principal(); String name = request.name();
+    public Graph publish(Request request, Optional<GraphId> forked, Supplier<Graphs.Staged> stage) {
+        Graphs graphs = engine.graphs();
+        Principal principal = request.principal();
+        String name = request.name();
         Optional<String> earlier = once.previousResult(principal, request.key(), request.act());
         if (earlier.isPresent()) {
             return graphs.open(new GraphId(earlier.get()));

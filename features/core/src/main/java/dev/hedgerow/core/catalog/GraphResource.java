@@ -256,7 +256,15 @@ public final class GraphResource {
                         Optional.of(source.id()),
                         operation -> {
                             Graph made =
-                                    creation.publish(new GraphCreation.Request(principal, name, Requirements.NONE, key, act, FORK_GRAPH), Optional.of(source.id()),
+                                    creation.publish(
+                                            new GraphCreation.Request(
+                                                    principal,
+                                                    name,
+                                                    Requirements.NONE,
+                                                    key,
+                                                    act,
+                                                    FORK_GRAPH),
+                                            Optional.of(source.id()),
                                             () -> stageFork(source, at, operation, progress));
                             if (key.isPresent()) {
                                 String answer =
@@ -342,7 +350,15 @@ public final class GraphResource {
                         name,
                         Optional.empty(),
                         operation ->
-                                creation.publish(new GraphCreation.Request(principal, name, Requirements.NONE, key, act, "create a graph from a dump"), Optional.empty(),
+                                creation.publish(
+                                        new GraphCreation.Request(
+                                                principal,
+                                                name,
+                                                Requirements.NONE,
+                                                key,
+                                                act,
+                                                "create a graph from a dump"),
+                                        Optional.empty(),
                                         () -> stage.apply(operation))));
     }
 

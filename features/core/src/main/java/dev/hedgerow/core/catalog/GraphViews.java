@@ -221,7 +221,8 @@ public final class GraphViews {
                 commit.actor(),
                 commit.message(),
                 counts(commit.counts()),
-                readable, commit.provenance().origin().map(CommitTimestamp::toString));
+                readable,
+                commit.provenance().origin().map(CommitTimestamp::toString));
     }
 
     public static Map<String, Counts> counts(dev.hedgerow.graph.Counts counts) {

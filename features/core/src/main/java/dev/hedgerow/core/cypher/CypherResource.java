@@ -1,6 +1,5 @@
 package dev.hedgerow.core.cypher;
 
-import dev.hedgerow.graph.ClonedGraphs;
 import dev.hedgerow.api.Query;
 import dev.hedgerow.api.Query.RunningQueries;
 import dev.hedgerow.api.Query.SlowQueries;
@@ -26,6 +25,7 @@ import dev.hedgerow.database.host.CheckedTransaction.Settings;
 import dev.hedgerow.database.host.CheckedTransaction.Statement;
 import dev.hedgerow.database.host.Dependencies;
 import dev.hedgerow.database.host.Engine;
+import dev.hedgerow.graph.ClonedGraphs;
 import dev.hedgerow.graph.Graph;
 import dev.hedgerow.graph.ViewAddress;
 import dev.hedgerow.kernel.Clock;
@@ -169,7 +169,8 @@ public final class CypherResource {
         Principal runner = execution.runner();
         ViewAddress at = ViewAddress.parse(execution.at());
         if (execution.waitsForVectors()) {
-            awaitVectors(open(runner, execution.graph()), at, execution.query()); }
+            awaitVectors(open(runner, execution.graph()), at, execution.query());
+        }
         Graph graph = open(runner, execution.graph());
         QueryRequest query = withLocalCommit(graph, at, execution.query());
         var settings =
@@ -276,13 +277,19 @@ public final class CypherResource {
     }
 
     /** On the main of a clone, {@code minCommit} is a commit of the origin. */
-private QueryRequest withLocalCommit(Graph graph, ViewAddress at, QueryRequest query) {
-Optional<CommitTimestamp> pulled = query.minCommit().filter(_ -> at.equals(ViewAddress.MAIN)).flatMap(commit -> engine.store().transact(tx -> ClonedGraphs.localCommit(tx, graph, commit)));
-pulled.or(query::minCommit).ifPresent(commit -> requireCommit(graph, commit));
-return pulled.map(query::withMinCommit).orElse(query);
-}
+    private QueryRequest withLocalCommit(Graph graph, ViewAddress at, QueryRequest query) {
+        Optional<CommitTimestamp> pulled =
+                query.minCommit()
+                        .filter(_ -> at.equals(ViewAddress.MAIN))
+                        .flatMap(commit ->
+                                engine.store()
+                                        .transact(
+                                                tx -> ClonedGraphs.localCommit(tx, graph, commit)));
+        pulled.or(query::minCommit).ifPresent(commit -> requireCommit(graph, commit));
+        return pulled.map(query::withMinCommit).orElse(query);
+    }
 
-/** Timestamps alone would take any later commit as proof that the graph has this one. */
+    /** Timestamps alone would take any later commit as proof that the graph has this one. */
     private static void requireCommit(Graph graph, CommitTimestamp commit) {
         if (!graph.hasCommit(commit)) {
             throw HedgerowException.of(

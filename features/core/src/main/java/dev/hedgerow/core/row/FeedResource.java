@@ -1,6 +1,5 @@
 package dev.hedgerow.core.row;
 
-import dev.hedgerow.schema.Schema;
 import dev.hedgerow.api.History;
 import dev.hedgerow.api.RowEndpoints;
 import dev.hedgerow.api.RowEndpoints.FeedRequest;
@@ -15,6 +14,7 @@ import dev.hedgerow.database.host.Engine;
 import dev.hedgerow.files.JsonRows;
 import dev.hedgerow.graph.Feed;
 import dev.hedgerow.graph.Graph;
+import dev.hedgerow.schema.Schema;
 import dev.hedgerow.store.Store;
 import java.time.Duration;
 import java.util.Optional;
@@ -73,11 +73,17 @@ public final class FeedResource {
                 feed.head().toString(),
                 page.release(),
                 feed.parts().stream().map(FeedResource::delta).toList(),
-                feed.next().toString(), Optional.of(graph.schema(branch)).filter(schema -> schema.isOpen() && Authorizer.allows(reader, Privilege.WRITE, graph.entry())).map(Schema::seed));
+                feed.next().toString(),
+                Optional.of(graph.schema(branch))
+                        .filter(schema ->
+                                schema.isOpen()
+                                        && Authorizer.allows(
+                                                reader, Privilege.WRITE, graph.entry()))
+                        .map(Schema::seed));
     }
 
     /** A commit, or a part of one, as the feed and publications have it. */
-public static History.Delta delta(Feed.Part part) {
+    public static History.Delta delta(Feed.Part part) {
         return new History.Delta(
                 part.commit().id().toString(),
                 ResponseFormats.time(part.commit().time()),

@@ -59,6 +59,7 @@ final class IdGuard {
     private final Principal principal;
     private final Graph graph;
     private final String branch;
+    private final boolean isFromClone;
     private final List<Claim> claims = new ArrayList<>();
     private long chars;
     private @Nullable Schema schema;
@@ -67,7 +68,11 @@ final class IdGuard {
     /** An entity that the branch must have, or the row is refused. */
     private record Claim(SourceLocation place, EntityKey key) {}
 
-    IdGuard(Principal principal, Graph graph, String branch) {
+    /**
+     * @param isFromClone whether the load replaces the ids of new relationships
+     */
+    IdGuard(Principal principal, Graph graph, String branch, boolean isFromClone) {
+        this.isFromClone = isFromClone;
         this.principal = principal;
         this.graph = graph;
         this.branch = branch;
@@ -108,9 +113,11 @@ final class IdGuard {
 
     /** Other edges are identified by their ends and values. */
     private boolean hasIds(String edgeType) {
-        return schema().edge(edgeType)
-                .filter(type -> schema().isOpen() || (type.isMulti() && type.key().isEmpty()))
-                .isPresent();
+        return !isFromClone
+                && schema().edge(edgeType)
+                        .filter(type ->
+                                schema().isOpen() || (type.isMulti() && type.key().isEmpty()))
+                        .isPresent();
     }
 
     private Schema schema() {

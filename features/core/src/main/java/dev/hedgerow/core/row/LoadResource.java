@@ -81,7 +81,8 @@ public final class LoadResource {
             Optional<String> key,
             LoadRequest.Progress progress,
             LoadRequest.Mode mode,
-            Optional<LoadRequest.Tables> tables) {
+            Optional<LoadRequest.Tables> tables,
+            boolean isFromClone) {
         public Load {
             sources = List.copyOf(sources);
         }
@@ -94,7 +95,7 @@ public final class LoadResource {
                 Optional<String> key,
                 LoadRequest.Progress progress,
                 LoadRequest.Mode mode) {
-            this(branch, sources, message, key, progress, mode, Optional.empty());
+            this(branch, sources, message, key, progress, mode, Optional.empty(), false);
         }
     }
 
@@ -151,7 +152,8 @@ public final class LoadResource {
                                 .or(request::mode)
                                 .map(LoadResource::mode)
                                 .orElse(LoadRequest.Mode.MERGE),
-                        inputs.tables());
+                        inputs.tables(),
+                        request.fromClone());
         boolean preview = inputs.field("preview").map(LoadResource::bool).orElse(request.preview());
         WriteResult result =
                 preview ? preview(principal, graph, load) : load(principal, graph, load);
@@ -308,7 +310,7 @@ public final class LoadResource {
 
     private LoadRequest request(
             Principal principal, Graph graph, Load load, LoadRequest.Progress progress) {
-        var guard = new IdGuard(principal, graph, load.branch());
+        var guard = new IdGuard(principal, graph, load.branch(), load.isFromClone());
         return new LoadRequest(
                         load.branch(),
                         // Tables have no ids.
@@ -321,7 +323,9 @@ public final class LoadResource {
                         progress)
                 .mode(load.mode())
                 .ofTables(load.tables())
-                .mappingIds(RestrictedTokens.includes(principal));
+                .mappingIds(
+                        new LoadRequest.IdMap(
+                                RestrictedTokens.includes(principal), load.isFromClone()));
     }
 
     private static LoadRequest.Mode mode(String word) {
@@ -366,6 +370,9 @@ public final class LoadResource {
     }
 
     private Inputs form(Call call, LoadInGraph request) {
+        if (request.fromClone()) {
+            throw Call.invalid("The body of a load with fromClone must be NDJSON, got a form");
+        }
         Form form = call.form("file");
         try {
             for (String name : form.names()) {

@@ -118,7 +118,7 @@ public final class RowResource {
         Graph graph = authorizer.commit(principal, WRITE_ROWS, request.graph(), branch);
         Function<List<Row>, WriteRequest> requests =
                 rows -> {
-                    new IdGuard(principal, graph, branch).check(rows);
+                    new IdGuard(principal, graph, branch, false).check(rows);
                     return new WriteRequest(
                                     branch,
                                     rows,

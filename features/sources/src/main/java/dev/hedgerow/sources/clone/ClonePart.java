@@ -1,56 +1,128 @@
 package dev.hedgerow.sources.clone;
 
-import dev.hedgerow.core.Core;
-import java.time.temporal.ChronoUnit;
-import dev.hedgerow.operations.State;
-import dev.hedgerow.kernel.GraphId;
-import dev.hedgerow.core.cypher.Staleness;
-import dev.hedgerow.store.Reader;
-import java.util.function.UnaryOperator;
-import java.util.Optional;
-import java.util.List;
-import dev.hedgerow.database.host.GraphPart;
-import dev.hedgerow.store.Transaction;
-import dev.hedgerow.store.KeyRange;
-import dev.hedgerow.store.Tuple;
-import dev.hedgerow.graph.Graph.CatalogEntry;
 import dev.hedgerow.api.Source;
+import dev.hedgerow.core.Core;
+import dev.hedgerow.core.cypher.Staleness;
+import dev.hedgerow.database.host.GraphPart;
+import dev.hedgerow.graph.Graph.CatalogEntry;
+import dev.hedgerow.kernel.GraphId;
+import dev.hedgerow.operations.State;
+import dev.hedgerow.store.KeyRange;
+import dev.hedgerow.store.Reader;
+import dev.hedgerow.store.Transaction;
+import dev.hedgerow.store.Tuple;
+import java.time.temporal.ChronoUnit;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.UnaryOperator;
 
-/** The settings and the checkpoint of a clone. A move carries the settings as its state, because each cell seals tokens with its own key. */
+/**
+ * The settings and the checkpoint of a clone. A move carries the settings as its state, because
+ * each cell seals tokens with its own key.
+ */
 record ClonePart(Core core) implements GraphPart, GraphPart.State, Staleness.Upstream {
-@Override public String name() { return "clone"; }
+    @Override
+    public String name() {
+        return "clone";
+    }
 
-@Override public List<KeyRange> keys(GraphId graph) { return List.of(KeyRange.single(Clone.CHECKPOINTS.key(graph.value())), KeyRange.single(Clone.ANSWERS.key(graph.value()))); }
+    @Override
+    public List<KeyRange> keys(GraphId graph) {
+        return List.of(
+                KeyRange.single(Clone.CHECKPOINTS.key(graph.value())),
+                KeyRange.single(Clone.ANSWERS.key(graph.value())),
+                KeyRange.single(PushedBranch.RECORDS.key(graph.value())));
+    }
 
-@Override public void remove(Transaction tx, CatalogEntry graph) { Clone.ALL.delete(tx, graph.id().value()); }
+    @Override
+    public void remove(Transaction tx, CatalogEntry graph) {
+        Clone.ALL.delete(tx, graph.id().value());
+    }
 
-@Override public List<Omission> replaced(Transaction tx, CatalogEntry graph, GraphId successor) {
-return Clone.ALL.find(tx, graph.id().value()).map(each -> new Omission("source", "The graph is no longer a clone of " + each.address())).stream().toList();
-}
+    @Override
+    public List<Omission> replaced(Transaction tx, CatalogEntry graph, GraphId successor) {
+        return Clone.ALL
+                .find(tx, graph.id().value())
+                .map(each ->
+                        new Omission(
+                                "source", "The graph is no longer a clone of " + each.address()))
+                .stream()
+                .toList();
+    }
 
-@Override public Optional<String> needsAwake(Reader reader, CatalogEntry graph) { return Clone.ALL.find(reader, graph.id().value()).map(_ -> "it is a clone"); }
+    @Override
+    public Optional<String> needsAwake(Reader reader, CatalogEntry graph) {
+        return Clone.ALL.find(reader, graph.id().value()).map(_ -> "it is a clone");
+    }
 
-@Override public Optional<State> state() { return Optional.of(this); }
+    @Override
+    public Optional<State> state() {
+        return Optional.of(this);
+    }
 
-@Override public Tuple export(Reader reader, CatalogEntry graph) { return Clone.ALL.find(reader, graph.id().value()).map(each -> encode(each, core.egress().secrets()::open)).orElse(Tuple.of()); }
+    @Override
+    public Tuple export(Reader reader, CatalogEntry graph) {
+        return Clone.ALL
+                .find(reader, graph.id().value())
+                .map(each -> encode(each, core.egress().secrets()::open))
+                .orElse(Tuple.of());
+    }
 
-@Override public Tuple accept(Reader reader, CatalogEntry graph, Tuple exported) { return exported.size() == 0 ? exported : encode(Clone.ALL.decode(exported.bytes(0)), core.egress().secrets()::seal); }
+    @Override
+    public Tuple accept(Reader reader, CatalogEntry graph, Tuple exported) {
+        return exported.size() == 0
+                ? exported
+                : encode(Clone.ALL.decode(exported.bytes(0)), core.egress().secrets()::seal);
+    }
 
-private static Tuple encode(Clone clone, UnaryOperator<String> token) { return Tuple.of((Object) Clone.ALL.encode(clone.at(clone.address(), clone.token().map(token)))); }
+    private static Tuple encode(Clone clone, UnaryOperator<String> token) {
+        return Tuple.of(
+                (Object) Clone.ALL.encode(clone.at(clone.address(), clone.token().map(token))));
+    }
 
-@Override public void install(Transaction tx, CatalogEntry graph, Tuple accepted) { if (accepted.size() > 0) { tx.put(Clone.ALL.key(graph.id().value()), accepted.bytes(0)); } }
+    @Override
+    public void install(Transaction tx, CatalogEntry graph, Tuple accepted) {
+        if (accepted.size() > 0) {
+            tx.put(Clone.ALL.key(graph.id().value()), accepted.bytes(0));
+        }
+    }
 
-@Override public KeyRange catalog() { return Clone.ALL.range(); }
+    @Override
+    public KeyRange catalog() {
+        return Clone.ALL.range();
+    }
 
-/** Only a replica that is behind counts, so that the queries of the others read nothing. */
-@Override public boolean feeds(Reader reader, GraphId graph) { return lag(reader, graph).isPresent(); }
+    /** Only a replica that is behind counts, so that the queries of the others read nothing. */
+    @Override
+    public boolean feeds(Reader reader, GraphId graph) {
+        return lag(reader, graph).isPresent();
+    }
 
-@Override public Optional<String> lag(Reader reader, GraphId graph) {
-return Clone.ALL.find(reader, graph.value()).flatMap(ClonePart::behind).map(each -> "behind the source since %s: %s".formatted(each.since().truncatedTo(ChronoUnit.SECONDS), each.reason()));
-}
+    @Override
+    public Optional<String> lag(Reader reader, GraphId graph) {
+        return Clone.ALL
+                .find(reader, graph.value())
+                .flatMap(ClonePart::behind)
+                .map(each ->
+                        "behind the source since %s: %s"
+                                .formatted(
+                                        each.since().truncatedTo(ChronoUnit.SECONDS),
+                                        each.reason()));
+    }
 
-static Optional<Source.Period> behind(Clone clone) {
-return clone.fault().map(each -> new Source.Period(each.at(), Optional.empty(), clone.paused().isPresent() ? "a failure has paused it" : "its pulls fail"))
-.or(() -> clone.paused().map(since -> new Source.Period(since, Optional.empty(), "it is paused")));
-}
+    static Optional<Source.Period> behind(Clone clone) {
+        return clone.fault()
+                .map(each ->
+                        new Source.Period(
+                                each.at(),
+                                Optional.empty(),
+                                clone.paused().isPresent()
+                                        ? "a failure has paused it"
+                                        : "its pulls fail"))
+                .or(() ->
+                        clone.paused()
+                                .map(since ->
+                                        new Source.Period(
+                                                since, Optional.empty(), "it is paused")));
+    }
 }

@@ -1,77 +1,118 @@
 package dev.hedgerow.sources.clone;
 
-import dev.hedgerow.files.JsonRows;
-import dev.hedgerow.schema.EntityType;
-import java.util.HashSet;
-import java.util.Optional;
-import java.util.List;
-import dev.hedgerow.kernel.CommitTimestamp;
-import java.util.LinkedHashMap;
-import java.util.ArrayList;
-import java.util.Map;
-import org.jspecify.annotations.Nullable;
-import dev.hedgerow.files.SourceLocation;
-import dev.hedgerow.graph.Counts;
-import dev.hedgerow.graph.ClonedGraphs;
-import java.io.OutputStream;
-import java.io.InputStream;
-import java.net.URI;
-import dev.hedgerow.core.route.Progress;
-import dev.hedgerow.files.Row;
-import dev.hedgerow.schema.Schema;
-import dev.hedgerow.graph.Branch;
-import dev.hedgerow.graph.Graph;
-import dev.hedgerow.exports.ExportReader;
 import dev.hedgerow.exports.Manifest;
+import dev.hedgerow.files.JsonRows;
+import dev.hedgerow.files.Row;
+import dev.hedgerow.files.SourceLocation;
+import dev.hedgerow.kernel.CommitTimestamp;
+import dev.hedgerow.schema.EntityType;
+import dev.hedgerow.schema.Schema;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
 
 /** A commit of the origin, or a part of one, as in the change feed. */
-record Delta(CommitTimestamp commit, String actor, String message, Optional<String> schema, boolean needsSnapshot, List<Row> rows, boolean isLast) {
-/** It is reserved, so an origin cannot speak for a local actor. */
-private static final String PREFIX = "origin:";
+record Delta(
+        CommitTimestamp commit,
+        String actor,
+        String message,
+        Optional<String> schema,
+        boolean needsSnapshot,
+        List<Row> rows,
+        boolean isLast) {
+    /** It is reserved, so an origin cannot speak for a local actor. */
+    private static final String PREFIX = "origin:";
 
-static final String ORIGIN = PREFIX + "snapshot";
+    static final String ORIGIN = PREFIX + "snapshot";
 
-static List<Delta> page(Untrusted commits) { return commits.items().stream().map(Delta::of).toList(); }
+    static List<Delta> page(Untrusted commits) {
+        return commits.items().stream().map(Delta::of).toList();
+    }
 
-private static Delta of(Untrusted json) {
-CommitTimestamp commit = json.get("commit").commit();
-String place = commit.toString();
-var rows = new ArrayList<Row>();
-json.get("changes").items().forEach(each -> rows.add(JsonRows.read(new SourceLocation(place, rows.size() + 1L), each.members())));
-String actor = json.get("actor").text(500);
-return new Delta(commit, actor.startsWith(PREFIX) ? actor : PREFIX + actor, json.get("message").text(4_096), json.find("schema").map(each -> each.text(Manifest.BYTES_MAX)), json.get("needsSnapshot").as(Boolean.class), rows, json.get("last").as(Boolean.class));
-}
+    private static Delta of(Untrusted json) {
+        CommitTimestamp commit = json.get("commit").commit();
+        String place = commit.toString();
+        var rows = new ArrayList<Row>();
+        json.get("changes")
+                .items()
+                .forEach(each ->
+                        rows.add(
+                                JsonRows.read(
+                                        new SourceLocation(place, rows.size() + 1L),
+                                        each.members())));
+        String actor = json.get("actor").text(500);
+        return new Delta(
+                commit,
+                actor.startsWith(PREFIX) ? actor : PREFIX + actor,
+                json.get("message").text(4_096),
+                json.find("schema").map(each -> each.text(Manifest.BYTES_MAX)),
+                json.get("needsSnapshot").as(Boolean.class),
+                rows,
+                json.get("last").as(Boolean.class));
+    }
 
-boolean hasOnlyRows() { return isLast && schema.isEmpty() && !needsSnapshot; }
+    boolean hasOnlyRows() {
+        return isLast && schema.isEmpty() && !needsSnapshot;
+    }
 
-/** The net effect of consecutive commits that {@linkplain #hasOnlyRows have only rows}. */
-static Delta join(List<Delta> commits, Schema schema) {
-var last = new LinkedHashMap<List<?>, Row>();
-var inserted = new HashSet<List<?>>();
-for (Delta commit : commits) {
-for (Row row : commit.rows()) {
-if (row instanceof Row.BadRow) { throw Untrusted.damaged("its feed has an invalid row"); }
-Map<String, @Nullable Object> json = JsonRows.write(row);
-List<?> key = key(row, schema);
-if (!last.containsKey(key) && "insert".equals(json.get("op"))) { inserted.add(key); }
-if (!"delete".equals(json.get("op"))) {
-json.put("op", "upsert");
-last.put(key, JsonRows.read(row.place(), json));
-} else if (inserted.remove(key)) { last.remove(key); } else { last.put(key, row); }
-}
-}
-return new Delta(commits.getLast().commit(), PREFIX + "several", "%d commits of the origin".formatted(commits.size()), Optional.empty(), false, List.copyOf(last.values()), true);
-}
+    /** The net effect of consecutive commits that {@linkplain #hasOnlyRows have only rows}. */
+    static Delta join(List<Delta> commits, Schema schema) {
+        var last = new LinkedHashMap<List<?>, Row>();
+        var inserted = new HashSet<List<?>>();
+        for (Delta commit : commits) {
+            for (Row row : commit.rows()) {
+                if (row instanceof Row.BadRow) {
+                    throw Untrusted.damaged("its feed has an invalid row");
+                }
+                Map<String, @Nullable Object> json = JsonRows.write(row);
+                List<?> key = key(row, schema);
+                if (!last.containsKey(key) && "insert".equals(json.get("op"))) {
+                    inserted.add(key);
+                }
+                if (!"delete".equals(json.get("op"))) {
+                    json.put("op", "upsert");
+                    last.put(key, JsonRows.read(row.place(), json));
+                } else if (inserted.remove(key)) {
+                    last.remove(key);
+                } else {
+                    last.put(key, row);
+                }
+            }
+        }
+        return new Delta(
+                commits.getLast().commit(),
+                PREFIX + "several",
+                "%d commits of the origin".formatted(commits.size()),
+                Optional.empty(),
+                false,
+                List.copyOf(last.values()),
+                true);
+    }
 
-private static List<?> key(Row row, Schema schema) {
-return switch (row) {
-case Row.NodeRow node -> List.of(node.type(), node.id(), key(schema.node(node.type()), node.values()));
-case Row.EdgeRow edge -> List.of(edge.type(), edge.id(), edge.from(), edge.to(), key(schema.edge(edge.type()), edge.values()));
-case Row.BadRow bad -> List.of(bad);
-};
-}
+    private static List<?> key(Row row, Schema schema) {
+        return switch (row) {
+            case Row.NodeRow node ->
+                    List.of(node.type(), node.id(), key(schema.node(node.type()), node.values()));
+            case Row.EdgeRow edge ->
+                    List.of(
+                            edge.type(),
+                            edge.id(),
+                            edge.from(),
+                            edge.to(),
+                            key(schema.edge(edge.type()), edge.values()));
+            case Row.BadRow bad -> List.of(bad);
+        };
+    }
 
-private static List<?> key(Optional<? extends EntityType> type, Map<String, @Nullable Object> values) {
-return type.stream().flatMap(each -> each.key().stream()).map(each -> Optional.ofNullable(values.get(each.name()))).toList();
-}
+    private static List<?> key(
+            Optional<? extends EntityType> type, Map<String, @Nullable Object> values) {
+        return type.stream()
+                .flatMap(each -> each.key().stream())
+                .map(each -> Optional.ofNullable(values.get(each.name())))
+                .toList();
+    }
 }

@@ -1,181 +1,246 @@
 package dev.hedgerow.sources.clone;
 
+import dev.hedgerow.core.Core;
+import dev.hedgerow.core.route.Progress;
+import dev.hedgerow.egress.AllowedHosts;
+import dev.hedgerow.egress.AllowedLocations;
+import dev.hedgerow.egress.Location;
+import dev.hedgerow.egress.OutboundCall;
 import dev.hedgerow.kernel.Clock;
 import dev.hedgerow.kernel.Deadline;
-import dev.hedgerow.kernel.HedgerowException;
-import java.io.IOException;
-import java.time.Duration;
-import dev.hedgerow.core.Core;
+import dev.hedgerow.kernel.DiskClaim;
+import dev.hedgerow.kernel.DurableFiles;
 import dev.hedgerow.kernel.Failure;
+import dev.hedgerow.kernel.HedgerowException;
+import dev.hedgerow.kernel.Ids;
+import dev.hedgerow.kernel.ResourceAccount;
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.OutputStream;
+import java.net.URI;
 import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.function.LongConsumer;
-import java.nio.file.Path;
-import java.util.Objects;
 import java.util.function.Supplier;
-import dev.hedgerow.kernel.ResourceAccount;
-import dev.hedgerow.kernel.Ids;
-import java.util.Map;
 import org.jspecify.annotations.Nullable;
-import java.io.ByteArrayOutputStream;
-import dev.hedgerow.kernel.DurableFiles;
-import dev.hedgerow.kernel.DiskClaim;
-import dev.hedgerow.egress.OutboundCall;
-import dev.hedgerow.egress.AllowedLocations;
-import dev.hedgerow.egress.AllowedHosts;
-import dev.hedgerow.egress.Location;
-import dev.hedgerow.graph.Counts;
-import dev.hedgerow.graph.ClonedGraphs;
-import java.io.OutputStream;
-import java.io.InputStream;
-import java.net.URI;
-import dev.hedgerow.core.route.Progress;
-import dev.hedgerow.files.Row;
-import dev.hedgerow.schema.Schema;
-import dev.hedgerow.graph.Branch;
-import dev.hedgerow.graph.Graph;
-import dev.hedgerow.exports.ExportReader;
-import dev.hedgerow.exports.Manifest;
 
 /** The bounded downloads of one pull, with their temporary files. One thread uses it. */
 final class Downloads implements AutoCloseable {
-/** The size of one page of the feed. */
-static final int PAGE_BYTES_MAX = 64 << 20;
+    /** The size of one page of the feed. */
+    static final int PAGE_BYTES_MAX = 64 << 20;
 
-/** The heap that a byte of JSON needs as text, as a tree and as rows. */
-private static final int JSON_FACTOR = 6;
+    /** The heap that a byte of JSON needs as text, as a tree and as rows. */
+    private static final int JSON_FACTOR = 6;
 
-private static final int STEP_BYTES = 64 << 10;
+    private static final int STEP_BYTES = 64 << 10;
 
-/** For each step, so that an origin cannot hold a pull with single bytes. */
-private static final Duration SILENCE_MAX = Duration.ofMinutes(1);
+    /** For each step, so that an origin cannot hold a pull with single bytes. */
+    private static final Duration SILENCE_MAX = Duration.ofMinutes(1);
 
-private final Core core;
-private final boolean isOfOperator;
-private final Progress progress;
-private final ResourceAccount account = ResourceAccount.current();
-private final Clock clock;
-private final Path folder;
-private final DiskClaim claim;
-private Deadline deadline;
-private long bytes;
-private long reserved;
-private int files;
+    private final Core core;
+    private final boolean isOfOperator;
+    private final Progress progress;
+    private final ResourceAccount account = ResourceAccount.current();
+    private final Clock clock;
+    private final Path folder;
+    private final DiskClaim claim;
+    private Deadline deadline;
+    private long bytes;
+    private long reserved;
+    private int files;
 
-/** @param isOfOperator whether the operator has named the address, so that no setting has to allow it */
-Downloads(Core core, boolean isOfOperator, Progress progress) {
-this.core = core; this.isOfOperator = isOfOperator; this.progress = progress;
-clock = core.environment().clock();
-deadline = clock.deadline(SILENCE_MAX);
-folder = core.graphs().temporaryFolder().resolve("pull-" + new Ids(core.environment()).body());
-claim = DiskClaim.of(account.owner(), folder);
-}
+    /**
+     * @param isOfOperator whether the operator has named the address, so that no setting has to
+     *     allow it
+     */
+    Downloads(Core core, boolean isOfOperator, Progress progress) {
+        this.core = core;
+        this.isOfOperator = isOfOperator;
+        this.progress = progress;
+        clock = core.environment().clock();
+        deadline = clock.deadline(SILENCE_MAX);
+        folder =
+                core.graphs()
+                        .temporaryFolder()
+                        .resolve("pull-" + new Ids(core.environment()).body());
+        claim = DiskClaim.of(account.owner(), folder);
+    }
 
-long bytes() { return bytes; }
+    long bytes() {
+        return bytes;
+    }
 
-Location location(String address) {
-AllowedLocations allowed = core.egress().sourceLocations();
-return (isOfOperator ? allowed.only(address) : allowed).open(address);
-}
+    Location location(String address) {
+        AllowedLocations allowed = core.egress().sourceLocations();
+        return (isOfOperator ? allowed.only(address) : allowed).open(address);
+    }
 
-/** Enforces the deadline, and lets the caller cancel, while a call waits. */
-private final class Patience implements ResourceAccount {
-private Deadline report = clock.deadline(Duration.ofSeconds(1));
+    /** Enforces the deadline, and lets the caller cancel, while a call waits. */
+    private final class Patience implements ResourceAccount {
+        private Deadline report = clock.deadline(Duration.ofSeconds(1));
 
-@Override public void reserve(long more) { account.reserve(more); }
+        @Override
+        public void reserve(long more) {
+            account.reserve(more);
+        }
 
-@Override public void release(long less) { account.release(less); }
+        @Override
+        public void release(long less) {
+            account.release(less);
+        }
 
-@Override public <T extends @Nullable Object> T offCpu(Supplier<T> work) { return account.offCpu(work); }
+        @Override
+        public <T extends @Nullable Object> T offCpu(Supplier<T> work) {
+            return account.offCpu(work);
+        }
 
-@Override public void checkpoint() {
-if (deadline.passed(clock)) { throw unreachable(new IOException("it is too slow")); }
-if (report.passed(clock)) {
-report = clock.deadline(Duration.ofSeconds(1));
-progress.report(bytes, 0, "bytes", "downloaded");
-}
-}
-}
+        @Override
+        public void checkpoint() {
+            if (deadline.passed(clock)) {
+                throw unreachable(new IOException("it is too slow"));
+            }
+            if (report.passed(clock)) {
+                report = clock.deadline(Duration.ofSeconds(1));
+                progress.report(bytes, 0, "bytes", "downloaded");
+            }
+        }
+    }
 
-/**
- * Opens the body of a successful GET. Redirects are not followed.
- *
- * @throws HedgerowException COMMIT_NOT_FOUND and HISTORY_GONE as the origin says; FORBIDDEN; INPUT_OUTPUT
- */
-InputStream get(URI url, Optional<String> token) throws IOException {
-AllowedHosts allowed = core.egress().databases().hosts();
-var call = new OutboundCall(isOfOperator ? allowed.only(url) : allowed, new Patience());
-deadline = clock.deadline(SILENCE_MAX);
-try {
-int status = call.send("GET", url, token.map(each -> Map.of("Authorization", "Bearer " + each)).orElse(Map.of()), new byte[0]);
-if (status == 200) { return call.body(); }
-boolean isProblem = call.header("Content-Type").orElse("").startsWith("application/problem+json");
-throw refusal(status, isProblem ? json(call.body()).get("code").text(40) : "");
-} catch (IOException | RuntimeException e) { call.close(); throw e; }
-}
+    /**
+     * Opens the body of a successful GET. Redirects are not followed.
+     *
+     * @throws HedgerowException COMMIT_NOT_FOUND and HISTORY_GONE as the origin says; FORBIDDEN;
+     *     INPUT_OUTPUT
+     */
+    InputStream get(URI url, Optional<String> token) throws IOException {
+        OutboundCall call = call(url, SILENCE_MAX);
+        try {
+            int status =
+                    call.send(
+                            "GET",
+                            url,
+                            token.map(each -> Map.of("Authorization", "Bearer " + each))
+                                    .orElse(Map.of()),
+                            new byte[0]);
+            if (status == 200) {
+                return call.body();
+            }
+            boolean isProblem =
+                    call.header("Content-Type").orElse("").startsWith("application/problem+json");
+            throw refusal(status, isProblem ? json(call.body()).get("code").text(40) : "");
+        } catch (IOException | RuntimeException e) {
+            call.close();
+            throw e;
+        }
+    }
 
-/** Only the code is passed on, because another host's text could be anything. */
-private static HedgerowException refusal(int status, String code) {
-String answer = "it answers %d %s".formatted(status, code.replaceAll("[^a-z_]", "")).strip();
-return switch (code) {
-case "commit_not_found" -> HedgerowException.of(Failure.COMMIT_NOT_FOUND);
-case "history_gone" -> HedgerowException.of(Failure.HISTORY_GONE);
-case "unauthenticated", "forbidden" -> HedgerowException.of(Failure.FORBIDDEN, "Cannot read the origin: %s. Put a token that can read the graph into HEDGEROW_SOURCE_PASSWORD, or sign in there".formatted(answer));
-default -> Untrusted.damaged(status / 100 == 3 ? "it redirects, which is not followed" : answer);
-};
-}
+    /** A call whose response must begin within a time. */
+    OutboundCall call(URI url, Duration patience) throws IOException {
+        AllowedHosts allowed = core.egress().databases().hosts();
+        deadline = clock.deadline(patience);
+        return new OutboundCall(isOfOperator ? allowed.only(url) : allowed, new Patience());
+    }
 
-static HedgerowException unreachable(IOException e) { return Untrusted.damaged(Objects.requireNonNullElse(e.getMessage(), "its data ends too early")); }
+    /** Only the code is passed on, because another host's text could be anything. */
+    private static HedgerowException refusal(int status, String code) {
+        String answer =
+                "it answers %d %s".formatted(status, code.replaceAll("[^a-z_]", "")).strip();
+        return switch (code) {
+            case "commit_not_found" -> HedgerowException.of(Failure.COMMIT_NOT_FOUND);
+            case "history_gone" -> HedgerowException.of(Failure.HISTORY_GONE);
+            case "unauthenticated", "forbidden" ->
+                    HedgerowException.of(
+                            Failure.FORBIDDEN,
+                            "Cannot read the origin: %s. Put a token that can read the graph into HEDGEROW_SOURCE_PASSWORD, or sign in there"
+                                    .formatted(answer));
+            default ->
+                    Untrusted.damaged(
+                            status / 100 == 3 ? "it redirects, which is not followed" : answer);
+        };
+    }
 
-/** Reserves the memory for parsing so much JSON. Only the largest text counts, because one is held at a time. */
-void reserve(long jsonBytes) {
-if (jsonBytes > PAGE_BYTES_MAX) { throw Untrusted.damaged("a page must have at most %d MiB".formatted(PAGE_BYTES_MAX >> 20)); }
-long more = Math.max(0, JSON_FACTOR * jsonBytes - reserved);
-account.reserve(more);
-reserved += more;
-account.checkpoint();
-}
+    static HedgerowException unreachable(IOException e) {
+        return Untrusted.damaged(
+                Objects.requireNonNullElse(e.getMessage(), "its data ends too early"));
+    }
 
-byte[] read(InputStream in) throws IOException {
-var out = new ByteArrayOutputStream();
-copy(in, out, this::reserve);
-return out.toByteArray();
-}
+    /**
+     * Reserves the memory for parsing so much JSON. Only the largest text counts, because one is
+     * held at a time.
+     */
+    void reserve(long jsonBytes) {
+        if (jsonBytes > PAGE_BYTES_MAX) {
+            throw Untrusted.damaged(
+                    "a page must have at most %d MiB".formatted(PAGE_BYTES_MAX >> 20));
+        }
+        long more = Math.max(0, JSON_FACTOR * jsonBytes - reserved);
+        account.reserve(more);
+        reserved += more;
+        account.checkpoint();
+    }
 
-Untrusted json(InputStream in) throws IOException { return Untrusted.parse(read(in)); }
+    byte[] read(InputStream in) throws IOException {
+        var out = new ByteArrayOutputStream();
+        copy(in, out, this::reserve);
+        return out.toByteArray();
+    }
 
-/** Copies a stream to a temporary file, whose name the origin does not choose. */
-Path save(InputStream in, long bytesMax) throws IOException {
-Path file = Files.createDirectories(folder).resolve(Integer.toString(files++));
-try (OutputStream out = claim.bind(() -> create(file))) {
-copy(in, out, size -> {
-if (size > bytesMax) { throw Untrusted.damaged("a file is larger than its manifest says"); }
-if (size % (16L * STEP_BYTES) == 0) { progress.report(bytes, 0, "bytes", "downloaded"); }
-});
-}
-return file;
-}
+    Untrusted json(InputStream in) throws IOException {
+        return Untrusted.parse(read(in));
+    }
 
-private static OutputStream create(Path file) {
-try { return DiskClaim.create(file); } catch (IOException e) { throw HedgerowException.ofFile(e, "Cannot save a file of the origin"); }
-}
+    /** Copies a stream to a temporary file, whose name the origin does not choose. */
+    Path save(InputStream in, long bytesMax) throws IOException {
+        Path file = Files.createDirectories(folder).resolve(Integer.toString(files++));
+        try (OutputStream out = claim.bind(() -> create(file))) {
+            copy(
+                    in,
+                    out,
+                    size -> {
+                        if (size > bytesMax) {
+                            throw Untrusted.damaged("a file is larger than its manifest says");
+                        }
+                        if (size % (16L * STEP_BYTES) == 0) {
+                            progress.report(bytes, 0, "bytes", "downloaded");
+                        }
+                    });
+        }
+        return file;
+    }
 
-private void copy(InputStream in, OutputStream out, LongConsumer check) throws IOException {
-long size = 0;
-byte[] step;
-do {
-deadline = clock.deadline(SILENCE_MAX);
-step = in.readNBytes(STEP_BYTES);
-size += step.length;
-bytes += step.length;
-check.accept(size);
-out.write(step);
-} while (step.length == STEP_BYTES);
-}
+    private static OutputStream create(Path file) {
+        try {
+            return DiskClaim.create(file);
+        } catch (IOException e) {
+            throw HedgerowException.ofFile(e, "Cannot save a file of the origin");
+        }
+    }
 
-@Override
-public void close() {
-account.release(reserved);
-try (claim) { if (files > 0) { DurableFiles.discard(folder); } }
-}
+    private void copy(InputStream in, OutputStream out, LongConsumer check) throws IOException {
+        long size = 0;
+        byte[] step;
+        do {
+            deadline = clock.deadline(SILENCE_MAX);
+            step = in.readNBytes(STEP_BYTES);
+            size += step.length;
+            bytes += step.length;
+            check.accept(size);
+            out.write(step);
+        } while (step.length == STEP_BYTES);
+    }
+
+    @Override
+    public void close() {
+        account.release(reserved);
+        try (claim) {
+            if (files > 0) {
+                DurableFiles.discard(folder);
+            }
+        }
+    }
 }

@@ -1,55 +1,56 @@
 package dev.hedgerow.sources.clone;
 
-import java.util.Optional;
-import java.util.List;
-import dev.hedgerow.kernel.CommitTimestamp;
-import dev.hedgerow.graph.Counts;
-import dev.hedgerow.graph.ClonedGraphs;
-import java.io.OutputStream;
-import java.io.InputStream;
-import java.net.URI;
-import dev.hedgerow.core.route.Progress;
-import dev.hedgerow.files.Row;
-import dev.hedgerow.schema.Schema;
-import dev.hedgerow.graph.Branch;
-import dev.hedgerow.graph.Graph;
 import dev.hedgerow.exports.ExportReader;
-import dev.hedgerow.exports.Manifest;
+import dev.hedgerow.kernel.CommitTimestamp;
+import java.util.List;
+import java.util.Optional;
 
 /** An origin as one pull sees it. One thread uses it. */
 interface Remote extends AutoCloseable {
-/**
- * What the origin has now.
- *
- * @param head the commit that its readers see
- * @param isRelease whether readers must not see the commits before the head on their own
- * @param seed of an open graph's derived ids, if the caller may know it
- */
-record State(String name, String graphId, long epoch, CommitTimestamp head, boolean isRelease, Optional<String> seed, String publication, long sequence) {}
+    /**
+     * What the origin has now.
+     *
+     * @param head the commit that its readers see
+     * @param isRelease whether readers must not see the commits before the head on their own
+     * @param seed of an open graph's derived ids, if the caller may know it
+     */
+    record State(
+            String name,
+            String graphId,
+            long epoch,
+            CommitTimestamp head,
+            boolean isRelease,
+            Optional<String> seed,
+            String publication,
+            long sequence) {}
 
-/** How a clone gets from its checkpoint to the head. */
-enum Way { LOG, SNAPSHOT,
-/** The origin lacks the commit of the checkpoint. */
-DIVERGED }
+    /** How a clone gets from its checkpoint to the head. */
+    enum Way {
+        LOG,
+        SNAPSHOT,
+        /** The origin lacks the commit of the checkpoint. */
+        DIVERGED
+    }
 
-State state();
+    State state();
 
-/** Positions the log after a checkpoint. */
-Way seek(Clone.Checkpoint from);
+    /** Positions the log after a checkpoint. */
+    Way seek(Clone.Checkpoint from);
 
-/**
- * The next page of the log; empty at its end.
- *
- * @throws HedgerowException HISTORY_GONE if only a snapshot can go on
- */
-List<Delta> nextPage();
+    /**
+     * The next page of the log; empty at its end.
+     *
+     * @throws HedgerowException HISTORY_GONE if only a snapshot can go on
+     */
+    List<Delta> nextPage();
 
-/**
- * Downloads a snapshot, and positions the log after it.
- *
- * @param depth how many commits before the head it should be, if the origin has a choice
- */
-ExportReader snapshot(int depth);
+    /**
+     * Downloads a snapshot, and positions the log after it.
+     *
+     * @param depth how many commits before the head it should be, if the origin has a choice
+     */
+    ExportReader snapshot(int depth);
 
-@Override default void close() {}
+    @Override
+    default void close() {}
 }

@@ -1,47 +1,77 @@
 package dev.hedgerow.sources.clone;
 
-import java.util.List;
-import java.util.Optional;
-import dev.hedgerow.kernel.HedgerowException;
-import dev.hedgerow.kernel.Failure;
-import java.nio.charset.StandardCharsets;
-import java.util.Map;
-import org.jspecify.annotations.Nullable;
-import dev.hedgerow.kernel.CommitTimestamp;
 import dev.hedgerow.files.JsonTree;
+import dev.hedgerow.kernel.CommitTimestamp;
+import dev.hedgerow.kernel.Failure;
+import dev.hedgerow.kernel.HedgerowException;
+import java.nio.charset.StandardCharsets;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
 
-/** A JSON value from an origin. Its numbers are exact, and any other shape than the expected one is a failure. */
+/**
+ * A JSON value from an origin. Its numbers are exact, and any other shape than the expected one is
+ * a failure.
+ */
 record Untrusted(@Nullable Object value) {
-static Untrusted parse(byte[] json) {
-return new Untrusted(JsonTree.parse(new String(json, StandardCharsets.UTF_8)).orElseThrow(() -> damaged("its answer is not JSON")).root());
-}
+    static Untrusted parse(byte[] json) {
+        return new Untrusted(
+                JsonTree.parse(new String(json, StandardCharsets.UTF_8))
+                        .orElseThrow(() -> damaged("its answer is not JSON"))
+                        .root());
+    }
 
-static HedgerowException damaged(String problem) {
-return HedgerowException.of(Failure.INPUT_OUTPUT, "Cannot read the origin: %s. Check its address, and try again".formatted(problem));
-}
+    static HedgerowException damaged(String problem) {
+        return HedgerowException.of(
+                Failure.INPUT_OUTPUT,
+                "Cannot read the origin: %s. Check its address, and try again".formatted(problem));
+    }
 
-<T> T as(Class<T> type) {
-if (!type.isInstance(value)) { throw damaged("its answer is not that of a Hedgerow server or publication"); }
-return type.cast(value);
-}
+    <T> T as(Class<T> type) {
+        if (!type.isInstance(value)) {
+            throw damaged("its answer is not that of a Hedgerow server or publication");
+        }
+        return type.cast(value);
+    }
 
-@SuppressWarnings("unchecked") // the names of JSON are strings
-Map<String, @Nullable Object> members() { return as(Map.class); }
+    @SuppressWarnings("unchecked") // the names of JSON are strings
+    Map<String, @Nullable Object> members() {
+        return as(Map.class);
+    }
 
-Untrusted get(String name) { return new Untrusted(members().get(name)); }
+    Untrusted get(String name) {
+        return new Untrusted(members().get(name));
+    }
 
-Optional<Untrusted> find(String name) { return Optional.of(get(name)).filter(each -> each.value() != null); }
+    Optional<Untrusted> find(String name) {
+        return Optional.of(get(name)).filter(each -> each.value() != null);
+    }
 
-List<Untrusted> items() {
-List<?> items = as(List.class);
-return items.stream().map(Untrusted::new).toList();
-}
+    List<Untrusted> items() {
+        List<?> items = as(List.class);
+        return items.stream().map(Untrusted::new).toList();
+    }
 
-String text(int lengthMax) {
-String text = as(String.class);
-if (text.length() > lengthMax) { throw damaged("a text must have at most %,d characters, got %,d".formatted(lengthMax, text.length())); }
-return text;
-}
+    String text(int lengthMax) {
+        String text = as(String.class);
+        if (text.length() > lengthMax) {
+            throw damaged(
+                    "a text must have at most %,d characters, got %,d"
+                            .formatted(lengthMax, text.length()));
+        }
+        return text;
+    }
 
-CommitTimestamp commit() { return CommitTimestamp.parse(as(String.class)).orElseThrow(() -> damaged("it has an invalid commit id")); }
+    CommitTimestamp commit() {
+        return CommitTimestamp.parse(as(String.class))
+                .orElseThrow(() -> damaged("it has an invalid commit id"));
+    }
+
+    /** An id or a state, which is safe in a URL and on a terminal. */
+    String word() {
+        return Optional.of(text(100))
+                .filter(each -> each.matches("[\\w-]+"))
+                .orElseThrow(() -> damaged("it has an invalid id"));
+    }
 }

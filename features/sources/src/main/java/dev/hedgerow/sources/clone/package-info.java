@@ -1,14 +1,19 @@
 /**
- * Graphs whose source is another graph, their <em>origin</em> (decision 0165). The snapshot is an export, and the log is the change feed, from a server or a publication.
+ * Graphs whose source is another graph, their <em>origin</em> (decision 0165). The snapshot is an
+ * export, and the log is the change feed, from a server or a publication.
  *
  * <ol>
- * <li>Only a pull changes main. Each of its commits moves the checkpoint by compare-and-set, so a commit of the origin is applied once.
- * <li>Readers see only states that the origin has had. Whatever takes several writes is staged on a temporary branch, and merged.
- * <li>Whatever the feed cannot express, a snapshot repairs.
- * <li>The origin is not trusted. Downloads are bounded and verified, and rows pass all constraints.
+ *   <li>Only a pull changes main. Each of its commits moves the checkpoint by compare-and-set, so a
+ *       commit of the origin is applied once.
+ *   <li>Readers see only states that the origin has had. Whatever takes several writes is staged on
+ *       a temporary branch, and merged.
+ *   <li>Whatever the feed cannot express, a snapshot repairs.
+ *   <li>The origin is not trusted. Downloads are bounded and verified, and rows pass all
+ *       constraints.
  * </ol>
  *
- * <p>{@code Clones} has the routes, {@code Pull} the protocol, and {@code Clone} the stored row.
+ * <p>{@code Clones} has the routes, {@code Pull} and {@code Push} the protocols, and {@code Clone}
+ * the stored row.
  */
 @NullMarked
 package dev.hedgerow.sources.clone;

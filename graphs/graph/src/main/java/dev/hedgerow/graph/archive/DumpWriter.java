@@ -48,8 +48,10 @@ public final class DumpWriter {
             // the source stays behind, so the copy belongs to its writers
             Key ownership = new BranchKeys(context.id(), BranchRecord.MAIN).ownership();
             KeyRange ofOrigin = KeyRange.below(ownership);
-for (Store.Version version : versions(context, now)) {
-                if (version.keepsNothing() || version.key().equals(ownership) || ofOrigin.contains(version.key())) {
+            for (Store.Version version : versions(context, now)) {
+                if (version.keepsNothing()
+                        || version.key().equals(ownership)
+                        || ofOrigin.contains(version.key())) {
                     continue;
                 }
                 out.add(

@@ -331,10 +331,14 @@ public final class StagedDump extends StagedGraph {
     public Optional<CommitTimestamp> publish(Transaction tx, String actor, Branch.Rules rules) {
         if (!isUnlisted) {
             publishRows(tx);
-        } else { unmark(tx); }
+        } else {
+            unmark(tx);
+        }
         // a revert can have changed the schema of main
         BranchRecord current = isUnlisted ? BranchRecord.read(tx, id(), Branch.MAIN) : main;
-        if (current != null) { protect(tx, current, rules); }
+        if (current != null) {
+            protect(tx, current, rules);
+        }
         return Optional.ofNullable(created);
     }
 }

@@ -1,13 +1,13 @@
 package dev.hedgerow.graph.archive;
 
-import dev.hedgerow.graph.storage.GraphKeys;
-import dev.hedgerow.kernel.HedgerowException;
-import dev.hedgerow.kernel.Failure;
-import dev.hedgerow.graph.storage.BranchRecord;
 import dev.hedgerow.graph.Branch;
+import dev.hedgerow.graph.storage.BranchRecord;
 import dev.hedgerow.graph.storage.GraphContext;
+import dev.hedgerow.graph.storage.GraphKeys;
 import dev.hedgerow.kernel.CommitTimestamp;
+import dev.hedgerow.kernel.Failure;
 import dev.hedgerow.kernel.GraphId;
+import dev.hedgerow.kernel.HedgerowException;
 import dev.hedgerow.store.BulkLoad;
 import dev.hedgerow.store.KeyRange;
 import dev.hedgerow.store.Transaction;
@@ -38,17 +38,26 @@ public abstract class StagedGraph implements AutoCloseable {
     }
 
     /** Removes the mark of an unlisted graph, unless the cleanup has come first. */
-final void unmark(Transaction tx) {
-if (tx.get(GraphKeys.unlisted(id())).isEmpty()) { throw HedgerowException.of(Failure.UNAVAILABLE, "The new graph %s was given up, because its operation had lost its lease: try again".formatted(id())); }
-tx.delete(GraphKeys.unlisted(id()));
-}
+    final void unmark(Transaction tx) {
+        if (tx.get(GraphKeys.unlisted(id())).isEmpty()) {
+            throw HedgerowException.of(
+                    Failure.UNAVAILABLE,
+                    "The new graph %s was given up, because its operation had lost its lease: try again"
+                            .formatted(id()));
+        }
+        tx.delete(GraphKeys.unlisted(id()));
+    }
 
-/** Gives main at least the protection of new graphs. */
-final void protect(Transaction tx, BranchRecord main, Branch.Rules rules) {
-if (rules.isProtected()) { tx.put(GraphKeys.branch(id(), Branch.MAIN), main.withRules(main.rules().atLeast(rules)).value(false)); }
-}
+    /** Gives main at least the protection of new graphs. */
+    final void protect(Transaction tx, BranchRecord main, Branch.Rules rules) {
+        if (rules.isProtected()) {
+            tx.put(
+                    GraphKeys.branch(id(), Branch.MAIN),
+                    main.withRules(main.rules().atLeast(rules)).value(false));
+        }
+    }
 
-public final GraphId id() {
+    public final GraphId id() {
         return context.id();
     }
 

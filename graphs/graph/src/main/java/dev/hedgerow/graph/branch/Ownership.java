@@ -36,12 +36,12 @@ import org.jspecify.annotations.Nullable;
  */
 public final class Ownership {
     /** Stands for all types and the schema, in a clone. No type has an empty name. */
-public static final String ALL = "";
+    public static final String ALL = "";
 
-private static final String CLONE = "only a pull changes the branch main of a clone";
-private static final String CLONE_ADVICE = "create a branch, or change the origin";
+    private static final String CLONE = "only a pull changes the branch main of a clone";
+    private static final String CLONE_ADVICE = "create a branch, or change the origin";
 
-private static final Ownership NONE = new Ownership(Map.of());
+    private static final Ownership NONE = new Ownership(Map.of());
     private static final ScopedValue<Consumer<Transaction>> OWNER = ScopedValue.newInstance();
     private static final String ADVICE =
             "change it in the source, or end that with 'hedgerow source remove'";
@@ -111,8 +111,10 @@ private static final Ownership NONE = new Ownership(Map.of());
             String place,
             @Nullable Map<Integer, Object> before,
             @Nullable Map<Integer, Object> after) {
-        if (types.containsKey(ALL) && !Objects.equals(before, after)) { return Optional.of(new Violation(place, CLONE, CLONE_ADVICE)); }
-List<String> properties = types.get(type.name());
+        if (types.containsKey(ALL) && !Objects.equals(before, after)) {
+            return Optional.of(new Violation(place, CLONE, CLONE_ADVICE));
+        }
+        List<String> properties = types.get(type.name());
         if (properties == null || Objects.equals(before, after)) {
             return Optional.empty();
         }
@@ -136,7 +138,12 @@ List<String> properties = types.get(type.name());
      *
      * @throws HedgerowException SCHEMA_INVALID
      */
-    public void check(Schema before, Schema after) { if (types.containsKey(ALL) && before.version() != after.version()) { throw HedgerowException.of(Failure.SCHEMA_INVALID, "Cannot change the schema: %s; %s".formatted(CLONE, CLONE_ADVICE)); }
+    public void check(Schema before, Schema after) {
+        if (types.containsKey(ALL) && before.version() != after.version()) {
+            throw HedgerowException.of(
+                    Failure.SCHEMA_INVALID,
+                    "Cannot change the schema: %s; %s".formatted(CLONE, CLONE_ADVICE));
+        }
         types.forEach((name, properties) -> {
             if (!numbers(before, name, properties).equals(numbers(after, name, properties))) {
                 throw HedgerowException.of(

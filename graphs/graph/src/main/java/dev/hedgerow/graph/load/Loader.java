@@ -370,7 +370,13 @@ public final class Loader {
             this.rowMapper = rowMapper;
             this.isLarge = isLarge;
             identities = new RowIdentities(graphContext, request.branch(), rowMapper);
-            actorIds = new ActorIds(graphContext, request.branch(), rowMapper, request.actor());
+            actorIds =
+                    new ActorIds(
+                            graphContext,
+                            request.branch(),
+                            rowMapper,
+                            request.actor(),
+                            request.mapsIds());
             validator =
                     new RowValidator(rowMapper, ids, Optional.of(request.mode()), VIOLATIONS_MAX);
             sorter =
@@ -506,7 +512,7 @@ public final class Loader {
             for (RowBatch batch : pendingBatches) {
                 sortIfLarge();
                 BatchEncoder encoder =
-                        isLarge && !(request.mapsIds() && actorIds.appliesTo(batch))
+                        isLarge && !actorIds.appliesTo(batch)
                                 ? BatchEncoder.of(batch, rowMapper, request.mode(), ids)
                                         .orElse(null)
                                 : null;
@@ -522,7 +528,7 @@ public final class Loader {
         }
 
         private void add(Row row) {
-            validator.add(identities.identified(request.mapsIds() ? actorIds.mapped(row) : row));
+            validator.add(identities.identified(actorIds.mapped(row)));
             if (!isLarge && rowsForRetry.size() < RETRY_ROWS_MAX) {
                 rowsForRetry.add(row);
             }

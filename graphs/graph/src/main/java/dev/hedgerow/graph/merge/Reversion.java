@@ -139,7 +139,8 @@ public final class Reversion {
                         new Commit.Provenance(
                                 Optional.empty(),
                                 request.part().map(_ -> earlier.commit()),
-                                Map.of(), Optional.empty()));
+                                Map.of(),
+                                Optional.empty()));
     }
 
     private static WriteOutcome outcome(MergeOutcome outcome) {

@@ -32,11 +32,11 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Encodes the log entries of commits. The value is {@code (actor, message, merge parent or null,
- * schema version, counts, changes, settled, authors)}, followed by {@code (review, restored commit, origin's commit,
- * (conflict, resolver)…)} if the commit has a {@link Provenance}. The changes are bytes, which need
- * not be decoded to list commits; or null, if they are in separate chunks; or the timestamp at
- * which the bulk load began that contains them. All forms are {@code (node or edge, kind, type,
- * key, key, …)…}.
+ * schema version, counts, changes, settled, authors)}, followed by {@code (review, restored commit,
+ * origin's commit, (conflict, resolver)…)} if the commit has a {@link Provenance}. The changes are
+ * bytes, which need not be decoded to list commits; or null, if they are in separate chunks; or the
+ * timestamp at which the bulk load began that contains them. All forms are {@code (node or edge,
+ * kind, type, key, key, …)…}.
  */
 public final class CommitCodec {
     /**
@@ -148,7 +148,11 @@ public final class CommitCodec {
     private static void write(
             Transaction tx, BranchKeys space, Head head, Counts counts, @Nullable Object changes) {
         CommitCondition.require(tx, space::isOf);
-        Ownership.joinCommit(tx, space.branch()); Provenance provenance = Replay.current().map(each -> Provenance.ofOrigin(each.commit())).orElse(head.provenance());
+        Ownership.joinCommit(tx, space.branch());
+        Provenance provenance =
+                Replay.current()
+                        .map(each -> Provenance.ofOrigin(each.commit()))
+                        .orElse(head.provenance());
         Tuple entry =
                 Tuple.of(
                         head.actor(),
@@ -188,7 +192,8 @@ public final class CommitCodec {
         if (!provenance.equals(Provenance.NONE)) {
             var parts = new ArrayList<@Nullable Object>();
             parts.add(provenance.review().orElse(null));
-            parts.add(provenance.restored().orElse(null)); parts.add(provenance.origin().orElse(null));
+            parts.add(provenance.restored().orElse(null));
+            parts.add(provenance.origin().orElse(null));
             provenance
                     .resolvers()
                     .forEach((conflict, actor) -> parts.add(Tuple.of(conflict, actor)));
@@ -205,7 +210,8 @@ public final class CommitCodec {
         return new Provenance(
                 parts.isNull(0) ? Optional.empty() : Optional.of(parts.string(0)),
                 parts.isNull(1) ? Optional.empty() : Optional.of(parts.stamp(1)),
-                resolvers, parts.isNull(2) ? Optional.empty() : Optional.of(parts.stamp(2)));
+                resolvers,
+                parts.isNull(2) ? Optional.empty() : Optional.of(parts.stamp(2)));
     }
 
     /** The actor of a commit, and those of the commits that it merges. */

@@ -60,9 +60,20 @@ public record GraphContext(
     }
 
     /** The same without listeners, which could not open an unlisted graph. */
-public GraphContext quiet() { return new GraphContext(id, store, environment, schemas, ancestry, summaries, loads, (_, _) -> {}, (_, _, _) -> {}); }
+    public GraphContext quiet() {
+        return new GraphContext(
+                id,
+                store,
+                environment,
+                schemas,
+                ancestry,
+                summaries,
+                loads,
+                (_, _) -> {},
+                (_, _, _) -> {});
+    }
 
-public TransactionOptions options(Optional<IdempotencyKey> key) {
+    public TransactionOptions options(Optional<IdempotencyKey> key) {
         return key.map(k ->
                         TransactionOptions.DEFAULT.withToken(
                                 new TransactionOptions.Token(

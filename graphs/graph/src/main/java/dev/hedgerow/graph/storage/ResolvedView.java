@@ -155,16 +155,24 @@ public record ResolvedView(BranchRecord branch, CommitTimestamp at) {
             case ViewAddress.Abbreviated id -> exact(now, context, expanded(now, graph, id));
             case ViewAddress.Head head ->
                     new ResolvedView(BranchRecord.readable(now, graph, head.branch()), now.stamp());
-            case ViewAddress.AtCommit atCommit ->
-                    ofCommit(now, graph, atCommit.commit());
+            case ViewAddress.AtCommit atCommit -> ofCommit(now, graph, atCommit.commit());
             case ViewAddress.AtTime at -> {
                 BranchRecord branch = BranchRecord.readable(now, graph, at.branch());
                 CommitTimestamp stamp = stamp(now, at.time(), context.environment().clock());
-                Optional<OriginIndex> pulled = OriginIndex.of(now, graph).filter(_ -> at.branch().equals(Branch.MAIN));
-if (pulled.isPresent()) {
-yield new ResolvedView(branch, pulled.get().floor(CommitTimestamp.endOf(at.time())).orElseThrow(() -> HedgerowException.of(Failure.COMMIT_NOT_FOUND, "The clone has no commit up to %s: choose a later time, or ask the origin".formatted(at.time()))));
-}
-checkExists(now, graph, stamp);
+                Optional<OriginIndex> pulled =
+                        OriginIndex.of(now, graph).filter(_ -> at.branch().equals(Branch.MAIN));
+                if (pulled.isPresent()) {
+                    yield new ResolvedView(
+                            branch,
+                            pulled.get()
+                                    .floor(CommitTimestamp.endOf(at.time()))
+                                    .orElseThrow(() ->
+                                            HedgerowException.of(
+                                                    Failure.COMMIT_NOT_FOUND,
+                                                    "The clone has no commit up to %s: choose a later time, or ask the origin"
+                                                            .formatted(at.time()))));
+                }
+                checkExists(now, graph, stamp);
                 yield new ResolvedView(branch, stamp);
             }
             case ViewAddress.AtTimestamp at ->
@@ -175,15 +183,22 @@ checkExists(now, graph, stamp);
     }
 
     /** A local id comes first, because the server itself addresses states by those. */
-private static ResolvedView ofCommit(Reader now, GraphId graph, CommitTimestamp commit) {
-try { return new ResolvedView(branchOf(now, graph, commit), commit); } catch (HedgerowException e) {
-if (e.failure() != Failure.COMMIT_NOT_FOUND) { throw e; }
-CommitTimestamp at = OriginIndex.of(now, graph).flatMap(index -> index.exactly(commit)).orElseThrow(() -> e);
-return new ResolvedView(BranchRecord.read(now, graph, Branch.MAIN), at);
-}
-}
+    private static ResolvedView ofCommit(Reader now, GraphId graph, CommitTimestamp commit) {
+        try {
+            return new ResolvedView(branchOf(now, graph, commit), commit);
+        } catch (HedgerowException e) {
+            if (e.failure() != Failure.COMMIT_NOT_FOUND) {
+                throw e;
+            }
+            CommitTimestamp at =
+                    OriginIndex.of(now, graph)
+                            .flatMap(index -> index.exactly(commit))
+                            .orElseThrow(() -> e);
+            return new ResolvedView(BranchRecord.read(now, graph, Branch.MAIN), at);
+        }
+    }
 
-private static CommitTimestamp stamp(Reader now, Instant time, Clock clock) {
+    private static CommitTimestamp stamp(Reader now, Instant time, Clock clock) {
         Instant present = clock.instant();
         boolean endsADay = time.plusMillis(1).truncatedTo(ChronoUnit.DAYS).isAfter(time);
         if (time.isAfter(present.plus(endsADay ? DAY : MINUTE))) {

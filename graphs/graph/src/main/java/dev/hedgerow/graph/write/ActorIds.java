@@ -1,8 +1,11 @@
 package dev.hedgerow.graph.write;
 
+import dev.hedgerow.files.JsonTree;
 import dev.hedgerow.files.Row;
 import dev.hedgerow.files.RowBatch;
+import dev.hedgerow.files.RowOperation;
 import dev.hedgerow.graph.Branch;
+import dev.hedgerow.graph.LoadRequest.IdMap;
 import dev.hedgerow.graph.ViewAddress;
 import dev.hedgerow.graph.storage.BranchSnapshot;
 import dev.hedgerow.graph.storage.EntityKeyCodec;
@@ -10,15 +13,25 @@ import dev.hedgerow.graph.storage.GraphContext;
 import dev.hedgerow.graph.storage.IdempotencyRecord;
 import dev.hedgerow.graph.storage.Ref;
 import dev.hedgerow.graph.storage.RowMapper;
+import dev.hedgerow.kernel.Failure;
+import dev.hedgerow.kernel.HedgerowException;
+import dev.hedgerow.kernel.ResourceAccount;
+import dev.hedgerow.schema.EdgeType;
+import dev.hedgerow.schema.EntityType;
 import dev.hedgerow.schema.NodeType;
 import dev.hedgerow.schema.OpenRow;
 import dev.hedgerow.schema.RowCheck;
 import dev.hedgerow.store.Tuple;
 import java.nio.ByteBuffer;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
 import java.util.UUID;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -29,25 +42,40 @@ import org.jspecify.annotations.Nullable;
  * id, in nodes and at the ends of edges. The mapping has no state, so rows can come in any order,
  * and a repeated load finds its nodes. All lookups use one snapshot of each, which the first one
  * opens. Invalid ids are left to {@link RowValidator}. Not thread-safe.
+ *
+ * <p>The rows of a clone also name their new relationships, whose hashes cover the type and the
+ * ends (decision 0166). An insert keeps a derived id that {@code MERGE} could give it. Such a node
+ * must come before its relationships.
  */
 public final class ActorIds implements AutoCloseable {
     private static final String ID = "id";
+
+    /** More nodes than a push can have. */
+    private static final int DERIVED_MAX = 500_000;
+
+    private static final int ID_BYTES = 80;
 
     private final GraphContext context;
     private final String branch;
     private final RowMapper rows;
     private final String actor;
+    private final IdMap map;
+    private final Set<Tuple> derived = new HashSet<>();
     private final Map<String, BranchSnapshot> heads = new LinkedHashMap<>();
 
-    public ActorIds(GraphContext context, String branch, RowMapper rows, String actor) {
+    public ActorIds(GraphContext context, String branch, RowMapper rows, String actor, IdMap map) {
+        this.map = map;
         this.context = context;
         this.branch = branch;
         this.rows = rows;
         this.actor = actor;
     }
 
-    /** Whether the rows of a batch can contain generated node ids. */
+    /** Whether the rows of a batch can contain ids to replace. */
     public boolean appliesTo(RowBatch batch) {
+        if (map.ofClone() || !map.ofNodes()) {
+            return map.ofClone();
+        }
         return batch.isOfEdges()
                 ? rows.schema()
                         .edge(batch.type())
@@ -60,8 +88,11 @@ public final class ActorIds implements AutoCloseable {
         return type.hasGeneratedId() || OpenRow.isOpen(type);
     }
 
-    /** Returns the row with its unknown node ids replaced. */
+    /** Returns the row with its unknown ids replaced. */
     public Row mapped(Row row) {
+        if (!map.ofNodes() && !map.ofClone()) {
+            return row;
+        }
         return switch (row) {
             case Row.NodeRow node ->
                     rows.schema()
@@ -72,22 +103,95 @@ public final class ActorIds implements AutoCloseable {
             case Row.EdgeRow edge ->
                     rows.schema()
                             .edge(edge.type())
-                            .map(type ->
-                                    new Row.EdgeRow(
-                                            edge.place(),
-                                            edge.op(),
-                                            edge.type(),
-                                            edge.id(),
-                                            mappedEnd(type.from(), edge.from()),
-                                            mappedEnd(type.to(), edge.to()),
-                                            edge.ifVersion(),
-                                            edge.values()))
+                            .map(type -> mappedEdge(type, edge))
                             .orElse(edge);
             case Row.BadRow _ -> row;
         };
     }
 
+    private Row.EdgeRow mappedEdge(EdgeType type, Row.EdgeRow edge) {
+        List<Object> from = mappedEnd(type.from(), edge.from());
+        List<Object> to = mappedEnd(type.to(), edge.to());
+        Optional<String> id = edge.id();
+        var values = new LinkedHashMap<String, @Nullable Object>(edge.values());
+        boolean isOpen = OpenRow.isOpen(type);
+        if (map.ofClone() && (isOpen || (type.isMulti() && type.key().isEmpty()))) {
+            id = id.map(own -> mappedEdgeId(type, edge, from, to, own));
+            if (isOpen || type.property(ID).isEmpty()) {
+                values.computeIfPresent(
+                        ID, (_, own) -> mappedEdgeId(type, edge, from, to, String.valueOf(own)));
+            }
+        }
+        return new Row.EdgeRow(
+                edge.place(), edge.op(), edge.type(), id, from, to, edge.ifVersion(), values);
+    }
+
+    /** An invalid key gets the empty id, which no row can have. */
+    private String mappedEdgeId(
+            EdgeType type, Row.EdgeRow edge, List<Object> from, List<Object> to, String id) {
+        Optional<Tuple> own =
+                OpenRow.isOpen(type)
+                        ? Optional.ofNullable(edge.values().get("type"))
+                                .flatMap(name -> key(type, List.of(name, id)))
+                        : Optional.of(id).filter(JsonTree::isWellFormed).map(Tuple::of);
+        List<Tuple> ends =
+                Stream.of(key(type.from(), from), key(type.to(), to))
+                        .flatMap(Optional::stream)
+                        .toList();
+        if (own.isEmpty() || ends.size() < 2) {
+            return "";
+        }
+        var ref = new Ref.EdgeRef(type.number(), ends.getFirst(), ends.getLast(), own.get());
+        boolean stays =
+                has(branch, ref)
+                        || has(Branch.MAIN, ref)
+                        || derivedId(type, edge.op(), edge.values(), ends)
+                                .filter(each -> each.toString().equals(id))
+                                .isPresent();
+        return stays ? id : hashed(ref.tuple());
+    }
+
+    /** The id of an inserted row, if it is derived from the row's values and not retired. */
+    private Optional<UUID> derivedId(
+            EntityType type,
+            RowOperation op,
+            Map<String, @Nullable Object> values,
+            List<Tuple> ends) {
+        if (!map.ofClone()
+                || op != RowOperation.INSERT
+                || !OpenRow.isOpen(type)
+                || !(rows.of(type).check().check(values, "", RowCheck.Mode.WHOLE)
+                        instanceof RowCheck.Row(Map<Integer, @Nullable Object> typed))) {
+            return Optional.empty();
+        }
+        OpenRow row = OpenRow.of(TypedRow.over(Map.of(), typed));
+        List<UUID> nodes =
+                ends.stream().map(end -> (UUID) Objects.requireNonNull(end.get(0))).toList();
+        return Optional.of(row.id())
+                .filter(id ->
+                        !row.identity().isEmpty()
+                                && !new OpenRow.DerivedIds(rows.schema()).isLost(row, nodes)
+                                && !has(branch, rows.retired(id)));
+    }
+
+    private Optional<Tuple> key(EntityType type, List<Object> raw) {
+        return rows.of(type).check().key(raw, "") instanceof RowCheck.Key(List<Object> parsed)
+                ? Optional.of(EntityKeyCodec.encode(type.key(), parsed))
+                : Optional.empty();
+    }
+
     private Row.NodeRow mappedNode(NodeType type, Row.NodeRow node) {
+        derivedId(type, node.op(), node.values(), List.of())
+                .ifPresent(id -> {
+                    if (derived.size() == DERIVED_MAX) {
+                        throw HedgerowException.of(
+                                Failure.LIMIT_EXCEEDED,
+                                "A load from a clone can insert at most %,d nodes with derived ids: split it"
+                                        .formatted(DERIVED_MAX));
+                    }
+                    ResourceAccount.current().reserve(ID_BYTES);
+                    derived.add(Tuple.of(id));
+                });
         var values = new LinkedHashMap<String, @Nullable Object>(node.values());
         Object id = values.get(ID);
         if (id != null && OpenRow.isOpen(type)) {
@@ -110,18 +214,21 @@ public final class ActorIds implements AutoCloseable {
     }
 
     private Object mappedId(NodeType type, Object raw) {
-        if (!(rows.of(type).check().key(List.of(raw), "")
-                instanceof RowCheck.Key(List<Object> parsed))) {
+        Tuple key = key(type, List.of(raw)).orElse(null);
+        if (key == null) {
             return raw;
         }
-        Tuple key = EntityKeyCodec.encode(type.key(), parsed);
         var node = new Ref.NodeRef(type.number(), key);
-        if (has(branch, node) || has(Branch.MAIN, node)) {
-            return raw;
-        }
-        var hash =
-                ByteBuffer.wrap(
-                        IdempotencyRecord.newDigest().digest(Tuple.of(actor, key).encode()));
+        // Under a derived id, main can have another node than the clone.
+        boolean stays =
+                map.ofClone() && key.get(0) instanceof UUID id && OpenRow.DerivedIds.isDerived(id)
+                        ? derived.contains(key) || has(branch, node)
+                        : !map.ofNodes() || has(branch, node) || has(Branch.MAIN, node);
+        return stays ? raw : hashed(Tuple.of(actor, key));
+    }
+
+    private static String hashed(Tuple input) {
+        var hash = ByteBuffer.wrap(IdempotencyRecord.newDigest().digest(input.encode()));
         // Version 4, because version 8 marks the ids that are derived from an entity's values.
         return new UUID(
                         (hash.getLong() & ~0xF000L) | 0x4000L,
@@ -129,11 +236,12 @@ public final class ActorIds implements AutoCloseable {
                 .toString();
     }
 
-    private boolean has(String name, Ref.NodeRef node) {
+    private boolean has(String name, Ref ref) {
         return heads.computeIfAbsent(
                         name, _ -> BranchSnapshot.open(context, new ViewAddress.Head(name)))
                 .layers()
-                .has(node);
+                .get(space -> space.row(ref))
+                .isPresent();
     }
 
     @Override

@@ -1,5 +1,6 @@
 package dev.hedgerow.graph.write;
 
+import dev.hedgerow.graph.LoadRequest;
 import dev.hedgerow.graph.Statement;
 import dev.hedgerow.graph.ViewAddress;
 import dev.hedgerow.graph.WriteOutcome;
@@ -76,9 +77,15 @@ public final class Writer {
     private TypedRows typed(WriteRequest request) {
         RowMapper rows = rows(request.branch());
         var typing = new RowValidator(rows, ids(), Optional.empty(), WriteOutcome.VIOLATIONS_MAX);
-        try (var actorIds = new ActorIds(graphContext, request.branch(), rows, request.actor())) {
+        try (var actorIds =
+                new ActorIds(
+                        graphContext,
+                        request.branch(),
+                        rows,
+                        request.actor(),
+                        new LoadRequest.IdMap(request.mapsIds(), false))) {
             request.rows().stream()
-                    .map(row -> request.mapsIds() ? actorIds.mapped(row) : row)
+                    .map(actorIds::mapped)
                     .map(new RowIdentities(graphContext, request.branch(), rows)::identified)
                     .forEach(typing::add);
         }

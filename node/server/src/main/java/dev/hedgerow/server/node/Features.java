@@ -44,7 +44,9 @@ public record Features(
             Core core,
             Fleet fleet,
             String id,
-            NodeConfiguration configuration, boolean isManaged, Environment machine) {
+            NodeConfiguration configuration,
+            boolean isManaged,
+            Environment machine) {
         var automation = new Automations(core);
         Events events = automation.events();
         var reviews = new Reviews(core, events, Memories.interpreter());
@@ -62,7 +64,13 @@ public record Features(
                 releases,
                 new Memories(core, reviews.standing()),
                 new Uploads(core, reviews.reviews(), configuration.data().resolve("uploads")),
-                new Sources(core, reviews, releases.promotions(), events, configuration.workers(), isManaged),
+                new Sources(
+                        core,
+                        reviews,
+                        releases.promotions(),
+                        events,
+                        configuration.workers(),
+                        isManaged),
                 archives,
                 new GraphPlacement(
                         core,

@@ -175,7 +175,7 @@ public enum NodeOption {
             "source-hosts",
             "none",
             "HOST or HOST:PORT, with commas",
-            "The database servers that [sources](../how-to/data/sources.md) can read. A name with a private or loopback address needs that address in the list too."),
+            "The database servers that [sources](../how-to/data/sources.md) can read, and the origins of [clones](remotes.md). A name with a private or loopback address needs that address in the list too."),
     JDBC_DRIVERS(
             "jdbc-drivers",
             "none",
@@ -190,12 +190,12 @@ public enum NodeOption {
             "source-locations",
             "none",
             "directories and s3://BUCKET/PREFIX, with commas",
-            "Where sources can read files. No directory may contain `data`, or be inside of it."),
+            "Where sources and clones can read files. No directory may contain `data`, or be inside of it."),
     EXPORT_LOCATIONS(
             "export-locations",
             "none",
             "directories and s3://BUCKET/PREFIX, with commas",
-            "Where the server can write [exports](../how-to/data/exporting.md), for every token that administers a graph. No directory may contain `data`, or be inside of it."),
+            "Where the server can write [exports](../how-to/data/exporting.md) and publications, for every token that administers a graph. No directory may contain `data`, or be inside of it."),
     ARCHIVE_LOCATION(
             "archive-location",
             "none",

@@ -362,6 +362,7 @@ paths:
         - {name: mode, in: query, schema: {type: string, enum: [merge, replace, insert, sync], default: merge}}
         - {name: preview, in: query, schema: {type: boolean, default: false}}
         - {name: zone, in: query, description: "Of the times without an offset, such as `Europe/Berlin` or `UTC`. Default: such times are refused.", schema: {type: string}}
+        - {name: fromClone, in: query, description: "Whether the ids in the NDJSON rows are those of a clone. One that the caller cannot choose is replaced with a hash, the same one in each load.", schema: {type: boolean, default: false}}
         - {$ref: "#/components/parameters/idempotencyKey"}
       requestBody: {required: true, content: {"multipart/form-data": {schema: {$ref: "#/components/schemas/LoadForm"}}, "application/x-ndjson": {schema: {$ref: "#/components/schemas/Row"}}}}
       responses:
@@ -1534,6 +1535,17 @@ paths:
       requestBody: {required: true, content: {"application/json": {schema: {$ref: "#/components/schemas/PullGraph"}}}}
       responses:
         "200": {description: "With `Accept: text/event-stream` the response is a stream of `progress` events. The last event has the result (`written`) or is a `problem`.", content: {"application/json": {schema: {$ref: "#/components/schemas/Pulled"}}, "text/event-stream": {schema: {$ref: "#/components/schemas/Progress"}}}}
+        default: {$ref: "#/components/responses/problem"}
+  /v1/graphs/{graph}/push:
+    post:
+      tags: [Source]
+      operationId: pushBranch
+      description: "Proposes a branch of a clone to its origin, as a branch and a review there. A later push adds a round to that review, and a repetition finishes an interrupted one. Needs the right to write to the branch on both servers. Fails with `wrong_state` once the review has ended."
+      parameters:
+        - {name: graph, in: path, required: true, description: "The name or id of a graph", schema: {type: string}}
+      requestBody: {required: true, content: {"application/json": {schema: {$ref: "#/components/schemas/PushBranch"}}}}
+      responses:
+        "200": {description: "With `Accept: text/event-stream` the response is a stream of `progress` events. The last event has the result (`written`) or is a `problem`.", content: {"application/json": {schema: {$ref: "#/components/schemas/Pushed"}}, "text/event-stream": {schema: {$ref: "#/components/schemas/Progress"}}}}
         default: {$ref: "#/components/responses/problem"}
   /v1/graphs/{graph}/storage:
     get:
@@ -4482,6 +4494,28 @@ components:
         counts: {type: object, additionalProperties: {$ref: "#/components/schemas/Counts"}}
         bytes: {type: integer, description: "The size of all downloads"}
         notes: {type: array, items: {type: string}, description: "What the caller should know, such as the branches that delay an erasure"}
+    PushBranch:
+      description: "A request to push."
+      type: object
+      required: [branch]
+      properties:
+        branch: {type: string}
+        message: {type: string, maxLength: 2000, description: "For the review. Default: those of the local commits"}
+        name: {type: string, description: "Of the branch in the origin. Default: the local one"}
+        replace: {type: boolean, description: "Whether to close the review, delete its branch with what others have committed there, and start over"}
+        token: {type: string, description: "For the origin's server; never stored"}
+      additionalProperties: false
+    Pushed:
+      description: "The origin's review after a push."
+      type: object
+      required: [branch, review, state, url, rows, notes]
+      properties:
+        branch: {type: string, description: "Its name in the origin"}
+        review: {type: string}
+        state: {type: string, description: "`merged` if a rule has merged it at once"}
+        url: {type: string, description: "Its page in the origin's console"}
+        rows: {type: integer, description: "The number of changes that this push has sent"}
+        notes: {type: array, items: {type: string}}
     PutSchedule:
       description: "A request to run an action regularly, with either an interval or a cron expression."
       type: object

@@ -135,7 +135,11 @@ public final class Requests {
         bodies.put("POST " + schedule + "/pause", "");
         bodies.put("POST " + schedule + "/resume", "");
         bodies.put("PUT /v1/webhooks/{name}", WEBHOOK);
-        bodies.put("POST /v1/sources/plan", Map.of("address", "nowhere")); bodies.put("POST /v1/clones", Map.of("address", "nowhere")); bodies.put("POST /v1/graphs/{graph}/pull", Map.of()); bodies.put("POST /v1/graphs/{graph}/publish", Map.of("to", "not/absolute"));
+        bodies.put("POST /v1/sources/plan", Map.of("address", "nowhere"));
+        bodies.put("POST /v1/clones", Map.of("address", "nowhere"));
+        bodies.put("POST /v1/graphs/{graph}/pull", Map.of());
+        bodies.put("POST /v1/graphs/{graph}/push", Map.of("branch", "other"));
+        bodies.put("POST /v1/graphs/{graph}/publish", Map.of("to", "not/absolute"));
         bodies.put(
                 "PUT /v1/graphs/{graph}/source", Map.of("upstream", Map.of("address", "nowhere")));
         bodies.put("POST /v1/graphs/{graph}/source", Map.of("action", "pause"));

@@ -285,9 +285,14 @@ final class AuditTest {
                 "POST /graphs",
                 "{'name': 'made', 'schema': 'node A { k: I64 @key }'}");
         leaves("fork a graph", "POST /graphs/g/fork", "{'name': 'forked'}");
-        server.ended(server.post("/v1/graphs/made/export", Map.of("to", server.files() + "/made")).text("id"));
-leaves("create a clone", "POST /clones", "{'address': '%s/made', 'name': 'cloned'}".formatted(server.files()));
-admin("PUT /imports/i/files/towns.csv", "code\nZ\n");
+        server.ended(
+                server.post("/v1/graphs/made/export", Map.of("to", server.files() + "/made"))
+                        .text("id"));
+        leaves(
+                "create a clone",
+                "POST /clones",
+                "{'address': '%s/made', 'name': 'cloned'}".formatted(server.files()));
+        admin("PUT /imports/i/files/towns.csv", "code\nZ\n");
         admin("POST /imports/i/proposal", "{}");
         leaves("create a graph", "POST /imports/i/load", "{'graph': 'imported', 'create': true}");
         leaves("rename a graph", "POST /graphs/made/rename", "{'name': 'renamed'}");

@@ -1,7 +1,5 @@
 package dev.hedgerow.server.live.core;
 
-import dev.hedgerow.server.live.ClonePair.Kind;
-import dev.hedgerow.server.live.ClonePair;
 import static dev.hedgerow.server.live.GraphTour.SHOP;
 import static dev.hedgerow.server.live.GraphTour.done;
 import static dev.hedgerow.server.live.GraphTour.ok;
@@ -15,6 +13,8 @@ import dev.hedgerow.harness.Scale;
 import dev.hedgerow.harness.Seeds;
 import dev.hedgerow.kernel.CommitTimestamp;
 import dev.hedgerow.search.Metric;
+import dev.hedgerow.server.live.ClonePair;
+import dev.hedgerow.server.live.ClonePair.Kind;
 import dev.hedgerow.server.live.ForgedProvider;
 import dev.hedgerow.server.live.LiveFleet;
 import dev.hedgerow.server.live.LiveServer;
@@ -120,13 +120,17 @@ final class FeatureModelTest {
 
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
-    void featuresAgreeWithTheModel(boolean open) throws IOException { isOpen = open; try (var local = ClonePair.reader(folder.resolve("clone"), server)) { create(); var clone = new ClonePair(server, local, "shop", open ? Kind.OPEN : Kind.TYPED); ok(clone.cloneWith(Map.of()));
+    void featuresAgreeWithTheModel(boolean open) throws IOException {
+        isOpen = open;
+        try (var local = ClonePair.reader(folder.resolve("clone"), server)) {
+            create();
+            var clone = new ClonePair(server, local, "shop", open ? Kind.OPEN : Kind.TYPED);
+            ok(clone.cloneWith(Map.of()));
             for (int i = 0; i < 4; i++) {
                 write("main", main);
             }
             tree.plant(server, main);
-            var steps =
-                    new ArrayList<>(steps());
+            var steps = new ArrayList<>(steps());
             for (int round = 0; round < Scale.of(10, 1); round++) {
                 Collections.shuffle(steps, random);
                 for (Runnable step : steps) {
@@ -135,7 +139,8 @@ final class FeatureModelTest {
                     tree.change(server);
                     step.run();
                     check(SHOP);
-                    feed.consumer().follow(); feed.pull(clone);
+                    feed.consumer().follow();
+                    feed.pull(clone);
                 }
             }
             feed.consumer().catchUp();
@@ -152,32 +157,34 @@ final class FeatureModelTest {
         }
     }
 
-private List<Runnable> steps() { return List.of(
-                                    this::review,
-                                    this::review,
-                                    this::abandon,
-                                    this::pick,
-                                    this::trim,
-                                    this::approve,
-                                    this::approve,
-                                    this::mergeAutomatically,
-                                    this::expire,
-                                    () -> promote(mention()),
-                                    this::follow,
-                                    () -> tag(mention()),
-                                    this::erase,
-                                    this::erase,
-                                    this::searchByMeaning,
-                                    this::remember,
-                                    this::project,
-                                    () -> load(false),
-                                    () -> load(isOpen),
-                                    this::hibernate,
-                                    this::restoreBackup,
-                                    () -> feed.changeSchema(isOpen),
-                                    feed::restore,
-                                    feed::restoreInPlace,
-                                    this::move); }
+    private List<Runnable> steps() {
+        return List.of(
+                this::review,
+                this::review,
+                this::abandon,
+                this::pick,
+                this::trim,
+                this::approve,
+                this::approve,
+                this::mergeAutomatically,
+                this::expire,
+                () -> promote(mention()),
+                this::follow,
+                () -> tag(mention()),
+                this::erase,
+                this::erase,
+                this::searchByMeaning,
+                this::remember,
+                this::project,
+                () -> load(false),
+                () -> load(isOpen),
+                this::hibernate,
+                this::restoreBackup,
+                () -> feed.changeSchema(isOpen),
+                feed::restore,
+                feed::restoreInPlace,
+                this::move);
+    }
 
     private void create() {
         ok(

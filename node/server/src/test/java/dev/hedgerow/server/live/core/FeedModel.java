@@ -1,11 +1,11 @@
 package dev.hedgerow.server.live.core;
 
-import dev.hedgerow.server.live.ClonePair;
 import static dev.hedgerow.server.live.GraphTour.SHOP;
 import static dev.hedgerow.server.live.GraphTour.done;
 import static dev.hedgerow.server.live.GraphTour.ok;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.hedgerow.server.live.ClonePair;
 import dev.hedgerow.server.live.LiveServer;
 import dev.hedgerow.server.live.LiveServer.Answer;
 import java.util.ArrayList;
@@ -41,7 +41,8 @@ final class FeedModel {
     /** The properties of the typed graph's extra type, each with its declaration. */
     private final Map<String, String> properties = new TreeMap<>();
 
-    private boolean isOpen; private boolean wasRestored;
+    private boolean isOpen;
+    private boolean wasRestored;
     private String type = "";
     private int serial;
 
@@ -53,16 +54,21 @@ final class FeedModel {
     }
 
     /** Pulls a clone on another server, which must then have what readers of main see. */
-void pull(ClonePair pair) {
-Answer pulled = pair.pull(wasRestored ? Map.of("reset", true) : Map.of());
-story.add("pull " + pulled.body());
-ok(pulled);
-wasRestored = false;
-pair.assertEqual();
-pair.local().get(SHOP + "/tags").json().get("tags").forEach(tag -> ok(pair.local().delete(SHOP + "/tags/" + tag.get("name").asString())));
-}
+    void pull(ClonePair pair) {
+        Answer pulled = pair.pull(wasRestored ? Map.of("reset", true) : Map.of());
+        story.add("pull " + pulled.body());
+        ok(pulled);
+        wasRestored = false;
+        pair.assertEqual();
+        pair.local()
+                .get(SHOP + "/tags")
+                .json()
+                .get("tags")
+                .forEach(tag ->
+                        ok(pair.local().delete(SHOP + "/tags/" + tag.get("name").asString())));
+    }
 
-FeedConsumer consumer() {
+    FeedConsumer consumer() {
         return consumer;
     }
 
@@ -233,7 +239,8 @@ FeedConsumer consumer() {
         String lost = run("main", "CREATE (:P {k: 'lost', mail: 'lost', name: 'lost', v: 1})");
         consumer.catchUp();
 
-        post("/restore", Map.of()); wasRestored = true;
+        post("/restore", Map.of());
+        wasRestored = true;
 
         assertThat(server.get(SHOP + "/feed?after=" + lost).code()).isEqualTo("commit_not_found");
         consumer.requireSnapshot();

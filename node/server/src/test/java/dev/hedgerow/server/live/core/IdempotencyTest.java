@@ -188,9 +188,19 @@ class IdempotencyTest {
 
     private void sources(Map<String, Write> writes) {
         String to = server.files() + "/published";
-put(writes, "POST /v1/graphs/{graph}/publish", "/v1/graphs/towns/publish", Map.of("to", to), Map.of("to", to + 2));
-put(writes, "POST /v1/clones", "/v1/clones", Map.of("address", to, "name", "clone"), Map.of("address", to, "name", "other"));
-var fed = new FedGraph(server, "fed");
+        put(
+                writes,
+                "POST /v1/graphs/{graph}/publish",
+                "/v1/graphs/towns/publish",
+                Map.of("to", to),
+                Map.of("to", to + 2));
+        put(
+                writes,
+                "POST /v1/clones",
+                "/v1/clones",
+                Map.of("address", to, "name", "clone"),
+                Map.of("address", to, "name", "other"));
+        var fed = new FedGraph(server, "fed");
         Map<String, ?> upstream = Map.of("address", fed.file("items.csv", "id\n1\n"));
         String route = " /v1/graphs/{graph}/source";
         put(

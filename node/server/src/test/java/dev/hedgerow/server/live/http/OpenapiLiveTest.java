@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.hedgerow.harness.SystemTier;
 import dev.hedgerow.http.HttpRoute;
+import dev.hedgerow.server.live.ClonePair;
 import dev.hedgerow.server.live.FedGraph;
 import dev.hedgerow.server.live.ForgedProvider;
 import dev.hedgerow.server.live.LiveServer;
@@ -274,7 +275,8 @@ class OpenapiLiveTest {
             recorded("export", server.get("/v1/graphs/tour/export"));
             var to = Map.of("to", server.files() + "/tour");
             server.ended(
-                    recorded("startExport", server.post("/v1/graphs/tour/export", to)).text("id")); clones();
+                    recorded("startExport", server.post("/v1/graphs/tour/export", to)).text("id"));
+            clones();
             var lines = Map.of("Content-Type", "application/x-ndjson");
             String row = "{\"type\": \"Town\", \"data\": {\"code\": \"C\"}}\n";
             String load = "/v1/graphs/tour/load?message=more";
@@ -282,13 +284,27 @@ class OpenapiLiveTest {
         }
 
         private void clones() {
-String to = server.files() + "/published";
-server.ended(recorded("publishGraph", server.post("/v1/graphs/tour/publish", Map.of("to", to))).text("id"));
-recorded("cloneGraph", server.post("/v1/clones", Map.of("address", to, "name", "cloned")));
-recorded("pullGraph", server.post("/v1/graphs/cloned/pull", Map.of()));
-}
+            String to = server.files() + "/published";
+            server.ended(
+                    recorded(
+                                    "publishGraph",
+                                    server.post("/v1/graphs/tour/publish", Map.of("to", to)))
+                            .text("id"));
+            recorded(
+                    "cloneGraph",
+                    server.post("/v1/clones", Map.of("address", to, "name", "cloned")));
+            recorded("pullGraph", server.post("/v1/graphs/cloned/pull", Map.of()));
+            try (var local = ClonePair.reader(server.files().resolveSibling("reader"), server)) {
+                ClonePair pair = ClonePair.create(server, local, ClonePair.Kind.TYPED);
+                pair.cloneWith(Map.of());
+                pair.branch("mine", "CREATE (:Item {k: 4})");
+                recorded("pushBranch", pair.push("mine", Map.of()));
+            } catch (IOException e) {
+                throw new UncheckedIOException(e);
+            }
+        }
 
-private void search() {
+        private void search() {
             server.post(
                     "/v1/graphs",
                     Map.of(

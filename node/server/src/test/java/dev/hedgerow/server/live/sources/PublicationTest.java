@@ -1,159 +1,258 @@
 package dev.hedgerow.server.live.sources;
 
-import java.util.stream.Collectors;
-import dev.hedgerow.harness.SeaweedFs;
-import java.nio.file.Path;
-import java.util.List;
-import org.junit.jupiter.api.Timeout;
-import dev.hedgerow.harness.SystemTier;
-import java.util.Map;
-import java.nio.charset.StandardCharsets;
-import java.util.concurrent.atomic.AtomicInteger;
-import java.net.InetAddress;
-import java.util.Set;
-import java.io.IOException;
-import org.junit.jupiter.api.BeforeAll;
-import tools.jackson.databind.node.ObjectNode;
-import java.net.InetSocketAddress;
-import org.junit.jupiter.api.AfterAll;
-import java.nio.file.Files;
-import org.junit.jupiter.api.Test;
-import java.io.ByteArrayOutputStream;
-import java.util.ArrayList;
-import org.junit.jupiter.api.io.TempDir;
-import com.sun.net.httpserver.Headers;
-import com.sun.net.httpserver.HttpHandlers;
-import com.sun.net.httpserver.Filter;
-import com.sun.net.httpserver.SimpleFileServer;
-import com.sun.net.httpserver.HttpServer;
-import java.util.zip.GZIPOutputStream;
-import dev.hedgerow.exports.Manifest;
-import org.junit.jupiter.params.provider.EnumSource;
-import tools.jackson.databind.JsonNode;
-import dev.hedgerow.server.live.ClonePair.Kind;
-import dev.hedgerow.server.live.ClonePair;
-import dev.hedgerow.server.live.LiveServer.Answer;
-import dev.hedgerow.server.live.LiveServer;
-import static org.assertj.core.api.Assertions.assertThat;
 import static dev.hedgerow.server.live.GraphTour.await;
 import static dev.hedgerow.server.live.GraphTour.done;
 import static dev.hedgerow.server.live.GraphTour.ok;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.sun.net.httpserver.Filter;
+import com.sun.net.httpserver.Headers;
+import com.sun.net.httpserver.HttpHandlers;
+import com.sun.net.httpserver.HttpServer;
+import com.sun.net.httpserver.SimpleFileServer;
+import dev.hedgerow.exports.Manifest;
+import dev.hedgerow.harness.SeaweedFs;
+import dev.hedgerow.harness.SystemTier;
+import dev.hedgerow.server.live.ClonePair;
+import dev.hedgerow.server.live.ClonePair.Kind;
+import dev.hedgerow.server.live.LiveServer;
+import dev.hedgerow.server.live.LiveServer.Answer;
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.stream.Collectors;
+import java.util.zip.GZIPOutputStream;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ObjectNode;
 
 /** Publications in a directory and in S3, and what a clone does with damaged ones. */
-@Timeout(180) @SystemTier
+@Timeout(180)
+@SystemTier
 final class PublicationTest {
-@TempDir static Path folder;
-private static LiveServer origin;
-private static LiveServer local;
+    @TempDir static Path folder;
+    private static LiveServer origin;
+    private static LiveServer local;
 
-@BeforeAll static void start() throws IOException { origin = new LiveServer(folder.resolve("origin")); local = ClonePair.reader(folder.resolve("local"), origin); }
+    @BeforeAll
+    static void start() throws IOException {
+        origin = new LiveServer(folder.resolve("origin"));
+        local = ClonePair.reader(folder.resolve("local"), origin);
+    }
 
-@AfterAll static void stop() { local.close(); origin.close(); }
+    @AfterAll
+    static void stop() {
+        local.close();
+        origin.close();
+    }
 
-private static ClonePair cloned(Kind kind) {
-ClonePair pair = ClonePair.create(origin, local, kind);
-ok(pair.cloneWith(Map.of()));
-pair.assertEqual();
-return pair;
-}
+    private static ClonePair cloned(Kind kind) {
+        ClonePair pair = ClonePair.create(origin, local, kind);
+        ok(pair.cloneWith(Map.of()));
+        pair.assertEqual();
+        return pair;
+    }
 
-private static ObjectNode manifest(ClonePair pair) { return (ObjectNode) LiveServer.JSON.readTree(pair.publication().resolve("manifest.json")); }
+    private static ObjectNode manifest(ClonePair pair) {
+        return (ObjectNode) LiveServer.JSON.readTree(pair.publication().resolve("manifest.json"));
+    }
 
-private static void assertRejected(ClonePair pair, JsonNode manifest, String reason) throws IOException {
-Set<JsonNode> before = pair.content(local);
-Files.writeString(pair.publication().resolve("manifest.json"), manifest.toString());
-for (Answer answer : List.of(local.post(pair.path("/pull"), Map.of()), local.post("/v1/clones", Map.of("address", pair.publication().toString(), "name", "never")))) {
-assertThat(answer.code()).as(answer.body()).isNotIn("", "internal");
-assertThat(answer.body()).containsPattern(reason);
-}
-assertThat(pair.content(local)).isEqualTo(before);
-assertThat(local.get("/v1/graphs/never").status()).isEqualTo(404);
-}
+    private static void assertRejected(ClonePair pair, JsonNode manifest, String reason)
+            throws IOException {
+        Set<JsonNode> before = pair.content(local);
+        Files.writeString(pair.publication().resolve("manifest.json"), manifest.toString());
+        for (Answer answer :
+                List.of(
+                        local.post(pair.path("/pull"), Map.of()),
+                        local.post(
+                                "/v1/clones",
+                                Map.of(
+                                        "address",
+                                        pair.publication().toString(),
+                                        "name",
+                                        "never")))) {
+            assertThat(answer.code()).as(answer.body()).isNotIn("", "internal");
+            assertThat(answer.body()).containsPattern(reason);
+        }
+        assertThat(pair.content(local)).isEqualTo(before);
+        assertThat(local.get("/v1/graphs/never").status()).isEqualTo(404);
+    }
 
-/** A valid manifest whose only log file has this text, so many times. */
-private static JsonNode withLog(ClonePair pair, ObjectNode manifest, String text, int times) throws IOException {
-var bytes = new ByteArrayOutputStream();
-try (var out = new GZIPOutputStream(bytes)) { for (int i = 0; i < times; i++) { out.write(text.getBytes(StandardCharsets.UTF_8)); } }
-Files.write(pair.publication().resolve("log/forged.gz"), bytes.toByteArray());
-ObjectNode forged = manifest.deepCopy();
-((ObjectNode) forged.at("/publication/log/0")).putPOJO("file", Manifest.File.of("log/forged.gz", bytes.toByteArray()));
-return forged;
-}
+    /** A valid manifest whose only log file has this text, so many times. */
+    private static JsonNode withLog(ClonePair pair, ObjectNode manifest, String text, int times)
+            throws IOException {
+        var bytes = new ByteArrayOutputStream();
+        try (var out = new GZIPOutputStream(bytes)) {
+            for (int i = 0; i < times; i++) {
+                out.write(text.getBytes(StandardCharsets.UTF_8));
+            }
+        }
+        Files.write(pair.publication().resolve("log/forged.gz"), bytes.toByteArray());
+        ObjectNode forged = manifest.deepCopy();
+        ((ObjectNode) forged.at("/publication/log/0"))
+                .putPOJO("file", Manifest.File.of("log/forged.gz", bytes.toByteArray()));
+        return forged;
+    }
 
-@Test
-void hostileFilesChangeNothing() throws IOException {
-ClonePair pair = cloned(Kind.TYPED_PUBLISHED);
-String commit = pair.write("CREATE (:Item {k: 4})");
-done(origin, pair.publish(false));
-ObjectNode good = manifest(pair);
-for (List<String> change : List.of(List.of("sha256", "0".repeat(64), "SHA-256"), List.of("name", "../../data/token", "manifest"))) {
-ObjectNode bad = good.deepCopy();
-((ObjectNode) bad.at("/publication/log/0/file")).put(change.get(0), change.get(1));
-assertRejected(pair, bad, change.get(2));
-}
-String part = "[{'commit': '%s', 'actor': 'a', 'message': '', 'needsSnapshot': false, 'last': %s, 'changes': [%s]}]\n".replace('\'', '"');
-assertRejected(pair, withLog(pair, good, " ".repeat(1 << 20), 70), "at most 64 MiB|memory");
-assertRejected(pair, withLog(pair, good, part.formatted(commit, false, ""), 30_000), "does not end");
-assertRejected(pair, withLog(pair, good, part.formatted(commit, false, "{\"type\": \"Item\", \"data\": {\"k\": 9}}"), 1), "ends before");
-assertRejected(pair, withLog(pair, good, part.formatted(commit, true, "{\"edge\": \"Next\", \"from\": 1, \"to\": 77}"), 1), "rows_invalid");
-Files.writeString(pair.publication().resolve("manifest.json"), good.toString());
-pair.pulled();
-}
+    @Test
+    void hostileFilesChangeNothing() throws IOException {
+        ClonePair pair = cloned(Kind.TYPED_PUBLISHED);
+        String commit = pair.write("CREATE (:Item {k: 4})");
+        done(origin, pair.publish(false));
+        ObjectNode good = manifest(pair);
+        for (List<String> change :
+                List.of(
+                        List.of("sha256", "0".repeat(64), "SHA-256"),
+                        List.of("name", "../../data/token", "manifest"))) {
+            ObjectNode bad = good.deepCopy();
+            ((ObjectNode) bad.at("/publication/log/0/file")).put(change.get(0), change.get(1));
+            assertRejected(pair, bad, change.get(2));
+        }
+        String part =
+                "[{'commit': '%s', 'actor': 'a', 'message': '', 'needsSnapshot': false, 'last': %s, 'changes': [%s]}]\n"
+                        .replace('\'', '"');
+        assertRejected(pair, withLog(pair, good, " ".repeat(1 << 20), 70), "at most 64 MiB|memory");
+        assertRejected(
+                pair,
+                withLog(pair, good, part.formatted(commit, false, ""), 30_000),
+                "does not end");
+        assertRejected(
+                pair,
+                withLog(
+                        pair,
+                        good,
+                        part.formatted(commit, false, "{\"type\": \"Item\", \"data\": {\"k\": 9}}"),
+                        1),
+                "ends before");
+        assertRejected(
+                pair,
+                withLog(
+                        pair,
+                        good,
+                        part.formatted(
+                                commit, true, "{\"edge\": \"Next\", \"from\": 1, \"to\": 77}"),
+                        1),
+                "rows_invalid");
+        Files.writeString(pair.publication().resolve("manifest.json"), good.toString());
+        pair.pulled();
+    }
 
-@Test
-void logStaysShortAndAnOlderManifestIsIgnored() throws IOException {
-ClonePair pair = cloned(Kind.OPEN_PUBLISHED);
-ObjectNode first = manifest(pair);
-for (int k = 10; k < 115; k++) {
-pair.write("CREATE (:Item {k: %d})".formatted(k));
-done(origin, pair.publish(false));
-}
-assertThat(manifest(pair).at("/publication/log")).hasSizeBetween(90, 100);
-assertThat(pair.pulled().get("snapshot").asBoolean()).isFalse();
-Files.writeString(pair.publication().resolve("manifest.json"), first.toString());
-ok(local.post(pair.path("/pull"), Map.of()));
-pair.assertEqual();
-}
+    @Test
+    void logStaysShortAndAnOlderManifestIsIgnored() throws IOException {
+        ClonePair pair = cloned(Kind.OPEN_PUBLISHED);
+        ObjectNode first = manifest(pair);
+        for (int k = 10; k < 115; k++) {
+            pair.write("CREATE (:Item {k: %d})".formatted(k));
+            done(origin, pair.publish(false));
+        }
+        assertThat(manifest(pair).at("/publication/log")).hasSizeBetween(90, 100);
+        assertThat(pair.pulled().get("snapshot").asBoolean()).isFalse();
+        Files.writeString(pair.publication().resolve("manifest.json"), first.toString());
+        ok(local.post(pair.path("/pull"), Map.of()));
+        pair.assertEqual();
+    }
 
-@Test
-void staticWebServerServesItAndAnIdlePullMakesOneRequest(@TempDir Path own) throws IOException {
-var requests = new AtomicInteger();
-HttpServer web = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0, "/", SimpleFileServer.createFileHandler(origin.files()), Filter.beforeHandler("count", _ -> requests.incrementAndGet()));
-web.start();
-String host = "127.0.0.1:" + web.getAddress().getPort();
-try (var reader = LiveServer.withFlags(own, List.of("--source-hosts", host))) {
-ClonePair pair = ClonePair.create(origin, reader, Kind.TYPED_PUBLISHED);
-done(origin, pair.publish(false));
-String address = "http://%s/%s/manifest.json".formatted(host, pair.name());
-web.createContext("/moved", HttpHandlers.of(302, Headers.of("Location", address), ""));
-assertThat(reader.post("/v1/clones", Map.of("address", "http://%s/moved/manifest.json".formatted(host))).body()).contains("redirects");
-ok(reader.post("/v1/clones", Map.of("address", address)));
-pair.write("CREATE (:Item {k: 4})");
-pair.pulled();
-requests.set(0);
-pair.pulled();
-assertThat(requests).hasValue(1);
-} finally { web.stop(0); }
-}
+    @Test
+    void staticWebServerServesItAndAnIdlePullMakesOneRequest(@TempDir Path own) throws IOException {
+        var requests = new AtomicInteger();
+        HttpServer web =
+                HttpServer.create(
+                        new InetSocketAddress(InetAddress.getLoopbackAddress(), 0),
+                        0,
+                        "/",
+                        SimpleFileServer.createFileHandler(origin.files()),
+                        Filter.beforeHandler("count", _ -> requests.incrementAndGet()));
+        web.start();
+        String host = "127.0.0.1:" + web.getAddress().getPort();
+        try (var reader = LiveServer.withFlags(own, List.of("--source-hosts", host))) {
+            ClonePair pair = ClonePair.create(origin, reader, Kind.TYPED_PUBLISHED);
+            done(origin, pair.publish(false));
+            String address = "http://%s/%s/manifest.json".formatted(host, pair.name());
+            web.createContext("/moved", HttpHandlers.of(302, Headers.of("Location", address), ""));
+            assertThat(
+                            reader.post(
+                                            "/v1/clones",
+                                            Map.of(
+                                                    "address",
+                                                    "http://%s/moved/manifest.json"
+                                                            .formatted(host)))
+                                    .body())
+                    .contains("redirects");
+            ok(reader.post("/v1/clones", Map.of("address", address)));
+            pair.write("CREATE (:Item {k: 4})");
+            pair.pulled();
+            requests.set(0);
+            pair.pulled();
+            assertThat(requests).hasValue(1);
+        } finally {
+            web.stop(0);
+        }
+    }
 
-@Test
-void oneOfTwoPublishersStopsAndAReplicaFollowsTheOtherInS3(@TempDir Path own) throws Exception {
-try (var s3 = SeaweedFs.start(own)) {
-var flags = new ArrayList<>(s3.flags());
-flags.addAll(List.of("--export-locations", "s3://lake/pub", "--source-locations", "s3://lake/pub"));
-try (var one = LiveServer.withFlags(own.resolve("one"), flags); var other = LiveServer.withFlags(own.resolve("other"), flags)) {
-List<ClonePair> pairs = List.of(ClonePair.create(one, other, Kind.TYPED), ClonePair.create(other, one, Kind.OPEN));
-String to = "s3://lake/pub/g";
-Map<ClonePair, String> runs = pairs.stream().collect(Collectors.toMap(each -> each, each -> ok(each.origin().post(each.path("/publish"), Map.of("to", to))).text("id")));
-runs.entrySet().removeIf(run -> run.getKey().origin().ended(run.getValue()).toString().contains("another publisher"));
-assertThat(runs).hasSize(1);
-ClonePair winner = runs.keySet().iterator().next();
-done(winner.origin(), winner.origin().post(winner.path("/publish"), Map.of("to", to, "everyMs", 5_000)));
-ok(winner.local().post("/v1/clones", Map.of("address", to, "follow", true)));
-winner.write("CREATE (:Item {k: 4})");
-await(one, () -> winner.rows("main", "MATCH (i:Item) RETURN count(i)").equals("[[4]]"));
-winner.assertEqual();
-}
-}
-}
+    @Test
+    void oneOfTwoPublishersStopsAndAReplicaFollowsTheOtherInS3(@TempDir Path own) throws Exception {
+        try (var s3 = SeaweedFs.start(own)) {
+            var flags = new ArrayList<>(s3.flags());
+            flags.addAll(
+                    List.of(
+                            "--export-locations",
+                            "s3://lake/pub",
+                            "--source-locations",
+                            "s3://lake/pub"));
+            try (var one = LiveServer.withFlags(own.resolve("one"), flags);
+                    var other = LiveServer.withFlags(own.resolve("other"), flags)) {
+                List<ClonePair> pairs =
+                        List.of(
+                                ClonePair.create(one, other, Kind.TYPED),
+                                ClonePair.create(other, one, Kind.OPEN));
+                String to = "s3://lake/pub/g";
+                Map<ClonePair, String> runs =
+                        pairs.stream()
+                                .collect(
+                                        Collectors.toMap(
+                                                each -> each,
+                                                each ->
+                                                        ok(each.origin()
+                                                                        .post(
+                                                                                each.path(
+                                                                                        "/publish"),
+                                                                                Map.of("to", to)))
+                                                                .text("id")));
+                runs.entrySet()
+                        .removeIf(run ->
+                                run.getKey()
+                                        .origin()
+                                        .ended(run.getValue())
+                                        .toString()
+                                        .contains("another publisher"));
+                assertThat(runs).hasSize(1);
+                ClonePair winner = runs.keySet().iterator().next();
+                done(
+                        winner.origin(),
+                        winner.origin()
+                                .post(winner.path("/publish"), Map.of("to", to, "everyMs", 5_000)));
+                ok(winner.local().post("/v1/clones", Map.of("address", to, "follow", true)));
+                winner.write("CREATE (:Item {k: 4})");
+                await(
+                        one,
+                        () ->
+                                winner.rows("main", "MATCH (i:Item) RETURN count(i)")
+                                        .equals("[[4]]"));
+                winner.assertEqual();
+            }
+        }
+    }
 }

@@ -1,0 +1,40 @@
+"""Clones of a server and of a publication."""
+
+from __future__ import annotations
+
+from pathlib import Path
+
+import pytest
+from conftest import Node
+
+import hedgerow
+
+NAMES = "MATCH (c:Customer) RETURN c.id_ AS name ORDER BY name"
+
+
+def test_clone_pulls_a_publication(db: hedgerow.Client, shop: hedgerow.Graph, node: Node) -> None:
+    location = node.home / "exports" / shop.name
+    shop.publish(location).wait()
+    copy = db.clone(location, shop.name + "-copy")
+    shop.query("CREATE (:Customer {id_: 'ann'})")
+    shop.publish(location).wait()
+    assert copy.pull().commits == 1
+    assert copy.query(NAMES).rows == shop.query(NAMES).rows
+
+
+def test_clone_of_an_empty_graph_pushes_twice_to_one_review(
+    shop: hedgerow.Graph, node: Node, tmp_path: Path, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    monkeypatch.setenv("HEDGEROW_SOURCE_PASSWORD", (node.data / "token").read_text().strip())
+    laptop = Node(tmp_path, "--source-hosts", f"127.0.0.1:{node.port}")
+    try:
+        with laptop.connect() as work:
+            copy = work.clone(f"{node.url}/{shop.name}", depth=0)
+            copy.create_branch("mine")
+            for name in ("ann", "bob"):
+                copy.query("CREATE (:Customer {id_: $name})", {"name": name}, at="mine")
+                pushed = copy.push("mine", message=name)
+                assert (pushed.review, pushed.rows) == ("1", 1)
+            assert copy.pull().commits == 0
+    finally:
+        laptop.kill()

@@ -1,0 +1,342 @@
+package dev.hedgerow.server.live.sources;
+
+import static dev.hedgerow.server.live.GraphTour.ok;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.sun.net.httpserver.HttpServer;
+import dev.hedgerow.harness.Scale;
+import dev.hedgerow.harness.Seeds;
+import dev.hedgerow.harness.SystemTier;
+import dev.hedgerow.kernel.Failure;
+import dev.hedgerow.server.live.ClonePair;
+import dev.hedgerow.server.live.ClonePair.Kind;
+import dev.hedgerow.server.live.LiveServer;
+import dev.hedgerow.server.live.LiveServer.Answer;
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Random;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
+import tools.jackson.databind.JsonNode;
+
+/** Pushes with a token that is restricted to some branches. */
+@Timeout(180)
+@SystemTier
+final class PushTest {
+    /** All rows without their generated ids. */
+    private static final String ROWS =
+            "MATCH (a) OPTIONAL MATCH (a)-[r]->(b) RETURN a.k, a.text, a.name, a.n, type(r), r.w, b.k";
+
+    private static final List<String> EDITS =
+            List.of(
+                    "MERGE (i:Item {k: #a}) SET i.n = #n",
+                    "MATCH (i:Item {k: #a}) SET i.name = 'n#n'",
+                    "MATCH (i:Item {k: #a}) SET i.n = null",
+                    "MERGE (a:Item {k: #a}) MERGE (b:Item {k: #b}) MERGE (a)-[r:Next]->(b) SET r.w = #n",
+                    "MATCH (i:Item {k: #a}) CREATE (n:Note {text: 't#n'})-[:About]->(i), (n)-[:About]->(i)",
+                    "MATCH (n:Note)-[r:About]->(:Item {k: #a}) SET r.w = #n, n.text = 't#n'",
+                    "MATCH ()-[r]->(:Item {k: #a}) DELETE r",
+                    "MATCH (i:Item {k: #a}) DETACH DELETE i");
+
+    @TempDir static Path folder;
+    private static LiveServer origin;
+    private static LiveServer local;
+
+    @BeforeAll
+    static void start() throws IOException {
+        origin = new LiveServer(folder.resolve("origin"));
+        local = ClonePair.reader(folder.resolve("local"), origin);
+    }
+
+    @AfterAll
+    static void stop() {
+        local.close();
+        origin.close();
+    }
+
+    private static ClonePair cloned(Kind kind) {
+        ClonePair pair = ClonePair.create(origin, local, kind);
+        ok(pair.cloneWith(Map.of()));
+        pair.assertEqual();
+        return pair;
+    }
+
+    private static Map<String, Object> as(String user) {
+        return new HashMap<>(
+                Map.of(
+                        "token",
+                        ok(origin.post(
+                                        "/v1/tokens",
+                                        Map.of(
+                                                "name",
+                                                user,
+                                                "right",
+                                                "write",
+                                                "branches",
+                                                user + "/")))
+                                .text("token")));
+    }
+
+    private static List<String> rows(LiveServer server, String graph, String at) {
+        return ok(server.cypher(server.token(), graph, at, ROWS))
+                .json()
+                .get("rows")
+                .valueStream()
+                .map(JsonNode::toString)
+                .sorted()
+                .toList();
+    }
+
+    private static Answer merge(ClonePair pair, String review) {
+        String path = pair.path("/reviews/" + review);
+        Answer seen = origin.get(path);
+        return origin.post(
+                path + "/merge",
+                Map.of(
+                        "ifFrom",
+                        seen.text("commit"),
+                        "ifDecisions",
+                        seen.json().at("/effect/decisions")));
+    }
+
+    @ParameterizedTest
+    @EnumSource(names = {"TYPED", "OPEN"})
+    void pushesGiveTheRowsAndConflictsOfBranchesInOneGraph(Kind kind) {
+        var random = new Random(Seeds.next());
+        ClonePair pair = cloned(kind);
+        ClonePair model = ClonePair.create(origin, origin, kind);
+        Map<String, Map<String, Object>> users =
+                new TreeMap<>(Map.of("mia", as("mia"), "admin", Map.of()));
+        for (int round = 0; round < Scale.of(40, 3); round++) {
+            var reviews = new TreeMap<String, String>();
+            for (var user : users.entrySet()) {
+                String branch = user.getKey() + "/r" + round;
+                List.of(pair, model)
+                        .forEach(each -> each.branch(branch, "CREATE (:Note {text: 'start'})"));
+                for (int step = 1; step <= 6; step++) {
+                    String edit =
+                            EDITS.get(random.nextInt(EDITS.size()))
+                                    .replace("#a", "" + random.nextInt(5))
+                                    .replace("#b", "" + random.nextInt(5))
+                                    .replace("#n", "" + random.nextInt(1000));
+                    List.of(pair, model).forEach(each -> ok(each.query(branch, edit)));
+                    if (step % 2 == 0) {
+                        String review = ok(pair.push(branch, user.getValue())).text("review");
+                        assertThat(reviews.computeIfAbsent(branch, _ -> review)).isEqualTo(review);
+                        assertThat(rows(origin, pair.name(), branch))
+                                .isEqualTo(rows(origin, model.name(), branch));
+                    }
+                }
+            }
+            reviews.forEach((branch, review) -> {
+                Answer merged = merge(pair, review);
+                Answer expected = origin.post(model.path("/merge"), Map.of("from", branch));
+                assertThat(merged.code()).as("%s%n%s", merged, expected).isEqualTo(expected.code());
+            });
+            pair.pulled();
+            assertThat(rows(local, pair.name(), "main"))
+                    .isEqualTo(rows(origin, model.name(), "main"));
+        }
+        assertThat(origin.get(pair.path("/branches")).body()).doesNotContain(".push-");
+    }
+
+    @ParameterizedTest
+    @EnumSource(names = {"TYPED", "OPEN"})
+    void correctionsOfAReviewerSurviveOrConflict(Kind kind) {
+        ClonePair pair = cloned(kind);
+        Map<String, Object> mia = as("mia");
+        pair.branch("mia/a", "MATCH (i:Item) SET i.name = 'mine'");
+        ok(pair.push("mia/a", mia));
+        ok(
+                origin.cypher(
+                        origin.token(),
+                        pair.name(),
+                        "mia/a",
+                        "MATCH (i:Item {k: 1}) SET i.name = 'corrected'"));
+        for (int n : List.of(7, 8)) {
+            ok(pair.query("mia/a", "MATCH (i:Item) SET i.n = " + n));
+            ok(pair.push("mia/a", mia));
+            assertThat(rows(origin, pair.name(), "mia/a").toString())
+                    .contains("\"corrected\"," + n);
+        }
+        ok(pair.query("mia/a", "MATCH (i:Item) SET i.name = 'again'"));
+        assertThat(pair.push("mia/a", mia).code()).isEqualTo("merge_conflict");
+        assertThat(rows(origin, pair.name(), "mia/a").toString()).doesNotContain("again");
+        ok(pair.query("mia/a", "MATCH (i:Item {k: 1}) SET i.name = 'corrected'"));
+        ok(merge(pair, ok(pair.push("mia/a", mia)).text("review")));
+        assertThat(rows(origin, pair.name(), "main")).isEqualTo(rows(local, pair.name(), "mia/a"));
+    }
+
+    @ParameterizedTest
+    @EnumSource(names = {"TYPED", "OPEN"})
+    void finishedBranchesAndTheirForksAreRefusedButTheNameIsFree(Kind kind) {
+        ClonePair pair = cloned(kind);
+        pair.branch("a", "CREATE (:Note {text: 'once'})");
+        assertThat(pair.push("a", as("mia")).code()).isEqualTo("forbidden");
+        ok(merge(pair, ok(pair.push("a", Map.of())).text("review")));
+        ok(local.post(pair.path("/branches"), Map.of("name", "fork", "from", "a")));
+        pair.branch("merger", "CREATE (:Item {k: 9})");
+        ok(local.post(pair.path("/merge"), Map.of("from", "a", "into", "merger")));
+        String later = ok(pair.query("a", "CREATE (:Item {k: 4})")).text("commit");
+        assertThat(pair.push("a", Map.of("replace", true)).body()).contains("is merged", later);
+        ok(local.delete(pair.path("/branches/a")));
+        for (String branch : List.of("fork", "merger")) {
+            assertThat(pair.push(branch, Map.of()).body()).contains("pushed with 'a'");
+        }
+        pair.pulled();
+        pair.branch("a", "CREATE (:Item {k: 5})");
+        assertThat(ok(pair.push("a", Map.of())).text("review")).isEqualTo("2");
+    }
+
+    @Test
+    void noRuleMergesTheSuccessorOfAReturnedReview() {
+        ClonePair pair = cloned(Kind.OPEN);
+        Map<String, Object> mia = as("mia");
+        pair.branch("mia/a", "CREATE (:Item {k: 4})");
+        ok(pair.push("mia/a", mia));
+        pair.write("CREATE (:Item {k: 5})");
+        ok(
+                origin.ask(
+                        origin.token(),
+                        "PUT",
+                        pair.path("/branches/main"),
+                        Map.of("protected", true)));
+        ok(origin.post(pair.path("/rules"), Map.of("merges", Map.of("main", Map.of("rows", 9)))));
+        ok(origin.post(pair.path("/reviews/1/return"), Map.of("message", "No")));
+        pair.pulled();
+        ok(local.post(pair.path("/merge"), Map.of("from", "main", "into", "mia/a")));
+        assertThat(pair.push("mia/a", mia).body()).contains("--replace");
+        mia.put("replace", true);
+        assertThat(ok(pair.push("mia/a", mia)).body())
+                .contains("\"review\":\"2\",\"state\":\"open\"", "\"rows\":1");
+        pair.branch("mia/b", "CREATE (:Item {k: 6})");
+        assertThat(ok(pair.push("mia/b", mia)).text("state")).isEqualTo("merged");
+    }
+
+    @Test
+    void olderBranchPushesAdditionsToTheSchemaButNoDrop() {
+        ClonePair pair = cloned(Kind.TYPED);
+        pair.branch("mia/a", "MATCH (i:Item {k: 1}) SET i.name = 'mine'");
+        String added =
+                ClonePair.SCHEMA.replace(
+                        "text: String", "text: String  stars: I64? @default(3) @index");
+        pair.apply(local, "mia/a", added);
+        ok(pair.query("mia/a", "MATCH (n:Note) SET n.stars = null"));
+        pair.apply(
+                origin,
+                "main",
+                ClonePair.SCHEMA.replace("name: String?", "title: String? @rename_from(\"name\")"));
+        pair.pulled();
+        ok(pair.push("mia/a", as("mia")));
+        pair.apply(local, "mia/a", added.replace("v: Vector(1536)?", ""));
+        assertThat(pair.push("mia/a", as("mia")).body()).contains("only add to the schema");
+        ok(merge(pair, "1"));
+        pair.pulled();
+        assertThat(pair.rows("main", "MATCH (n:Note)-->(i) RETURN n.stars, i.title"))
+                .isEqualTo("[[null,\"mine\"]]");
+    }
+
+    @ParameterizedTest
+    @EnumSource(names = {"TYPED", "OPEN"})
+    void olderBranchCannotPushAnErasedNodeBack(Kind kind) {
+        ClonePair pair = cloned(kind);
+        pair.branch("a", "MATCH (i:Item {k: 1}) SET i.n = 5");
+        pair.branch("b", "MATCH (i:Item {k: 2}) SET i.n = 5");
+        pair.erase(1);
+        assertThat(pair.push("a", Map.of()).code()).isEqualTo("rows_invalid");
+        assertThat(origin.get(pair.path("/branches/a")).status()).isEqualTo(404);
+        ok(merge(pair, ok(pair.push("b", Map.of())).text("review")));
+        assertThat(rows(origin, pair.name(), "main").toString()).doesNotContain("item 1");
+    }
+
+    @ParameterizedTest
+    @EnumSource(names = {"TYPED", "OPEN"})
+    void lostAnswerOfEachWriteGivesEachChangeOnceAndOneReview(Kind kind, @TempDir Path own)
+            throws IOException {
+        Set<String> seen = ConcurrentHashMap.newKeySet();
+        String token = String.valueOf(as("mia").get("token"));
+        HttpServer proxy =
+                HttpServer.create(
+                        new InetSocketAddress(InetAddress.getLoopbackAddress(), 0),
+                        0,
+                        "/",
+                        exchange -> {
+                            try (exchange) {
+                                var headers = new HashMap<String, String>();
+                                List.of("Idempotency-Key", "Content-Type")
+                                        .forEach(name ->
+                                                headers.computeIfAbsent(
+                                                        name,
+                                                        exchange.getRequestHeaders()::getFirst));
+                                Answer answer =
+                                        origin.ask(
+                                                token,
+                                                exchange.getRequestMethod(),
+                                                exchange.getRequestURI().toString(),
+                                                exchange.getRequestBody().readAllBytes(),
+                                                headers);
+                                if (Optional.ofNullable(headers.get("Idempotency-Key"))
+                                        .filter(seen::add)
+                                        .isEmpty()) {
+                                    exchange.sendResponseHeaders(answer.status(), 0);
+                                    exchange.getResponseBody()
+                                            .write(answer.body().getBytes(StandardCharsets.UTF_8));
+                                }
+                            }
+                        });
+        proxy.start();
+        String host = "127.0.0.1:" + proxy.getAddress().getPort();
+        try (var reader =
+                LiveServer.withFlags(
+                        own, List.of("--source-hosts", host + ",127.0.0.1:" + origin.port()))) {
+            ClonePair pair = ClonePair.create(origin, reader, kind);
+            ok(pair.cloneWith(Map.of()));
+            ok(pair.pull(Map.of("address", "http://%s/%s".formatted(host, pair.name()))));
+            pair.branch(
+                    "mia/a",
+                    kind.isOpen()
+                            ? "CREATE CONSTRAINT FOR (i:Item) REQUIRE i.k IS UNIQUE"
+                            : "CREATE (:Item {k: 4})");
+            for (int round = 0; round < 2; round++) {
+                ok(
+                        pair.query(
+                                "mia/a",
+                                "MATCH (i:Item) CREATE (:Note {text: 'new'})-[:About]->(i)"));
+                assertThat(
+                                ok(Stream.generate(() -> pair.push("mia/a", Map.of()))
+                                                .limit(5)
+                                                .filter(each ->
+                                                        !each.code()
+                                                                .equals(
+                                                                        Failure.INPUT_OUTPUT
+                                                                                .code()))
+                                                .findFirst()
+                                                .orElseThrow())
+                                        .text("review"))
+                        .isEqualTo("1");
+                assertThat(rows(origin, pair.name(), "mia/a"))
+                        .isEqualTo(rows(reader, pair.name(), "mia/a"));
+            }
+            assertThat(seen).hasSize(kind.isOpen() ? 8 : 7);
+            assertThat(origin.get(pair.path("/branches")).json().get("branches")).hasSize(2);
+        } finally {
+            proxy.stop(0);
+        }
+    }
+}
