@@ -9,6 +9,7 @@ import dev.hedgerow.core.route.Route;
 import dev.hedgerow.database.ErasureReport.Copy;
 import dev.hedgerow.database.host.GraphPart;
 import dev.hedgerow.graph.Graph.CatalogEntry;
+import dev.hedgerow.graph.Graphs;
 import dev.hedgerow.kernel.Failure;
 import dev.hedgerow.kernel.GraphId;
 import dev.hedgerow.kernel.HedgerowException;
@@ -22,13 +23,14 @@ import dev.hedgerow.store.KeyRange;
 import dev.hedgerow.store.Transaction;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 
 /** Operation that brings a publication up to date, and the route that starts and schedules it. */
 record PublishGraph(Core core, ExportGraph export)
         implements OperationType<PublishGraph.Request>, GraphPart {
     static final String KIND = "publish";
     private static final String PUBLISH = "publish a graph";
-    private static final int LOCATIONS_MAX = 10;
+    static final int LOCATIONS_MAX = 10;
     private static final long EVERY_MIN_MS = 5_000;
     private static final int FAILURES_MAX = 1_000;
 
@@ -159,7 +161,21 @@ record PublishGraph(Core core, ExportGraph export)
 
     @Override
     public List<Omission> replaced(Transaction tx, CatalogEntry graph, GraphId successor) {
-        return Publisher.states(tx, graph.id().value()).keySet().stream()
+        // Its erasures must reach these files too.
+        Map<String, Publisher.State> all = Publisher.states(tx, graph.id().value());
+        all.forEach((to, state) -> Publisher.record(tx, successor.value(), to, state));
+        if (Graphs.epoch(tx, successor) > Graphs.epoch(tx, graph.id())) {
+            all.keySet()
+                    .forEach(to ->
+                            core.operations()
+                                    .enqueue(
+                                            tx,
+                                            this,
+                                            new Request(successor.value(), to, false),
+                                            Origin.of(graph.actor(), graph.tenant())));
+            return List.of();
+        }
+        return all.keySet().stream()
                 .map(to ->
                         new Omission(
                                 "publication",

@@ -117,6 +117,10 @@ final class Publisher {
     /** Returns the number of the graph's publications. */
     static int record(Transaction tx, String graph, String to, State state) {
         var all = new TreeMap<>(states(tx, graph));
+        if (!all.containsKey(to) && all.size() >= PublishGraph.LOCATIONS_MAX) {
+            // A mistaken location must not count forever.
+            all.values().removeIf(State.NEW::equals);
+        }
         all.put(to, state);
         return STATES.put(tx, graph, new States(all)).all().size();
     }
@@ -136,10 +140,27 @@ final class Publisher {
                     "A restored copy of a cell cannot publish, because its original may");
         }
         Optional<byte[]> found = location.find(Manifest.FILE, Manifest.BYTES_MAX);
-        Optional<Manifest> before = found.map(Manifest::parse);
-        requireOwn(found, before.flatMap(Manifest::publication), replaces);
-        sequence = before.flatMap(Manifest::publication).map(Publication::sequence).orElse(0L) + 1;
-        Manifest next = next(before.filter(_ -> !replaces));
+        Optional<Manifest> before = found.flatMap(Publisher::parse);
+        Optional<Mark> mark = core.store().transact(this::state).mark();
+        long epoch = core.store().transact(tx -> Graphs.epoch(tx, graph.id()));
+        boolean isDamaged = found.isPresent() && before.isEmpty() && mark.isPresent();
+        if (!isDamaged) {
+            requireOwn(found, before.flatMap(Manifest::publication), replaces);
+        }
+        // Only an erasure starts over unasked.
+        boolean cannotContinue =
+                isDamaged
+                        || before.filter(each -> !each.graphId().equals(graph.id().value()))
+                                .isPresent();
+        if (cannotContinue && !replaces && mark.filter(each -> each.epoch() < epoch).isEmpty()) {
+            throw foreign();
+        }
+        sequence =
+                before.flatMap(Manifest::publication)
+                                .map(Publication::sequence)
+                                .orElseGet(() -> mark.isEmpty() ? 0 : lastSequence())
+                        + 1;
+        Manifest next = next(before.filter(_ -> !replaces && !cannotContinue));
         Publication published = next.publication().orElseThrow();
         if (published.sequence() == sequence) {
             byte[] content = next.encode();
@@ -156,6 +177,24 @@ final class Publisher {
         }
         sweep(published, next.epoch());
         return new Published(to, published.head(), published.sequence());
+    }
+
+    private static Optional<Manifest> parse(byte[] json) {
+        try {
+            return Optional.of(Manifest.parse(json));
+        } catch (HedgerowException _) {
+            return Optional.empty();
+        }
+    }
+
+    /** That of a lost manifest, so that the sweep finds its files. */
+    private long lastSequence() {
+        return location.list().stream()
+                .map(file -> OWN.matcher(file.name()))
+                .filter(Matcher::lookingAt)
+                .mapToLong(own -> Long.parseLong(own.group(1)))
+                .max()
+                .orElse(0);
     }
 
     private void requireOwn(

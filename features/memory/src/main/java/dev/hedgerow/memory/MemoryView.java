@@ -218,7 +218,7 @@ record MemoryView(
         return new Memory.Fact(
                 Arguments.id(fact.id()),
                 fact.text(),
-                origin.map(each -> ResponseFormats.time(each.since().instant())),
+                origin.map(each -> ResponseFormats.time(each.time())),
                 // Without an author, the fact would pass as the caller's own.
                 origin.flatMap(ValueOrigin::author)
                         .or(() -> Optional.of("(unknown)"))

@@ -134,7 +134,7 @@ record Timeline(MemoryView view, List<String> about) {
                                                 .map(origin ->
                                                         Period.of(
                                                                 LocalDate.ofInstant(
-                                                                        origin.since().instant(),
+                                                                        origin.time(),
                                                                         ZoneOffset.UTC))))
                                 .filter(time -> periods.stream().anyMatch(time::overlaps))
                                 .isPresent())

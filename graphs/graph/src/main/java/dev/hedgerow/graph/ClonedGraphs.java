@@ -4,6 +4,7 @@ import dev.hedgerow.files.JsonRows;
 import dev.hedgerow.files.Row;
 import dev.hedgerow.files.RowOperation;
 import dev.hedgerow.graph.branch.Ownership;
+import dev.hedgerow.graph.storage.ErasedRows;
 import dev.hedgerow.graph.storage.GraphKeys;
 import dev.hedgerow.graph.storage.OriginIndex;
 import dev.hedgerow.graph.storage.Replay;
@@ -41,6 +42,15 @@ public final class ClonedGraphs {
     public static void begin(Transaction tx, GraphId graph) {
         Ownership.write(tx, graph, Map.of(Ownership.ALL, Set.of()));
         tx.put(OriginIndex.generation(graph), Tuple.of(tx.stamp()));
+    }
+
+    public static boolean isClone(Reader reader, GraphId graph) {
+        return OriginIndex.of(reader, graph).isPresent();
+    }
+
+    /** Tells the readers of a clone's successor that data was erased. */
+    public static void succeed(Transaction tx, GraphId successor, GraphId clone) {
+        ErasedRows.raiseEpoch(tx, successor, ErasedRows.epoch(tx, clone) + 1);
     }
 
     /** Makes a clone an ordinary graph. */

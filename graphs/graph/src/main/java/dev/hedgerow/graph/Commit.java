@@ -118,6 +118,11 @@ public record Commit(
             return commit.map(Commit::actor);
         }
 
+        /** Since when it exists, in a clone by the time of the origin. */
+        public Instant time() {
+            return commit.flatMap(each -> each.provenance().origin()).orElse(since).instant();
+        }
+
         /** What has an author of its own. */
         public enum Kind {
             /** The existence of a node or relationship. */

@@ -315,11 +315,16 @@ final class PageExamplesTest {
                 .containsExactly("line 7", "line 8", "line 10", "line 15");
     }
 
-@Test @LongTier
-void pageAboutOfflineWorkWorksAsWritten() throws IOException {
-var examples = new ArrayList<>(PageExamples.of("```console\n$ export HEDGEROW_SOURCE_PASSWORD=%s\n```\n".formatted(node.token().orElseThrow())));
-examples.addAll(examples("docs/how-to/versions/offline.md"));
-assertThat(examples).hasSize(12);
-assertThat(PageExamples.run(node, folder, examples)).isEmpty();
-}
+    @Test
+    @LongTier
+    void pageAboutOfflineWorkWorksAsWritten() throws IOException {
+        var examples =
+                new ArrayList<>(
+                        PageExamples.of(
+                                "```console\n$ export HEDGEROW_SOURCE_PASSWORD=%s\n```\n"
+                                        .formatted(node.token().orElseThrow())));
+        examples.addAll(examples("docs/how-to/versions/offline.md"));
+        assertThat(examples).hasSize(12);
+        assertThat(PageExamples.run(node, folder, examples)).isEmpty();
+    }
 }

@@ -2,10 +2,10 @@ package dev.hedgerow.bench;
 
 import dev.hedgerow.api.ArchiveEndpoints;
 import dev.hedgerow.api.Graph;
+import dev.hedgerow.api.Query;
 import dev.hedgerow.api.Source;
 import dev.hedgerow.bench.cluster.CompilerTime;
 import dev.hedgerow.client.Load;
-import dev.hedgerow.api.Query;
 import dev.hedgerow.kernel.Environment;
 import java.io.IOException;
 import java.nio.file.Files;

@@ -164,13 +164,23 @@ public final class CloneCommands {
                         absolute(location),
                         every.map(text -> TokenCommands.Durations.parse(text).toMillis()),
                         Optional.of(replace));
-        return OperationCommands.watch(
-                session,
-                session.node()
-                        .call(
-                                ArchiveEndpoints.PUBLISH_GRAPH,
-                                new ArchiveEndpoints.PublishRequest(graph, body))
-                        .id());
+        int code =
+                OperationCommands.watch(
+                        session,
+                        session.node()
+                                .call(
+                                        ArchiveEndpoints.PUBLISH_GRAPH,
+                                        new ArchiveEndpoints.PublishRequest(graph, body))
+                                .id());
+        every.filter(_ -> !session.json())
+                .ifPresent(time ->
+                        session.print(
+                                "A schedule publishes to %s every %s: see %s"
+                                        .formatted(
+                                                body.to(),
+                                                time,
+                                                session.quotedCommand("schedule list " + graph))));
+        return code;
     }
 
     private static String absolute(String address) {

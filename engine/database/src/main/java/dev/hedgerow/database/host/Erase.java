@@ -2,6 +2,7 @@ package dev.hedgerow.database.host;
 
 import dev.hedgerow.database.ErasureReport;
 import dev.hedgerow.database.ErasureReport.Copy;
+import dev.hedgerow.graph.ClonedGraphs;
 import dev.hedgerow.graph.DeletedGraphs;
 import dev.hedgerow.graph.EntityKey;
 import dev.hedgerow.graph.Erasure;
@@ -145,6 +146,12 @@ public final class Erase implements OperationType<Erase.Request> {
             String id,
             Origin origin) {
         parts.requireComplete("erase a node");
+        if (ClonedGraphs.isClone(tx, graph.id())) {
+            throw HedgerowException.of(
+                    Failure.WRONG_STATE,
+                    "'%s' is a clone: erase in the origin and pull, or remove its source first"
+                            .formatted(graph.name()));
+        }
         String subject = plan.apply(graphs.erasure(graph.id(), id));
         return operations.enqueue(
                 tx, this, new Request(graph.id().value(), graph.name(), id, subject), origin);

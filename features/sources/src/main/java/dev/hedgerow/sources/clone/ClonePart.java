@@ -123,6 +123,8 @@ record ClonePart(Core core) implements GraphPart, GraphPart.State, Staleness.Ups
                         clone.paused()
                                 .map(since ->
                                         new Source.Period(
-                                                since, Optional.empty(), "it is paused")));
+                                                since,
+                                                Optional.empty(),
+                                                "it pulls nothing until it is resumed")));
     }
 }

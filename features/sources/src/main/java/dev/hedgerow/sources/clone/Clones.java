@@ -261,30 +261,29 @@ public final class Clones implements Feature {
                                 pull,
                                 progress,
                                 tx -> {
-                                    Clone now = Clone.require(tx, graph.id());
-                                    if (administers
-                                            && (!address.equals(now.address())
-                                                    || (now.follows()
-                                                            && (body.token().isPresent()
-                                                                    || now.fault().isPresent())))) {
-                                        Clone.ALL.put(
-                                                tx,
-                                                graph.id().value(),
-                                                now.at(
-                                                                address,
-                                                                token.filter(_ -> now.follows())
-                                                                        .map(
-                                                                                core.egress()
-                                                                                                .secrets()
-                                                                                        ::seal))
-                                                        .with(Optional.empty())
-                                                        .pausedSince(
-                                                                now.paused()
-                                                                        .filter(_ ->
-                                                                                now.fault()
-                                                                                        .isEmpty())));
+                                    if (administers) {
+                                        adopt(tx, pull, body.token().isPresent());
                                     }
                                 }));
+    }
+
+    /**
+     * Stores the address and token with which an administrator has pulled, and ends a failure's
+     * pause.
+     */
+    private void adopt(Transaction tx, Puller.Request pull, boolean hasNewToken) {
+        Clone now = Clone.require(tx, pull.graph().id());
+        if (!pull.address().equals(now.address())
+                || (now.follows() && (hasNewToken || now.fault().isPresent()))) {
+            Optional<String> sealed =
+                    pull.token().filter(_ -> now.follows()).map(core.egress().secrets()::seal);
+            Clone.ALL.put(
+                    tx,
+                    pull.graph().id().value(),
+                    now.at(pull.address(), sealed)
+                            .with(Optional.empty())
+                            .pausedSince(now.paused().filter(_ -> now.fault().isEmpty())));
+        }
     }
 
     private Reply push(Call call, SourceEndpoints.PushRequest request) {
@@ -369,11 +368,13 @@ public final class Clones implements Feature {
                                                 new Source.Period(
                                                         pulled, Optional.empty(), reason)));
         String position =
-                "It has the origin's commit %s of %s, pulled at %s."
+                "It has the origin's commit %s, which arrived %,d s after it was made."
                         .formatted(
                                 at.commit(),
-                                at.commit().instant().truncatedTo(ChronoUnit.SECONDS),
-                                pulled);
+                                Math.max(
+                                        0,
+                                        Duration.between(at.commit().instant(), at.pulled())
+                                                .toSeconds()));
         return new Source(
                 graph.entry().name(),
                 clone.address(),

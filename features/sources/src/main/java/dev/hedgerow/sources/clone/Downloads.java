@@ -18,6 +18,7 @@ import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
+import java.net.ConnectException;
 import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -133,6 +134,13 @@ final class Downloads implements AutoCloseable {
             boolean isProblem =
                     call.header("Content-Type").orElse("").startsWith("application/problem+json");
             throw refusal(status, isProblem ? json(call.body()).get("code").text(40) : "");
+        } catch (ConnectException e) {
+            call.close();
+            throw HedgerowException.causedBy(
+                    e,
+                    Failure.INPUT_OUTPUT,
+                    "Cannot connect to the origin at %s: try again when it is reachable"
+                            .formatted(url.getAuthority()));
         } catch (IOException | RuntimeException e) {
             call.close();
             throw e;

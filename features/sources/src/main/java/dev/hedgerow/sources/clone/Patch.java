@@ -4,6 +4,7 @@ import dev.hedgerow.files.JsonRows;
 import dev.hedgerow.files.Row;
 import dev.hedgerow.graph.Change;
 import dev.hedgerow.graph.ClonedGraphs;
+import dev.hedgerow.graph.Commit;
 import dev.hedgerow.graph.Graph;
 import dev.hedgerow.graph.GraphView;
 import dev.hedgerow.graph.ViewAddress;
@@ -18,6 +19,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import tools.jackson.databind.json.JsonMapper;
 
@@ -30,20 +32,80 @@ import tools.jackson.databind.json.JsonMapper;
 record Patch(Optional<String> schema, List<String> lines) {
     private static final long BYTES_MAX = 64 << 20;
 
-    /** Reserves its memory in the current account. */
-    static Patch between(Graph graph, ViewAddress from, ViewAddress to) {
-        Schema before = schema(graph, from);
-        Schema after = schema(graph, to);
-        List<SchemaStep> steps = Schemas.compare(before, after);
-        steps.stream()
+    /** The states next to schema changes at which a push is split. */
+    private static final int STOPS_MAX = 40;
+
+    /**
+     * The patches that lead from one state to another, with their memory reserved in the current
+     * account. Rows and schema changes keep their order, because a constraint can need earlier
+     * rows, and a default fills only those of its time.
+     *
+     * @param commits the log up to the second state, oldest first
+     */
+    static List<Patch> series(
+            Graph graph, ViewAddress from, ViewAddress.AtTimestamp to, List<Commit> commits) {
+        Schema reached = schema(graph, from);
+        Schema last = schema(graph, to);
+        Schemas.compare(reached, last).stream()
                 .filter(step -> step.kind() != SchemaStep.Kind.ADD)
                 .findFirst()
                 .ifPresent(step -> {
-                    throw HedgerowException.of(
-                            Failure.SCHEMA_INVALID,
-                            "A push can only add to the schema, got '%s': make that change on a branch of the origin"
-                                    .formatted(step));
+                    throw unpushable(step);
                 });
+        // A state before a merge can lack the first one.
+        int first =
+                IntStream.range(0, commits.size())
+                        .filter(i -> commits.get(i).mergeParent().isPresent())
+                        .max()
+                        .orElse(0);
+        var stops = new ArrayList<>(List.of(from));
+        for (int i = first; i < commits.size() - 1 && stops.size() < STOPS_MAX; i++) {
+            Schema next = graph.schema(commits.get(i).schemaVersion());
+            if (next.version() != commits.get(i + 1).schemaVersion()
+                    && keepsValues(reached, next)
+                    && keepsValues(next, last)) {
+                stops.add(new ViewAddress.AtTimestamp(to.branch(), commits.get(i).id()));
+                reached = next;
+            }
+        }
+        stops.add(to);
+        return IntStream.range(1, stops.size())
+                .mapToObj(i -> between(graph, stops.get(i - 1), stops.get(i)))
+                .filter(each -> !each.isEmpty())
+                .toList();
+    }
+
+    private static boolean keepsValues(Schema before, Schema after) {
+        return Schemas.compare(before, after).stream()
+                .noneMatch(step ->
+                        step.kind() == SchemaStep.Kind.REMOVE
+                                || step.category() == SchemaStep.Category.CONVERTING);
+    }
+
+    private static HedgerowException unpushable(SchemaStep step) {
+        return HedgerowException.of(
+                Failure.SCHEMA_INVALID,
+                "A push can only add to the schema, got '%s': make that change on a branch of the origin"
+                        .formatted(step));
+    }
+
+    private static Patch between(Graph graph, ViewAddress from, ViewAddress to) {
+        Schema before = schema(graph, from);
+        Schema after = schema(graph, to);
+        List<SchemaStep> steps = Schemas.compare(before, after);
+        Optional<String> text =
+                Optional.of(after)
+                        .filter(_ -> !steps.isEmpty())
+                        .map(each -> Schemas.printMigration(before, each));
+        for (SchemaStep step : steps) {
+            if (step instanceof SchemaStep.AddProperty added
+                    && !added.property().filler().equals(added.property().defaultValue())) {
+                throw HedgerowException.of(
+                        Failure.SCHEMA_INVALID,
+                        "Cannot push '%s', because its default has changed before a merge: add it on a new branch"
+                                .formatted(step));
+            }
+        }
         ResourceAccount account = ResourceAccount.current();
         var nodes = new ArrayList<String>();
         var edges = new ArrayList<String>();
@@ -74,8 +136,7 @@ record Patch(Optional<String> schema, List<String> lines) {
             }
         }
         return new Patch(
-                Optional.of(after).filter(_ -> !steps.isEmpty()).map(Schemas::print),
-                Stream.concat(nodes.stream().sorted(), edges.stream().sorted()).toList());
+                text, Stream.concat(nodes.stream().sorted(), edges.stream().sorted()).toList());
     }
 
     private static Schema schema(Graph graph, ViewAddress address) {
@@ -84,7 +145,7 @@ record Patch(Optional<String> schema, List<String> lines) {
         }
     }
 
-    boolean isEmpty() {
+    private boolean isEmpty() {
         return schema.isEmpty() && lines.isEmpty();
     }
 }

@@ -167,7 +167,14 @@ final class Puller {
                         built.graph(),
                         tx -> {
                             Clone.ALL.put(tx, id, settings);
-                            Clone.ANSWERS.put(tx, id, built.report(bytes, List.of()));
+                            Clone.ANSWERS.put(
+                                    tx,
+                                    id,
+                                    built.report(
+                                            bytes,
+                                            settings.follows()
+                                                    ? List.of("The server keeps pulling it.")
+                                                    : List.of()));
                             Clone.CHECKPOINTS.put(tx, id, built.checkpoint());
                         });
     }
@@ -361,6 +368,7 @@ final class Puller {
                                         Failure.TRANSACTION_CONFLICT,
                                         "The clone or its origin has changed during the pull: try again");
                             }
+                            ClonedGraphs.succeed(tx, staged.id(), graph.id());
                             Clone.OBSOLETE.put(tx, graph.id().value(), origin.actor());
                             return core.engine()
                                     .replacement()

@@ -161,7 +161,7 @@ final class Push {
         state.last().ifPresent(last -> requireUnfinished(last, replaces));
         Optional<Attempt> interrupted =
                 state.pending().filter(_ -> !replaces || state.last().isEmpty());
-        interrupted.ifPresent(attempt -> send(attempt, patch(attempt, state.last())));
+        interrupted.ifPresent(attempt -> send(attempt, patches(attempt, state.last())));
         CommitTimestamp head = graph.head(local.name());
         if (interrupted.filter(each -> each.commit().equals(head)).isEmpty()) {
             interrupted
@@ -238,8 +238,8 @@ final class Push {
                         head,
                         new Ids(core.environment()).body().toLowerCase(Locale.ROOT),
                         message);
-        Patch patch = patch(attempt, previous);
-        if (patch.isEmpty()) {
+        List<Patch> patches = patches(attempt, previous);
+        if (patches.isEmpty()) {
             if (previous.isEmpty()) {
                 throw cannot("it has no changes");
             }
@@ -247,25 +247,26 @@ final class Push {
             return;
         }
         if (previous.isEmpty()) {
-            // The old review stays if the new one cannot start.
-            var _ =
-                    origin.send("GET", "schema?at=" + inOrigin(base), Optional.empty(), null)
-                            .orElseThrow(() ->
-                                    cannot(
-                                            "the origin no longer has its base. Pull, and merge main into it"));
-            state.last().ifPresent(this::withdraw);
+            state.last()
+                    .ifPresent(last -> {
+                        rehearse(attempt.step("trial"), patches);
+                        withdraw(last);
+                    });
             freeName();
         }
         store(previous, Optional.of(attempt));
-        send(attempt, patch);
+        send(attempt, patches);
     }
 
-    private Patch patch(Attempt attempt, Optional<Round> previous) {
-        return Patch.between(
+    private List<Patch> patches(Attempt attempt, Optional<Round> previous) {
+        return Patch.series(
                 graph,
                 previous.map(each -> new ViewAddress.AtTimestamp(local.name(), each.commit()))
                         .orElse(new ViewAddress.AtTimestamp(Branch.MAIN, attempt.base())),
-                new ViewAddress.AtTimestamp(local.name(), attempt.commit()));
+                new ViewAddress.AtTimestamp(local.name(), attempt.commit()),
+                commitsAfter(previous.map(Round::commit).orElse(CommitTimestamp.ZERO)).stream()
+                        .filter(each -> !each.id().isAfter(attempt.commit()))
+                        .toList());
     }
 
     private CommitTimestamp inOrigin(CommitTimestamp base) {
@@ -281,7 +282,30 @@ final class Push {
         state = core.store().transact(tx -> state.with(last, pending).store(tx, graph, local));
     }
 
+    /**
+     * Writes to a temporary branch, so that the old review stays if the origin rejects the new one.
+     */
+    private void rehearse(Attempt attempt, List<Patch> patches) {
+        String branch = sideBranch(attempt);
+        var _ =
+                post(
+                        attempt,
+                        "branches",
+                        Map.of("name", branch, "from", inOrigin(attempt.base()).toString()));
+        try {
+            var _ = write(attempt, patches, branch);
+        } finally {
+            delete(branch);
+        }
+        rows = 0;
+    }
+
+    private String sideBranch(Attempt attempt) {
+        return "%.85s.push-%08x".formatted(state.name(), attempt.key().hashCode());
+    }
+
     private void withdraw(Round last) {
+        requireUnfinished(last, true);
         if (!reviewState(last).equals("closed")) {
             var _ =
                     origin.send(
@@ -346,16 +370,11 @@ final class Push {
      * Every step can be repeated. A rejection ends the attempt, and any other failure leaves it
      * pending.
      */
-    private void send(Attempt attempt, Patch patch) {
+    private void send(Attempt attempt, List<Patch> patches) {
         Optional<Round> previous = state.last();
-        String branch =
-                previous.isEmpty()
-                        ? state.name()
-                        : "%.85s.push-%s"
-                                .formatted(
-                                        state.name(),
-                                        attempt.key().substring(attempt.key().length() - 8));
+        String branch = previous.isEmpty() ? state.name() : sideBranch(attempt);
         Optional<String> createdAt = Optional.empty();
+        boolean isMerged = false;
         Round round;
         try {
             createdAt =
@@ -373,9 +392,10 @@ final class Push {
                                                             .toString()))
                                     .get("createdAt")
                                     .text(100));
-            CommitTimestamp copy = write(attempt, patch, branch);
+            CommitTimestamp copy = write(attempt, patches, branch);
             Optional<CommitTimestamp> merge =
                     previous.flatMap(each -> merge(attempt, branch, each));
+            isMerged = previous.isPresent();
             round =
                     new Round(
                             attempt.base(),
@@ -385,7 +405,7 @@ final class Push {
                             previous.map(Round::createdAt).orElse(createdAt.get()),
                             openReview(attempt));
         } catch (HedgerowException e) {
-            if (ServerRemote.isRejection(e)) {
+            if (ServerRemote.isRejection(e) && !isMerged) {
                 store(previous, Optional.empty());
                 createdAt.ifPresent(_ -> delete(branch));
             }
@@ -398,35 +418,30 @@ final class Push {
         }
     }
 
-    /**
-     * Typed rows need their new types, and a new constraint of an open graph needs the corrected
-     * rows. Returns the last commit.
-     */
-    private CommitTimestamp write(Attempt attempt, Patch patch, String branch) {
-        boolean isOpen = graph.schema(local.name()).isOpen();
-        patch.schema().filter(_ -> !isOpen).ifPresent(text -> applySchema(attempt, branch, text));
-        Optional<CommitTimestamp> loaded =
-                Optional.of(patch.lines())
-                        .filter(lines -> !lines.isEmpty())
-                        .map(lines ->
-                                post(
-                                                attempt,
-                                                "load?fromClone=true&on=%s&message=%s"
-                                                        .formatted(
-                                                                encoded(branch),
-                                                                encoded(
-                                                                        headline(
-                                                                                attempt
-                                                                                        .message()))),
-                                                String.join("\n", lines)
-                                                        .getBytes(StandardCharsets.UTF_8))
-                                        .get("commit")
-                                        .commit());
-        rows += patch.lines().size();
-        Optional<String> constraints = patch.schema().filter(_ -> isOpen);
-        constraints.ifPresent(text -> applySchema(attempt, branch, text));
-        return loaded.filter(_ -> constraints.isEmpty())
-                .or(() -> newest(branch).stream().findFirst())
+    /** Returns the last commit. */
+    private CommitTimestamp write(Attempt attempt, List<Patch> patches, String branch) {
+        String load =
+                "load?fromClone=true&on=%s&message=%s"
+                        .formatted(encoded(branch), encoded(headline(attempt.message())));
+        Optional<CommitTimestamp> loaded = Optional.empty();
+        for (int i = 0; i < patches.size(); i++) {
+            Attempt step = attempt.step(Integer.toString(i));
+            Patch next = patches.get(i);
+            next.schema().ifPresent(text -> applySchema(step, branch, text));
+            loaded =
+                    Optional.of(next.lines())
+                            .filter(lines -> !lines.isEmpty())
+                            .map(lines ->
+                                    post(
+                                                    step,
+                                                    load,
+                                                    String.join("\n", lines)
+                                                            .getBytes(StandardCharsets.UTF_8))
+                                            .get("commit")
+                                            .commit());
+            rows += next.lines().size();
+        }
+        return loaded.or(() -> newest(branch).stream().findFirst())
                 .orElseThrow(() -> Untrusted.damaged("it has no commits"));
     }
 

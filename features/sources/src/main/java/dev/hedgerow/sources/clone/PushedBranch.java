@@ -40,7 +40,12 @@ record PushedBranch(
      * @param commit the local one to push
      * @param key the prefix of its idempotency keys
      */
-    record Attempt(CommitTimestamp base, CommitTimestamp commit, String key, String message) {}
+    record Attempt(CommitTimestamp base, CommitTimestamp commit, String key, String message) {
+        /** The same with keys of its own. */
+        Attempt step(String name) {
+            return new Attempt(base, commit, key + "-" + name, message);
+        }
+    }
 
     /**
      * A push that has reached its review.

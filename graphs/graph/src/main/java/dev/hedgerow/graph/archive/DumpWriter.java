@@ -21,6 +21,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeSet;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
 
 /** Writes all retained versions of a graph up to one timestamp, while writers continue. */
 public final class DumpWriter {
@@ -45,13 +46,9 @@ public final class DumpWriter {
             new TreeSet<>(protections.values()).forEach(at -> pins.add(context.snapshot(at)));
             var out = new DumpLines.Output(lines, name, now.stamp());
             Key root = context.keys().from();
-            // the source stays behind, so the copy belongs to its writers
-            Key ownership = new BranchKeys(context.id(), BranchRecord.MAIN).ownership();
-            KeyRange ofOrigin = KeyRange.below(ownership);
+            Predicate<Key> isOfSource = ofSource(context);
             for (Store.Version version : versions(context, now)) {
-                if (version.keepsNothing()
-                        || version.key().equals(ownership)
-                        || ofOrigin.contains(version.key())) {
+                if (version.keepsNothing() || isOfSource.test(version.key())) {
                     continue;
                 }
                 out.add(
@@ -143,5 +140,12 @@ public final class DumpWriter {
                     Failure.LOCKED,
                     "The graph was moved or hibernated during its dump: repeat the dump");
         }
+    }
+
+    /** The source stays behind, so the copy belongs to its writers. */
+    private static Predicate<Key> ofSource(GraphContext context) {
+        Key ownership = new BranchKeys(context.id(), BranchRecord.MAIN).ownership();
+        KeyRange ofOrigin = KeyRange.below(ownership);
+        return key -> key.equals(ownership) || ofOrigin.contains(key);
     }
 }

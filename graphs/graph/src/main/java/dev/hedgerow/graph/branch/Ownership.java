@@ -39,7 +39,7 @@ public final class Ownership {
     public static final String ALL = "";
 
     private static final String CLONE = "only a pull changes the branch main of a clone";
-    private static final String CLONE_ADVICE = "create a branch, or change the origin";
+    private static final String CLONE_ADVICE = "create a branch, or write to the origin";
 
     private static final Ownership NONE = new Ownership(Map.of());
     private static final ScopedValue<Consumer<Transaction>> OWNER = ScopedValue.newInstance();

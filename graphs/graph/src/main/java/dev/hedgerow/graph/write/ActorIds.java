@@ -31,6 +31,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -129,11 +130,7 @@ public final class ActorIds implements AutoCloseable {
     /** An invalid key gets the empty id, which no row can have. */
     private String mappedEdgeId(
             EdgeType type, Row.EdgeRow edge, List<Object> from, List<Object> to, String id) {
-        Optional<Tuple> own =
-                OpenRow.isOpen(type)
-                        ? Optional.ofNullable(edge.values().get("type"))
-                                .flatMap(name -> key(type, List.of(name, id)))
-                        : Optional.of(id).filter(JsonTree::isWellFormed).map(Tuple::of);
+        Optional<Tuple> own = ownKey(type, edge, id);
         List<Tuple> ends =
                 Stream.of(key(type.from(), from), key(type.to(), to))
                         .flatMap(Optional::stream)
@@ -142,13 +139,28 @@ public final class ActorIds implements AutoCloseable {
             return "";
         }
         var ref = new Ref.EdgeRef(type.number(), ends.getFirst(), ends.getLast(), own.get());
+        String hash = hashed(ref.tuple());
         boolean stays =
                 has(branch, ref)
-                        || has(Branch.MAIN, ref)
+                        || isOfMain(
+                                ref,
+                                () ->
+                                        new Ref.EdgeRef(
+                                                type.number(),
+                                                ref.from(),
+                                                ref.to(),
+                                                ownKey(type, edge, hash).orElseThrow()))
                         || derivedId(type, edge.op(), edge.values(), ends)
                                 .filter(each -> each.toString().equals(id))
                                 .isPresent();
-        return stays ? id : hashed(ref.tuple());
+        return stays ? id : hash;
+    }
+
+    private Optional<Tuple> ownKey(EdgeType type, Row.EdgeRow edge, String id) {
+        return OpenRow.isOpen(type)
+                ? Optional.ofNullable(edge.values().get("type"))
+                        .flatMap(name -> key(type, List.of(name, id)))
+                : Optional.of(id).filter(JsonTree::isWellFormed).map(Tuple::of);
     }
 
     /** The id of an inserted row, if it is derived from the row's values and not retired. */
@@ -220,11 +232,26 @@ public final class ActorIds implements AutoCloseable {
         }
         var node = new Ref.NodeRef(type.number(), key);
         // Under a derived id, main can have another node than the clone.
-        boolean stays =
-                map.ofClone() && key.get(0) instanceof UUID id && OpenRow.DerivedIds.isDerived(id)
-                        ? derived.contains(key) || has(branch, node)
-                        : !map.ofNodes() || has(branch, node) || has(Branch.MAIN, node);
-        return stays ? raw : hashed(Tuple.of(actor, key));
+        boolean isDerived =
+                map.ofClone() && key.get(0) instanceof UUID id && OpenRow.DerivedIds.isDerived(id);
+        if ((isDerived ? derived.contains(key) : !map.ofNodes()) || has(branch, node)) {
+            return raw;
+        }
+        String hash = hashed(Tuple.of(actor, key));
+        return !isDerived
+                        && isOfMain(
+                                node,
+                                () ->
+                                        new Ref.NodeRef(
+                                                type.number(),
+                                                key(type, List.of(hash)).orElseThrow()))
+                ? raw
+                : hash;
+    }
+
+    /** Main can get an id after an earlier push has replaced it. */
+    private boolean isOfMain(Ref raw, Supplier<Ref> replaced) {
+        return has(Branch.MAIN, raw) && !(map.ofClone() && has(branch, replaced.get()));
     }
 
     private static String hashed(Tuple input) {

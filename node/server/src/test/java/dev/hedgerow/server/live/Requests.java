@@ -218,4 +218,20 @@ public final class Requests {
         bodies.put(review + "/merge", Map.of());
         bodies.put(review + "/return", Map.of("message", "again"));
     }
+
+    public static Map<String, Object> table(String name) {
+        return Map.of(
+                "TableName",
+                name,
+                "BillingMode",
+                "PAY_PER_REQUEST",
+                "AttributeDefinitions",
+                List.of(Map.of("AttributeName", "id", "AttributeType", "S")),
+                "KeySchema",
+                List.of(Map.of("AttributeName", "id", "KeyType", "HASH")));
+    }
+
+    public static String line(String code) {
+        return "{\"type\": \"Town\", \"data\": {\"code\": \"" + code + "\"}}\n";
+    }
 }

@@ -9,6 +9,7 @@ import dev.hedgerow.harness.LongTier;
 import dev.hedgerow.kernel.Environment;
 import dev.hedgerow.packagednode.PackagedCluster;
 import dev.hedgerow.packagednode.PackagedNode;
+import java.net.URI;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;

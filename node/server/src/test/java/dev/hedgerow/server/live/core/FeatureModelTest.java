@@ -3,6 +3,8 @@ package dev.hedgerow.server.live.core;
 import static dev.hedgerow.server.live.GraphTour.SHOP;
 import static dev.hedgerow.server.live.GraphTour.done;
 import static dev.hedgerow.server.live.GraphTour.ok;
+import static dev.hedgerow.server.live.core.TreeModel.PEOPLE;
+import static dev.hedgerow.server.live.core.TreeModel.SCHEMA;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.offset;
 
@@ -14,7 +16,6 @@ import dev.hedgerow.harness.Seeds;
 import dev.hedgerow.kernel.CommitTimestamp;
 import dev.hedgerow.search.Metric;
 import dev.hedgerow.server.live.ClonePair;
-import dev.hedgerow.server.live.ClonePair.Kind;
 import dev.hedgerow.server.live.ForgedProvider;
 import dev.hedgerow.server.live.LiveFleet;
 import dev.hedgerow.server.live.LiveServer;
@@ -55,14 +56,9 @@ import tools.jackson.databind.JsonNode;
  */
 @Timeout(600)
 final class FeatureModelTest {
-    private static final String SCHEMA =
-            "node P { k: String @key  mail: String @unique  name: String  v: I64  text: String? }\nedge Knows: P -> P";
 
     /** Versions of a row with it are stored as deltas. */
     private static final String LARGE = "large ".repeat(200);
-
-    private static final String PEOPLE =
-            "MATCH (p:P) RETURN p.k, p.mail, p.name, p.v, COUNT { (p)-[:Knows]->(p) }";
 
     @TempDir private Path folder;
     private final long seed = Seeds.next();
@@ -124,13 +120,13 @@ final class FeatureModelTest {
         isOpen = open;
         try (var local = ClonePair.reader(folder.resolve("clone"), server)) {
             create();
-            var clone = new ClonePair(server, local, "shop", open ? Kind.OPEN : Kind.TYPED);
-            ok(clone.cloneWith(Map.of()));
+            feed.cloneTo(local, open);
             for (int i = 0; i < 4; i++) {
                 write("main", main);
             }
             tree.plant(server, main);
             var steps = new ArrayList<>(steps());
+            steps.addAll(feed.steps());
             for (int round = 0; round < Scale.of(10, 1); round++) {
                 Collections.shuffle(steps, random);
                 for (Runnable step : steps) {
@@ -139,8 +135,7 @@ final class FeatureModelTest {
                     tree.change(server);
                     step.run();
                     check(SHOP);
-                    feed.consumer().follow();
-                    feed.pull(clone);
+                    feed.follow();
                 }
             }
             feed.consumer().catchUp();
@@ -180,9 +175,6 @@ final class FeatureModelTest {
                 () -> load(isOpen),
                 this::hibernate,
                 this::restoreBackup,
-                () -> feed.changeSchema(isOpen),
-                feed::restore,
-                feed::restoreInPlace,
                 this::move);
     }
 

@@ -37,6 +37,7 @@ final class FeedModel {
     private final Random random;
     private final List<String> story;
     private final FeedConsumer consumer;
+    private final List<ClonePair> clones = new ArrayList<>();
 
     /** The properties of the typed graph's extra type, each with its declaration. */
     private final Map<String, String> properties = new TreeMap<>();
@@ -53,8 +54,25 @@ final class FeedModel {
         consumer = new FeedConsumer(server, random, SHOP);
     }
 
-    /** Pulls a clone on another server, which must then have what readers of main see. */
-    void pull(ClonePair pair) {
+    void cloneTo(LiveServer local, boolean open) {
+        isOpen = open;
+        clones.add(
+                new ClonePair(
+                        server, local, "shop", open ? ClonePair.Kind.OPEN : ClonePair.Kind.TYPED));
+        ok(clones.getLast().cloneWith(Map.of()));
+    }
+
+    List<Runnable> steps() {
+        return List.of(this::changeSchema, this::restore, this::restoreInPlace);
+    }
+
+    void follow() {
+        consumer.follow();
+        clones.forEach(this::pull);
+    }
+
+    /** A clone must then have what readers of main see. */
+    private void pull(ClonePair pair) {
         Answer pulled = pair.pull(wasRestored ? Map.of("reset", true) : Map.of());
         story.add("pull " + pulled.body());
         ok(pulled);
@@ -89,8 +107,7 @@ final class FeedModel {
     }
 
     /** Changes the schema and rows in every way on main, merges more changes, and reverts those. */
-    void changeSchema(boolean open) {
-        isOpen = open;
+    void changeSchema() {
         consumer.catchUp();
         String base = ok(server.get(SHOP + "/schema?at=" + head())).text("text");
         type = "X" + serial++;

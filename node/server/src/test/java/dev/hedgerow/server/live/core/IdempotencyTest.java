@@ -1,5 +1,7 @@
 package dev.hedgerow.server.live.core;
 
+import static dev.hedgerow.server.live.Requests.line;
+import static dev.hedgerow.server.live.Requests.table;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.hedgerow.harness.SystemTier;
@@ -283,18 +285,6 @@ class IdempotencyTest {
                 table("other"));
     }
 
-    private static Map<String, Object> table(String name) {
-        return Map.of(
-                "TableName",
-                name,
-                "BillingMode",
-                "PAY_PER_REQUEST",
-                "AttributeDefinitions",
-                List.of(Map.of("AttributeName", "id", "AttributeType", "S")),
-                "KeySchema",
-                List.of(Map.of("AttributeName", "id", "KeyType", "HASH")));
-    }
-
     private void reviews(Map<String, Write> writes, String graph, String towns) {
         var ofNew = Map.of("from", "new", "into", "old");
         var ofOld = Map.of("from", "old", "into", "new");
@@ -536,10 +526,6 @@ class IdempotencyTest {
 
     private static Map<String, Object> ops(String code) {
         return Map.of("ops", List.of(Map.of("type", "Town", "data", Map.of("code", code))));
-    }
-
-    private static String line(String code) {
-        return "{\"type\": \"Town\", \"data\": {\"code\": \"" + code + "\"}}\n";
     }
 
     @Test

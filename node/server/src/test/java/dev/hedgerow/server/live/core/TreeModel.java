@@ -22,6 +22,11 @@ import tools.jackson.databind.JsonNode;
  * has to reach them.
  */
 final class TreeModel {
+    static final String SCHEMA =
+            "node P { k: String @key  mail: String @unique  name: String  v: I64  text: String? }\nedge Knows: P -> P";
+    static final String PEOPLE =
+            "MATCH (p:P) RETURN p.k, p.mail, p.name, p.v, COUNT { (p)-[:Knows]->(p) }";
+
     private static final int DEPTH = 45;
 
     private final Random random;

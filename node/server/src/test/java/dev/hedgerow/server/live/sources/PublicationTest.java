@@ -255,4 +255,42 @@ final class PublicationTest {
             }
         }
     }
+
+    @Test
+    void erasureReachesThePublicationOfACloneAndItsReaders(@TempDir Path own) throws IOException {
+        ClonePair first = cloned(Kind.TYPED);
+        try (var reader = ClonePair.reader(own, local)) {
+            var second = new ClonePair(local, reader, first.name(), Kind.TYPED_PUBLISHED);
+            ok(second.cloneWith(Map.of()));
+            Path old =
+                    second.publication()
+                            .resolve(
+                                    manifest(second).at("/publication/folder").asString()
+                                            + "schema.pg");
+            assertThat(old).exists();
+            assertThat(
+                            local.post(
+                                            first.path("/erase"),
+                                            Map.of("type", "Item", "key", List.of("1")))
+                                    .body())
+                    .contains("in the origin");
+            first.erase(1);
+            first.pulled();
+            local.ended(local.newest("publish"));
+            assertThat(old).doesNotExist();
+            assertThat(ok(second.pull(Map.of("reset", true))).body()).contains("has erased");
+        }
+    }
+
+    @Test
+    void damagedManifestStopsNoErasure() throws IOException {
+        ClonePair pair = cloned(Kind.OPEN_PUBLISHED);
+        Path old =
+                pair.publication()
+                        .resolve(manifest(pair).at("/publication/folder").asString() + "schema.pg");
+        Files.writeString(pair.publication().resolve("manifest.json"), "{");
+        pair.erase(1);
+        origin.ended(origin.newest("publish"));
+        assertThat(old).doesNotExist();
+    }
 }

@@ -339,4 +339,74 @@ final class PushTest {
             proxy.stop(0);
         }
     }
+
+    @Test
+    void schemaChangesAndRowsArriveInTheirOrder() {
+        ClonePair pair = cloned(Kind.TYPED);
+        pair.branch("a", "MATCH (i:Item) SET i.n = i.k");
+        for (String z : List.of("I64?", "I64? @default(5)")) {
+            pair.apply(
+                    local,
+                    "a",
+                    ClonePair.SCHEMA.replace("@default(1)", "@default(1) @unique  z: " + z));
+        }
+        ok(pair.push("a", Map.of()));
+        assertThat(
+                        origin.cypher(
+                                        origin.token(),
+                                        pair.name(),
+                                        "a",
+                                        "MATCH (i:Item) RETURN sum(i.n), count(i.z)")
+                                .body())
+                .contains("[[6,0]]");
+    }
+
+    @Test
+    void rejectedReplacementKeepsTheReview() {
+        ClonePair pair = cloned(Kind.TYPED);
+        pair.branch("a", "MATCH (i:Item) SET i.n = 7");
+        ok(pair.push("a", Map.of()));
+        pair.erase(3);
+        assertThat(pair.push("a", Map.of("replace", true)).code()).isEqualTo("rows_invalid");
+        assertThat(origin.get(pair.path("/reviews/1")).text("state")).isEqualTo("open");
+        assertThat(origin.get(pair.path("/branches")).json().get("branches")).hasSize(2);
+    }
+
+    @ParameterizedTest
+    @EnumSource(names = {"TYPED", "OPEN"})
+    void laterPushFindsItsRowsAlthoughMainHasTheirLocalIds(Kind kind) {
+        ClonePair pair = cloned(kind);
+        String before = pair.write("CREATE (:Item {k: 4})");
+        pair.write("MATCH (n:Note) DETACH DELETE n");
+        pair.pulled();
+        pair.branch("mia/a", "CREATE (:Item {k: 5})");
+        ok(local.post(pair.path("/revert-to"), Map.of("at", before, "on", "mia/a")));
+        ok(pair.push("mia/a", as("mia")));
+        ok(origin.post(pair.path("/revert-to"), Map.of("at", before)));
+        ok(pair.query("mia/a", "MATCH (:Note)-[r]->() SET r.w = 1"));
+        ok(pair.push("mia/a", as("mia")));
+        assertThat(rows(origin, pair.name(), "mia/a")).isEqualTo(rows(local, pair.name(), "mia/a"));
+    }
+
+    @ParameterizedTest
+    @EnumSource(names = {"TYPED", "OPEN"})
+    void rowsThatWereLeftOutStayOut(Kind kind) {
+        ClonePair pair = cloned(kind);
+        pair.branch("mia/a", "CREATE (:Note {text: 'unwanted'})");
+        ok(pair.push("mia/a", as("mia")));
+        String review = pair.path("/reviews/1");
+        ok(
+                origin.post(
+                        review + "/leave-out",
+                        Map.of(
+                                "ids",
+                                List.of(origin.get(review + "/groups").json().at("/groups/0/id")),
+                                "ifFrom",
+                                origin.get(review).text("commit"))));
+        ok(pair.query("mia/a", "CREATE (:Note {text: 'better'})"));
+        ok(merge(pair, ok(pair.push("mia/a", as("mia"))).text("review")));
+        assertThat(rows(origin, pair.name(), "main").toString())
+                .contains("better")
+                .doesNotContain("unwanted");
+    }
 }
