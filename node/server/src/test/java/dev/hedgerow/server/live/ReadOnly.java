@@ -40,6 +40,8 @@ public final class ReadOnly {
     public static final Set<String> REPEATABLE =
             Set.of(
                     "/v1/graphs/{graph}/lock",
+                    "/v1/graphs/{graph}/pull",
+                    "/v1/graphs/{graph}/push",
                     "/v1/graphs/{graph}/memory",
                     "/v1/graphs/{graph}/memory/propose",
                     "/v1/graphs/{graph}/schedules/{name}",

@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.hedgerow.graph.Graph;
 import dev.hedgerow.harness.FileSearch;
+import dev.hedgerow.harness.LongTier;
 import dev.hedgerow.harness.SystemTier;
 import dev.hedgerow.server.live.ClonePair;
 import dev.hedgerow.server.live.ClonePair.Kind;
@@ -20,6 +21,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
@@ -254,9 +256,10 @@ final class CloneTest {
                 .hasSizeLessThan(30);
     }
 
-    @Test
-    void replicaFollowsUntilItsTokenIsRevokedAndContinuesWithAnother() {
-        ClonePair pair = ClonePair.create(origin, local, Kind.OPEN);
+    @ParameterizedTest
+    @EnumSource(names = {"TYPED", "OPEN"})
+    void replicaFollowsUntilItsTokenIsRevokedAndContinuesWithAnother(Kind kind) {
+        ClonePair pair = ClonePair.create(origin, local, kind);
         Answer token = ok(origin.post("/v1/tokens", Map.of("name", "replica", "right", "read")));
         ok(pair.cloneWith(Map.of("follow", true, "token", token.text("token"))));
         pair.write("MERGE (:Item {k: 4})");
@@ -299,5 +302,25 @@ final class CloneTest {
                 origin.post("/v1/tokens", Map.of("name", "r", "right", "read")).text("token");
         assertThat(ok(origin.ask(reader, "GET", pair.path("/feed"), null)).json().has("seed"))
                 .isFalse();
+    }
+
+    @LongTier
+    @Timeout(600)
+    @ParameterizedTest
+    @EnumSource(names = {"TYPED", "OPEN"})
+    void commitOfAMillionRowsArrivesAsOne(Kind kind) {
+        ClonePair pair = cloned(kind);
+        String row =
+                kind.isOpen()
+                        ? "{'type':'Node','data':{'labels':['Item'],'properties':{'k':#}}}"
+                        : "{'type':'Item','data':{'k':#}}";
+        String lines =
+                IntStream.range(4, 1_000_004)
+                        .mapToObj(k -> row.replace('\'', '"').replace("#", "" + k))
+                        .collect(Collectors.joining("\n"));
+        ok(origin.post(pair.path("/load"), lines, "Content-Type", "application/x-ndjson"));
+        assertThat(ok(pair.pull(Map.of())).body()).contains("\"commits\":1,\"snapshot\":false");
+        assertThat(pair.rows("main", "MATCH (i:Item) RETURN count(i), sum(i.k)"))
+                .isEqualTo("[[1000003,500003500006]]");
     }
 }

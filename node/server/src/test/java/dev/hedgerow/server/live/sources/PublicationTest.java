@@ -36,6 +36,8 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
 
@@ -107,9 +109,10 @@ final class PublicationTest {
         return forged;
     }
 
-    @Test
-    void hostileFilesChangeNothing() throws IOException {
-        ClonePair pair = cloned(Kind.TYPED_PUBLISHED);
+    @ParameterizedTest
+    @EnumSource(names = {"TYPED_PUBLISHED", "OPEN_PUBLISHED"})
+    void hostileFilesChangeNothing(Kind kind) throws IOException {
+        ClonePair pair = cloned(kind);
         String commit = pair.write("CREATE (:Item {k: 4})");
         done(origin, pair.publish(false));
         ObjectNode good = manifest(pair);

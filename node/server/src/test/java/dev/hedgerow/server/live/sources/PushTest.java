@@ -204,9 +204,10 @@ final class PushTest {
         assertThat(ok(pair.push("a", Map.of())).text("review")).isEqualTo("2");
     }
 
-    @Test
-    void noRuleMergesTheSuccessorOfAReturnedReview() {
-        ClonePair pair = cloned(Kind.OPEN);
+    @ParameterizedTest
+    @EnumSource(names = {"TYPED", "OPEN"})
+    void noRuleMergesTheSuccessorOfAReturnedReview(Kind kind) {
+        ClonePair pair = cloned(kind);
         Map<String, Object> mia = as("mia");
         pair.branch("mia/a", "CREATE (:Item {k: 4})");
         ok(pair.push("mia/a", mia));
