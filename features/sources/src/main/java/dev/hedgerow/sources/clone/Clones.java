@@ -27,6 +27,7 @@ import dev.hedgerow.store.Transaction;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -190,6 +191,7 @@ public final class Clones implements Feature {
                         Optional.empty(),
                         Optional.empty());
 
+        var fresh = new ArrayList<Pull>();
         Graph made =
                 new GraphCreation(core.engine(), core.authorizer(), core.once())
                         .publish(
@@ -216,9 +218,11 @@ public final class Clones implements Feature {
                                                         remote,
                                                         request.depth().orElse(DEPTH),
                                                         progress);
+                                        fresh.add(built);
                                         return puller.stage(built, settings, downloads.bytes());
                                     }
                                 });
+        fresh.forEach(Pull::warm);
         return core.store().transact(tx -> Clone.ANSWERS.find(tx, made.id().value())).orElseThrow();
     }
 

@@ -16,6 +16,7 @@ import dev.hedgerow.graph.Graph;
 import dev.hedgerow.graph.LoadRequest;
 import dev.hedgerow.graph.MergeOutcome;
 import dev.hedgerow.graph.MergeRequest;
+import dev.hedgerow.graph.WriteOutcome;
 import dev.hedgerow.kernel.CommitTimestamp;
 import dev.hedgerow.kernel.Failure;
 import dev.hedgerow.kernel.HedgerowException;
@@ -108,6 +109,20 @@ final class Pull {
                 GraphViews.counts(counts),
                 bytes,
                 notes);
+    }
+
+    /**
+     * Builds the columns after many rows, as a load does, because the first query would miss its
+     * deadline. The graph must be listed.
+     */
+    void warm() {
+        Graph listed = core.graphs().open(graph.id());
+        core.queries()
+                .warmAfterLoad(
+                        listed,
+                        Branch.MAIN,
+                        new WriteOutcome.Committed(listed.head(Branch.MAIN), counts, false),
+                        () -> progress.report(counts.total(), 0, "rows", "preparing for queries"));
     }
 
     /** Fills a new graph that has the schema of the snapshot. */

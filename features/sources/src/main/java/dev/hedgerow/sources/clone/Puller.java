@@ -256,6 +256,7 @@ final class Puller {
             core.store()
                     .transact(tx -> delayedErasure(tx, graph))
                     .ifPresent(reason -> notes.add("The clone is not clean: " + reason + "."));
+            pull.warm();
             return pull.report(downloads.bytes(), notes);
         } catch (HedgerowException e) {
             if (e.failure() != Failure.COMMIT_NOT_FOUND) {
@@ -380,6 +381,7 @@ final class Puller {
                                             origin);
                         });
             }
+            built.warm();
             return new Source.Pulled(
                     pulled.graph(),
                     built.checkpoint().commit().toString(),

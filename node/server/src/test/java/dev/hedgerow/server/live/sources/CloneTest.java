@@ -21,6 +21,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -32,7 +33,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 import tools.jackson.databind.JsonNode;
 
 /** Clones of a server and of a publication. */
-@Timeout(120)
+@Timeout(240)
 @SystemTier
 final class CloneTest {
     private static final String COUNT = "MATCH (i:Item) RETURN count(i)";
@@ -247,8 +248,16 @@ final class CloneTest {
     @EnumSource(names = {"TYPED", "OPEN_PUBLISHED"})
     void joinsCommitsWhenItIsFarBehind(Kind kind) {
         ClonePair pair = cloned(kind);
-        pair.write(
-                "UNWIND range(1, 1020) AS n CALL (n) { MERGE (i:Item {k: n % 7}) SET i.n = n CREATE (:Note {text: 'x'})-[:About]->(i) WITH i WHERE n % 3 = 0 DETACH DELETE i } IN TRANSACTIONS OF 1 ROW");
+        for (int n = 1; n <= 1020; n++) {
+            ok(
+                    origin.post(
+                            pair.path("/query"),
+                            Map.of(
+                                    "parameters",
+                                    Map.of("n", n),
+                                    "cypher",
+                                    "MERGE (i:Item {k: $n % 7}) SET i.n = $n CREATE (:Note {text: 'x'})-[:About]->(i) WITH i WHERE $n % 3 = 0 DETACH DELETE i")));
+        }
         JsonNode pulled = pair.pulled();
         assertThat(pulled.get("commits").asInt()).isEqualTo(1020);
         assertThat(pulled.get("snapshot").asBoolean()).isFalse();
