@@ -59,7 +59,7 @@ export function SourceCard({ graph }: { graph: string }) {
     }
     const { behind, failure, operation, skipped, state } = source;
     const isClone = source.mode === "clone" || source.mode === "replica";
-const button = (label: string) =>
+    const button = (label: string) =>
         maySteer && (
             <Button
                 small
