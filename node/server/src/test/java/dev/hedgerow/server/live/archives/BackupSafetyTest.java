@@ -111,7 +111,7 @@ final class BackupSafetyTest {
         var _ =
                 new GraphBackup(core)
                         .write(
-                                graph,
+                                graph.entry(),
                                 core.store().time().plus(Duration.ofDays(30)),
                                 false,
                                 _ -> {});

@@ -128,7 +128,11 @@ final class FrequentBackupsTest {
                 commits.add(create(server, "t" + i));
                 var _ =
                         new GraphBackup(core)
-                                .write(graph, first.plusSeconds(i * 1200L), i == 1, _ -> {});
+                                .write(
+                                        graph.entry(),
+                                        first.plusSeconds(i * 1200L),
+                                        i == 1,
+                                        _ -> {});
             }
             JsonNode kept = server.get("/v1/backups?graph=shop").json().get("backups");
             // from 22:40 on, the ends of the 23 hours before, the end of the first day, and the
