@@ -20,6 +20,8 @@ def test_clone_pulls_a_publication(db: hedgerow.Client, shop: hedgerow.Graph, no
     shop.publish(location).wait()
     assert copy.pull().commits == 1
     assert copy.query(NAMES).rows == shop.query(NAMES).rows
+    db.sources.remove(copy.name)
+    copy.query("CREATE (:Customer {id_: 'bob'})")
 
 
 def test_clone_of_an_empty_graph_pushes_twice_to_one_review(

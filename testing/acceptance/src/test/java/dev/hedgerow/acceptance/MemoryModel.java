@@ -347,6 +347,21 @@ final class MemoryModel {
                         .isIn("returned", "closed"));
     }
 
+    private boolean isReplaced(
+            Learner learner, String text, List<String> ids, Map<String, Fact> facts) {
+        boolean isMixed = ids.stream().map(facts::get).map(Fact::scope).distinct().count() > 1;
+        try {
+            assertThat(send(learner, text, List.of(), ids, false).ids())
+                    .containsExactly(ids.getFirst());
+        } catch (ClientException e) {
+            assertThat(e)
+                    .hasMessageContaining(isMixed ? "both global and scoped" : "replaces at most");
+            return false;
+        }
+        assertThat(isMixed).isFalse();
+        return true;
+    }
+
     /** It prefers what others are replacing, sometimes with their text. */
     private void replace(Learner learner) {
         Map<String, Fact> facts = learner.changeable();
@@ -381,10 +396,7 @@ final class MemoryModel {
                                 learner.copies(Objects.requireNonNull(facts.get(each))).stream())
                         .filter(each -> !each.equals(id))
                         .toList();
-        try {
-            assertThat(send(learner, text, List.of(), ids, false).ids()).containsExactly(id);
-        } catch (ClientException e) {
-            assertThat(e).hasMessageContaining("replaces at most");
+        if (!isReplaced(learner, text, ids, facts)) {
             return;
         }
         boolean isDirect = ids.size() == 1 && !learner.own.containsKey(id);
