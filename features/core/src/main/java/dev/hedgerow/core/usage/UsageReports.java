@@ -29,7 +29,6 @@ import java.time.format.DateTimeParseException;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.stream.Gatherers;
@@ -112,7 +111,7 @@ public final class UsageReports implements Feature {
     private void flush() {
         flushLock.lock();
         try {
-            SortedMap<GraphId, Totals> pending = counters.drain();
+            Map<GraphId, Totals> pending = counters.drain();
             while (!pending.isEmpty()) {
                 List<GraphId> batch = pending.keySet().stream().limit(UsageLog.BATCH).toList();
                 try {
