@@ -269,7 +269,7 @@ final class EscapeSequencesTest {
         String kind = label.substring(equals).replaceAll("^\\[|[\\[\\]|.].*", "");
         boolean isSpare =
                 kind.equals("GRAPH")
-                        && command.text().matches("erase|graph (delete|rename|hibernate)");
+                        && command.text().matches(".*erase|graph (delete|rename|hibernate)");
         String value =
                 isHostile
                         ? HOSTILE
