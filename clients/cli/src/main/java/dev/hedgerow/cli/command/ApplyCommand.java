@@ -31,7 +31,7 @@ public final class ApplyCommand {
     @Command(
             name = "apply",
             description = {
-                "Deploy a directory of migrations, stored queries and checks",
+                "Run a directory of migrations, and store its queries and checks",
                 "Each graph gets each migration once. After a failure, the same command continues."
             })
     int apply(

@@ -23,7 +23,7 @@ public final class UsageCommand {
 
     @Command(
             name = "usage",
-            description = "Report requests, execution time, rows written and stored bytes by day")
+            description = "Show requests, execution time, rows written and stored bytes by day")
     int usage(
             @Parameters(
                             arity = "0..1",

@@ -36,8 +36,7 @@ public final class CloneCommands {
 
     @Command(
             name = "clone",
-            description =
-                    "Copy a graph from another server or a publication, so that it can pull later commits",
+            description = "Create a copy of a graph that can pull from its server or publication",
             footer = {"", TOKEN})
     int cloneGraph(
             @Parameters(index = "0", paramLabel = "ADDRESS", description = ADDRESS) String address,
@@ -93,7 +92,7 @@ public final class CloneCommands {
 
     @Command(
             name = "push",
-            description = "Propose a branch of a clone to its origin, as a review",
+            description = "Open or update a review of a local branch in the origin of a clone",
             footer = {"", TOKEN})
     int push(
             @Parameters(paramLabel = "GRAPH@BRANCH") GraphAddress address,
