@@ -25,7 +25,7 @@ import picocli.CommandLine.Parameters;
  * The commands {@code memory brief|facts|erase}. The output of {@code brief} becomes a part of a
  * model's context.
  */
-@Command(name = "memory", description = "Brief an agent, and list or erase the facts of a scope")
+@Command(name = "memory", description = "Print a brief, and list or erase the facts of a scope")
 public final class MemoryCommands {
     private static final int BRIEF_MAX = 2_000;
     private static final int NOTICES_MAX = 2;
