@@ -48,7 +48,7 @@ record RouteCaller(LiveServer server, String agent, List<String> story) {
                                 Stream.of(part.getType().getRecordComponents())
                                         .map(RecordComponent::getName)
                                         .toList());
-            } else if (part.getName().equals("on")) {
+            } else if (part.getName().equals("on") && endpoint.path().contains("{graph}")) {
                 path.append("?on=").append(values.get("on"));
             }
         }
