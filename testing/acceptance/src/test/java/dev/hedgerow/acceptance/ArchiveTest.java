@@ -27,7 +27,7 @@ import tools.jackson.databind.json.JsonMapper;
 
 /** The wheels and the archive of {@code ./hedgerow package}, on a machine without Java. */
 @SystemTier
-@Timeout(600)
+@Timeout(300)
 final class ArchiveTest {
     /** All that the launcher may need of the machine. */
     private static final List<String> PROGRAMS = List.of("bash", "dirname", "readlink");
