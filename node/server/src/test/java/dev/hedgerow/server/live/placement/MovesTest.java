@@ -141,6 +141,8 @@ final class MovesTest {
                     .extracting(row -> row.key().toString())
                     .isNotEmpty()
                     .filteredOn(OF_THE_CELL.asMatchPredicate().negate())
+                    // Usage stays in the cell that has counted it (decision 0164).
+                    .filteredOn(key -> !key.startsWith("20[usage, "))
                     .as("keys outside of the scope")
                     .isEmpty();
         }
