@@ -48,17 +48,17 @@
     <module>features/placement</module>
     <module>features/tables</module>
     <module>features/access</module>
-    <module>node/console</module>
-    <module>node/http</module>
-    <module>node/bolt</module>
-    <module>node/server</module>
+    <module>server/console</module>
+    <module>server/http</module>
+    <module>server/bolt</module>
+    <module>server/server</module>
     <module>clients/java</module>
     <module>clients/cli</module>
     <module>dist</module>
     <module>testing/test-support</module>
     <module>testing/simulation-runtime</module>
     <module>testing/simulation</module>
-    <module>testing/packaged-node</module>
+    <module>testing/packaged-server</module>
     <module>testing/torture</module>
     <module>testing/bench</module>
     <module>testing/architecture</module>
@@ -200,62 +200,62 @@
         <exclusions><exclusion><groupId>ai.djl</groupId><artifactId>api</artifactId></exclusion></exclusions></dependency>
       <dependency><groupId>info.picocli</groupId><artifactId>picocli</artifactId><version>4.7.7</version></dependency>
       <dependency><groupId>org.jline</groupId><artifactId>jline</artifactId><version>4.6.0</version></dependency>
-      <dependency><groupId>dev.hedgerow</groupId><artifactId>kernel</artifactId><version>${project.version}</version></dependency>
-      <dependency><groupId>dev.hedgerow</groupId><artifactId>store</artifactId><version>${project.version}</version></dependency>
-      <dependency><groupId>dev.hedgerow</groupId><artifactId>harness</artifactId><version>${project.version}</version></dependency>
-      <dependency><groupId>dev.hedgerow</groupId><artifactId>dynamodb</artifactId><version>${project.version}</version></dependency>
-      <dependency><groupId>dev.hedgerow</groupId><artifactId>files</artifactId><version>${project.version}</version></dependency>
-      <dependency><groupId>dev.hedgerow</groupId><artifactId>operations</artifactId><version>${project.version}</version></dependency>
-      <dependency><groupId>dev.hedgerow</groupId><artifactId>fleet</artifactId><version>${project.version}</version></dependency>
-      <dependency><groupId>dev.hedgerow</groupId><artifactId>cells</artifactId><version>${project.version}</version></dependency>
-      <dependency><groupId>dev.hedgerow</groupId><artifactId>machines</artifactId><version>${project.version}</version></dependency>
-      <dependency><groupId>dev.hedgerow</groupId><artifactId>ec2</artifactId><version>${project.version}</version></dependency>
-      <dependency><groupId>dev.hedgerow</groupId><artifactId>egress</artifactId><version>${project.version}</version></dependency>
-      <dependency><groupId>dev.hedgerow</groupId><artifactId>moves</artifactId><version>${project.version}</version></dependency>
-      <dependency><groupId>dev.hedgerow</groupId><artifactId>schema</artifactId><version>${project.version}</version></dependency>
-      <dependency><groupId>dev.hedgerow</groupId><artifactId>imports</artifactId><version>${project.version}</version></dependency>
-      <dependency><groupId>dev.hedgerow</groupId><artifactId>exports</artifactId><version>${project.version}</version></dependency>
-      <dependency><groupId>dev.hedgerow</groupId><artifactId>connectors</artifactId><version>${project.version}</version></dependency>
-      <dependency><groupId>dev.hedgerow</groupId><artifactId>schema</artifactId><version>${project.version}</version><type>test-jar</type></dependency>
-      <dependency><groupId>dev.hedgerow</groupId><artifactId>search</artifactId><version>${project.version}</version></dependency>
-      <dependency><groupId>dev.hedgerow</groupId><artifactId>graph</artifactId><version>${project.version}</version></dependency>
-      <dependency><groupId>dev.hedgerow</groupId><artifactId>cypher</artifactId><version>${project.version}</version></dependency>
-      <dependency><groupId>dev.hedgerow</groupId><artifactId>cypher</artifactId><version>${project.version}</version><type>test-jar</type></dependency>
-      <dependency><groupId>dev.hedgerow</groupId><artifactId>columns</artifactId><version>${project.version}</version></dependency>
-      <dependency><groupId>dev.hedgerow</groupId><artifactId>columns</artifactId><version>${project.version}</version><type>test-jar</type></dependency>
-      <dependency><groupId>dev.hedgerow</groupId><artifactId>query</artifactId><version>${project.version}</version></dependency>
-      <dependency><groupId>dev.hedgerow</groupId><artifactId>embeddings</artifactId><version>${project.version}</version></dependency>
-      <dependency><groupId>dev.hedgerow</groupId><artifactId>onnx</artifactId><version>${project.version}</version></dependency>
-      <dependency><groupId>dev.hedgerow</groupId><artifactId>database</artifactId><version>${project.version}</version></dependency>
-      <dependency><groupId>dev.hedgerow</groupId><artifactId>core</artifactId><version>${project.version}</version></dependency>
-      <dependency><groupId>dev.hedgerow</groupId><artifactId>reviews</artifactId><version>${project.version}</version></dependency>
-      <dependency><groupId>dev.hedgerow</groupId><artifactId>releases</artifactId><version>${project.version}</version></dependency>
-      <dependency><groupId>dev.hedgerow</groupId><artifactId>memory</artifactId><version>${project.version}</version></dependency>
-      <dependency><groupId>dev.hedgerow</groupId><artifactId>uploads</artifactId><version>${project.version}</version></dependency>
-      <dependency><groupId>dev.hedgerow</groupId><artifactId>sources</artifactId><version>${project.version}</version></dependency>
-      <dependency><groupId>dev.hedgerow</groupId><artifactId>archives</artifactId><version>${project.version}</version></dependency>
-      <dependency><groupId>dev.hedgerow</groupId><artifactId>automation</artifactId><version>${project.version}</version></dependency>
-      <dependency><groupId>dev.hedgerow</groupId><artifactId>placement</artifactId><version>${project.version}</version></dependency>
-      <dependency><groupId>dev.hedgerow</groupId><artifactId>http</artifactId><version>${project.version}</version></dependency>
-      <dependency><groupId>dev.hedgerow</groupId><artifactId>access</artifactId><version>${project.version}</version></dependency>
-      <dependency><groupId>dev.hedgerow</groupId><artifactId>tables</artifactId><version>${project.version}</version></dependency>
-      <dependency><groupId>dev.hedgerow</groupId><artifactId>bolt</artifactId><version>${project.version}</version></dependency>
-      <dependency><groupId>dev.hedgerow</groupId><artifactId>server</artifactId><version>${project.version}</version></dependency>
-      <dependency><groupId>dev.hedgerow</groupId><artifactId>api</artifactId><version>${project.version}</version></dependency>
-      <dependency><groupId>dev.hedgerow</groupId><artifactId>console</artifactId><version>${project.version}</version></dependency>
-      <dependency><groupId>dev.hedgerow</groupId><artifactId>client</artifactId><version>${project.version}</version></dependency>
-      <dependency><groupId>dev.hedgerow</groupId><artifactId>cli</artifactId><version>${project.version}</version></dependency>
-      <dependency><groupId>dev.hedgerow</groupId><artifactId>dist</artifactId><version>${project.version}</version><type>pom</type></dependency>
-      <dependency><groupId>dev.hedgerow</groupId><artifactId>packaged-node</artifactId><version>${project.version}</version></dependency>
-      <dependency><groupId>dev.hedgerow</groupId><artifactId>raft</artifactId><version>${project.version}</version></dependency>
-      <dependency><groupId>dev.hedgerow</groupId><artifactId>cluster</artifactId><version>${project.version}</version></dependency>
-      <dependency><groupId>dev.hedgerow</groupId><artifactId>consensus</artifactId><version>${project.version}</version></dependency>
-      <dependency><groupId>dev.hedgerow</groupId><artifactId>disk</artifactId><version>${project.version}</version></dependency>
-      <dependency><groupId>dev.hedgerow</groupId><artifactId>simulation</artifactId><version>${project.version}</version></dependency>
-      <dependency><groupId>dev.hedgerow</groupId><artifactId>test-support</artifactId><version>${project.version}</version></dependency>
-      <dependency><groupId>dev.hedgerow</groupId><artifactId>simulation-runtime</artifactId><version>${project.version}</version></dependency>
-      <dependency><groupId>dev.hedgerow</groupId><artifactId>torture</artifactId><version>${project.version}</version></dependency>
-      <dependency><groupId>dev.hedgerow</groupId><artifactId>bench</artifactId><version>${project.version}</version></dependency>
+      <dependency><groupId>dev.hedgerow</groupId><artifactId>hedgerow-kernel</artifactId><version>${project.version}</version></dependency>
+      <dependency><groupId>dev.hedgerow</groupId><artifactId>hedgerow-store</artifactId><version>${project.version}</version></dependency>
+      <dependency><groupId>dev.hedgerow</groupId><artifactId>hedgerow-harness</artifactId><version>${project.version}</version></dependency>
+      <dependency><groupId>dev.hedgerow</groupId><artifactId>hedgerow-dynamodb</artifactId><version>${project.version}</version></dependency>
+      <dependency><groupId>dev.hedgerow</groupId><artifactId>hedgerow-files</artifactId><version>${project.version}</version></dependency>
+      <dependency><groupId>dev.hedgerow</groupId><artifactId>hedgerow-operations</artifactId><version>${project.version}</version></dependency>
+      <dependency><groupId>dev.hedgerow</groupId><artifactId>hedgerow-fleet</artifactId><version>${project.version}</version></dependency>
+      <dependency><groupId>dev.hedgerow</groupId><artifactId>hedgerow-cells</artifactId><version>${project.version}</version></dependency>
+      <dependency><groupId>dev.hedgerow</groupId><artifactId>hedgerow-machines</artifactId><version>${project.version}</version></dependency>
+      <dependency><groupId>dev.hedgerow</groupId><artifactId>hedgerow-ec2</artifactId><version>${project.version}</version></dependency>
+      <dependency><groupId>dev.hedgerow</groupId><artifactId>hedgerow-egress</artifactId><version>${project.version}</version></dependency>
+      <dependency><groupId>dev.hedgerow</groupId><artifactId>hedgerow-moves</artifactId><version>${project.version}</version></dependency>
+      <dependency><groupId>dev.hedgerow</groupId><artifactId>hedgerow-schema</artifactId><version>${project.version}</version></dependency>
+      <dependency><groupId>dev.hedgerow</groupId><artifactId>hedgerow-imports</artifactId><version>${project.version}</version></dependency>
+      <dependency><groupId>dev.hedgerow</groupId><artifactId>hedgerow-exports</artifactId><version>${project.version}</version></dependency>
+      <dependency><groupId>dev.hedgerow</groupId><artifactId>hedgerow-connectors</artifactId><version>${project.version}</version></dependency>
+      <dependency><groupId>dev.hedgerow</groupId><artifactId>hedgerow-schema</artifactId><version>${project.version}</version><type>test-jar</type></dependency>
+      <dependency><groupId>dev.hedgerow</groupId><artifactId>hedgerow-search</artifactId><version>${project.version}</version></dependency>
+      <dependency><groupId>dev.hedgerow</groupId><artifactId>hedgerow-graph</artifactId><version>${project.version}</version></dependency>
+      <dependency><groupId>dev.hedgerow</groupId><artifactId>hedgerow-cypher</artifactId><version>${project.version}</version></dependency>
+      <dependency><groupId>dev.hedgerow</groupId><artifactId>hedgerow-cypher</artifactId><version>${project.version}</version><type>test-jar</type></dependency>
+      <dependency><groupId>dev.hedgerow</groupId><artifactId>hedgerow-columns</artifactId><version>${project.version}</version></dependency>
+      <dependency><groupId>dev.hedgerow</groupId><artifactId>hedgerow-columns</artifactId><version>${project.version}</version><type>test-jar</type></dependency>
+      <dependency><groupId>dev.hedgerow</groupId><artifactId>hedgerow-query</artifactId><version>${project.version}</version></dependency>
+      <dependency><groupId>dev.hedgerow</groupId><artifactId>hedgerow-embeddings</artifactId><version>${project.version}</version></dependency>
+      <dependency><groupId>dev.hedgerow</groupId><artifactId>hedgerow-onnx</artifactId><version>${project.version}</version></dependency>
+      <dependency><groupId>dev.hedgerow</groupId><artifactId>hedgerow-database</artifactId><version>${project.version}</version></dependency>
+      <dependency><groupId>dev.hedgerow</groupId><artifactId>hedgerow-core</artifactId><version>${project.version}</version></dependency>
+      <dependency><groupId>dev.hedgerow</groupId><artifactId>hedgerow-reviews</artifactId><version>${project.version}</version></dependency>
+      <dependency><groupId>dev.hedgerow</groupId><artifactId>hedgerow-releases</artifactId><version>${project.version}</version></dependency>
+      <dependency><groupId>dev.hedgerow</groupId><artifactId>hedgerow-memory</artifactId><version>${project.version}</version></dependency>
+      <dependency><groupId>dev.hedgerow</groupId><artifactId>hedgerow-uploads</artifactId><version>${project.version}</version></dependency>
+      <dependency><groupId>dev.hedgerow</groupId><artifactId>hedgerow-sources</artifactId><version>${project.version}</version></dependency>
+      <dependency><groupId>dev.hedgerow</groupId><artifactId>hedgerow-archives</artifactId><version>${project.version}</version></dependency>
+      <dependency><groupId>dev.hedgerow</groupId><artifactId>hedgerow-automation</artifactId><version>${project.version}</version></dependency>
+      <dependency><groupId>dev.hedgerow</groupId><artifactId>hedgerow-placement</artifactId><version>${project.version}</version></dependency>
+      <dependency><groupId>dev.hedgerow</groupId><artifactId>hedgerow-http</artifactId><version>${project.version}</version></dependency>
+      <dependency><groupId>dev.hedgerow</groupId><artifactId>hedgerow-access</artifactId><version>${project.version}</version></dependency>
+      <dependency><groupId>dev.hedgerow</groupId><artifactId>hedgerow-tables</artifactId><version>${project.version}</version></dependency>
+      <dependency><groupId>dev.hedgerow</groupId><artifactId>hedgerow-bolt</artifactId><version>${project.version}</version></dependency>
+      <dependency><groupId>dev.hedgerow</groupId><artifactId>hedgerow-server</artifactId><version>${project.version}</version></dependency>
+      <dependency><groupId>dev.hedgerow</groupId><artifactId>hedgerow-api</artifactId><version>${project.version}</version></dependency>
+      <dependency><groupId>dev.hedgerow</groupId><artifactId>hedgerow-console</artifactId><version>${project.version}</version></dependency>
+      <dependency><groupId>dev.hedgerow</groupId><artifactId>hedgerow-client</artifactId><version>${project.version}</version></dependency>
+      <dependency><groupId>dev.hedgerow</groupId><artifactId>hedgerow-cli</artifactId><version>${project.version}</version></dependency>
+      <dependency><groupId>dev.hedgerow</groupId><artifactId>hedgerow-dist</artifactId><version>${project.version}</version><type>pom</type></dependency>
+      <dependency><groupId>dev.hedgerow</groupId><artifactId>hedgerow-packaged-server</artifactId><version>${project.version}</version></dependency>
+      <dependency><groupId>dev.hedgerow</groupId><artifactId>hedgerow-raft</artifactId><version>${project.version}</version></dependency>
+      <dependency><groupId>dev.hedgerow</groupId><artifactId>hedgerow-cluster</artifactId><version>${project.version}</version></dependency>
+      <dependency><groupId>dev.hedgerow</groupId><artifactId>hedgerow-consensus</artifactId><version>${project.version}</version></dependency>
+      <dependency><groupId>dev.hedgerow</groupId><artifactId>hedgerow-disk</artifactId><version>${project.version}</version></dependency>
+      <dependency><groupId>dev.hedgerow</groupId><artifactId>hedgerow-simulation</artifactId><version>${project.version}</version></dependency>
+      <dependency><groupId>dev.hedgerow</groupId><artifactId>hedgerow-test-support</artifactId><version>${project.version}</version></dependency>
+      <dependency><groupId>dev.hedgerow</groupId><artifactId>hedgerow-simulation-runtime</artifactId><version>${project.version}</version></dependency>
+      <dependency><groupId>dev.hedgerow</groupId><artifactId>hedgerow-torture</artifactId><version>${project.version}</version></dependency>
+      <dependency><groupId>dev.hedgerow</groupId><artifactId>hedgerow-bench</artifactId><version>${project.version}</version></dependency>
     </dependencies>
   </dependencyManagement>
 
@@ -374,12 +374,12 @@
                 <ignored>org.apache.ratis:ratis-thirdparty-misc</ignored>
                 <ignored>org.junit.jupiter:junit-jupiter-api</ignored>
                 <!-- tests pass a Storage to Stores.open; a test scope would hide it from the store itself -->
-                <ignored>dev.hedgerow:disk</ignored>
+                <ignored>dev.hedgerow:hedgerow-disk</ignored>
                 <ignored>org.junit.jupiter:junit-jupiter-params</ignored>
                 <ignored>com.tngtech.archunit:archunit-junit5-api</ignored>
                 <ignored>com.tngtech.archunit:archunit</ignored>
               </ignoredUsedUndeclaredDependencies>
-              <ignoredNonTestScopedDependencies><ignored>dev.hedgerow:disk</ignored></ignoredNonTestScopedDependencies>
+              <ignoredNonTestScopedDependencies><ignored>dev.hedgerow:hedgerow-disk</ignored></ignoredNonTestScopedDependencies>
             </configuration>
           </execution>
         </executions>

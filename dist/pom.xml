@@ -7,14 +7,14 @@
     <artifactId>hedgerow</artifactId>
     <version>0.1.0</version>
   </parent>
-  <artifactId>dist</artifactId>
+  <artifactId>hedgerow-dist</artifactId>
   <packaging>pom</packaging>
   <dependencies>
-    <dependency><groupId>dev.hedgerow</groupId><artifactId>server</artifactId></dependency>
-    <dependency><groupId>dev.hedgerow</groupId><artifactId>cli</artifactId></dependency>
+    <dependency><groupId>dev.hedgerow</groupId><artifactId>hedgerow-server</artifactId></dependency>
+    <dependency><groupId>dev.hedgerow</groupId><artifactId>hedgerow-cli</artifactId></dependency>
     <!-- optional: tools/package can leave them out -->
-    <dependency><groupId>dev.hedgerow</groupId><artifactId>onnx</artifactId></dependency>
-    <dependency><groupId>dev.hedgerow</groupId><artifactId>ec2</artifactId></dependency>
+    <dependency><groupId>dev.hedgerow</groupId><artifactId>hedgerow-onnx</artifactId></dependency>
+    <dependency><groupId>dev.hedgerow</groupId><artifactId>hedgerow-ec2</artifactId></dependency>
   </dependencies>
   <build>
     <plugins>

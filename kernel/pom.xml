@@ -7,9 +7,9 @@
     <artifactId>hedgerow</artifactId>
     <version>0.1.0</version>
   </parent>
-  <artifactId>kernel</artifactId>
+  <artifactId>hedgerow-kernel</artifactId>
   <dependencies>
     <dependency><groupId>com.google.re2j</groupId><artifactId>re2j</artifactId></dependency>
-    <dependency><groupId>dev.hedgerow</groupId><artifactId>harness</artifactId><scope>test</scope></dependency>
+    <dependency><groupId>dev.hedgerow</groupId><artifactId>hedgerow-harness</artifactId><scope>test</scope></dependency>
   </dependencies>
 </project>

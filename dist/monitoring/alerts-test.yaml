@@ -41,4 +41,4 @@ tests:
       - expr: count by (alertname, job) (ALERTS{alertstate="firing"})
         eval_time: 13m
         exp_samples:
-          - {labels: '{alertname="HedgerowNodeMostlyDown", job="hedgerow-loop"}', value: 1}
+          - {labels: '{alertname="HedgerowServerMostlyDown", job="hedgerow-loop"}', value: 1}

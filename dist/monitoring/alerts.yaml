@@ -2,12 +2,12 @@
 groups:
   - name: hedgerow
     rules:
-      - alert: HedgerowNodeDown
+      - alert: HedgerowServerDown
         expr: up{job=~".*hedgerow.*"} == 0
         for: 2m
         labels: {severity: critical}
         annotations: {summary: "Prometheus cannot reach the node. Start it, or replace it."}
-      - alert: HedgerowNodeMostlyDown
+      - alert: HedgerowServerMostlyDown
         expr: avg_over_time(up{job=~".*hedgerow.*"}[10m]) < 0.5
         for: 2m
         labels: {severity: critical}

@@ -8,7 +8,7 @@ import re
 
 import yaml
 
-DOCUMENT = "node/server/src/main/resources/dev/hedgerow/server/openapi/openapi.yaml"
+DOCUMENT = "server/server/src/main/resources/dev/hedgerow/server/openapi/openapi.yaml"
 STRUCTURE = {"$ref", "additionalProperties", "description", "items", "oneOf", "properties", "required", "type"}
 
 

@@ -162,7 +162,7 @@ def for_this_machine(files: Files) -> Files:
 
 def trained_cache(staging: Path, installed: Files) -> Files:
     """Runs `train.py` on what the wheels install."""
-    home = staging / "hedgerow_node"
+    home = staging / "hedgerow_server"
     for path, (content, is_executable) in installed.items():
         (home / path).parent.mkdir(parents=True, exist_ok=True)
         (home / path).write_bytes(content)
@@ -176,7 +176,7 @@ def trained_cache(staging: Path, installed: Files) -> Files:
 
 
 def write_wheel(folder: Path, name: str, tag: str, files: Files, metadata: list[str]) -> None:
-    """All wheels install into the package `hedgerow_node`, which so becomes a distribution."""
+    """All wheels install into the package `hedgerow_server`, which so becomes a distribution."""
     stem = f"{name.replace('-', '_')}-{WHEEL_VERSION}"
     head = ["Metadata-Version: 2.4", f"Name: {name}", f"Version: {WHEEL_VERSION}"]
     texts = {
@@ -184,8 +184,8 @@ def write_wheel(folder: Path, name: str, tag: str, files: Files, metadata: list[
         "WHEEL": ["Wheel-Version: 1.0", "Root-Is-Purelib: false", f"Tag: py3-none-{tag}"],
     }
     if name == "hedgerow":
-        texts["entry_points.txt"] = ["[console_scripts]", "hedgerow = hedgerow_node:main"]
-    entries = [(f"hedgerow_node/{path}", file) for path, file in sorted(files.items())]
+        texts["entry_points.txt"] = ["[console_scripts]", "hedgerow = hedgerow_server:main"]
+    entries = [(f"hedgerow_server/{path}", file) for path, file in sorted(files.items())]
     for file, lines in texts.items():
         entries.append((f"{stem}.dist-info/{file}", ("\n".join([*lines, ""]).encode(), False)))
     record = ""
@@ -212,7 +212,7 @@ def write_wheels(folder: Path, node: Files, runtime: Files) -> None:
         and not (path in onnx or EC2.fullmatch(path))
     }
     own = for_this_machine(own)
-    own["__init__.py"] = ((ROOT / "dist/src/hedgerow_node.py").read_bytes(), False)
+    own["__init__.py"] = ((ROOT / "dist/src/hedgerow_server.py").read_bytes(), False)
     if IS_WINDOWS:
         del own["bin/hedgerow"]
         own["windows.py"] = ((ROOT / "dist/src/windows.py").read_bytes(), False)
@@ -253,7 +253,7 @@ def write_sbom(file: Path, runtime: Files) -> None:
     sbom = json.loads((ROOT / "dist/target/bom.json").read_bytes())
     java = re.findall(r'JAVA_VERSION="(.*)"', runtime["runtime/release"][0].decode())[0]
     more = {("generic", "openjdk", java): "GPL-2.0-only WITH Classpath-exception-2.0"}
-    lock = json.loads((ROOT / "node/console/package-lock.json").read_bytes())
+    lock = json.loads((ROOT / "server/console/package-lock.json").read_bytes())
     for path, package in lock["packages"].items():
         if path and not package.get("dev"):
             name = path.rpartition("node_modules/")[2]

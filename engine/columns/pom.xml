@@ -8,23 +8,23 @@
     <version>0.1.0</version>
     <relativePath>../../pom.xml</relativePath>
   </parent>
-  <artifactId>columns</artifactId>
+  <artifactId>hedgerow-columns</artifactId>
   <dependencies>
-    <dependency><groupId>dev.hedgerow</groupId><artifactId>kernel</artifactId></dependency>
-    <dependency><groupId>dev.hedgerow</groupId><artifactId>search</artifactId></dependency>
-    <dependency><groupId>dev.hedgerow</groupId><artifactId>files</artifactId></dependency>
-    <dependency><groupId>dev.hedgerow</groupId><artifactId>schema</artifactId></dependency>
-    <dependency><groupId>dev.hedgerow</groupId><artifactId>graph</artifactId></dependency>
-    <dependency><groupId>dev.hedgerow</groupId><artifactId>cypher</artifactId></dependency>
-    <dependency><groupId>dev.hedgerow</groupId><artifactId>cypher</artifactId><type>test-jar</type><scope>test</scope></dependency>
+    <dependency><groupId>dev.hedgerow</groupId><artifactId>hedgerow-kernel</artifactId></dependency>
+    <dependency><groupId>dev.hedgerow</groupId><artifactId>hedgerow-search</artifactId></dependency>
+    <dependency><groupId>dev.hedgerow</groupId><artifactId>hedgerow-files</artifactId></dependency>
+    <dependency><groupId>dev.hedgerow</groupId><artifactId>hedgerow-schema</artifactId></dependency>
+    <dependency><groupId>dev.hedgerow</groupId><artifactId>hedgerow-graph</artifactId></dependency>
+    <dependency><groupId>dev.hedgerow</groupId><artifactId>hedgerow-cypher</artifactId></dependency>
+    <dependency><groupId>dev.hedgerow</groupId><artifactId>hedgerow-cypher</artifactId><type>test-jar</type><scope>test</scope></dependency>
     <dependency><groupId>org.apache.lucene</groupId><artifactId>lucene-core</artifactId><scope>test</scope></dependency>
     <dependency><groupId>org.apache.lucene</groupId><artifactId>lucene-queryparser</artifactId><scope>test</scope></dependency>
     <dependency><groupId>org.opencypher</groupId><artifactId>tck</artifactId><scope>test</scope></dependency>
-    <dependency><groupId>dev.hedgerow</groupId><artifactId>store</artifactId><scope>test</scope></dependency>
+    <dependency><groupId>dev.hedgerow</groupId><artifactId>hedgerow-store</artifactId><scope>test</scope></dependency>
     <dependency><groupId>tools.jackson.core</groupId><artifactId>jackson-databind</artifactId><scope>test</scope></dependency>
-    <dependency><groupId>dev.hedgerow</groupId><artifactId>harness</artifactId><scope>test</scope></dependency>
-    <dependency><groupId>dev.hedgerow</groupId><artifactId>simulation-runtime</artifactId><scope>test</scope></dependency>
-    <dependency><groupId>dev.hedgerow</groupId><artifactId>test-support</artifactId><scope>test</scope></dependency>
+    <dependency><groupId>dev.hedgerow</groupId><artifactId>hedgerow-harness</artifactId><scope>test</scope></dependency>
+    <dependency><groupId>dev.hedgerow</groupId><artifactId>hedgerow-simulation-runtime</artifactId><scope>test</scope></dependency>
+    <dependency><groupId>dev.hedgerow</groupId><artifactId>hedgerow-test-support</artifactId><scope>test</scope></dependency>
     <dependency><groupId>com.github.ben-manes.caffeine</groupId><artifactId>caffeine</artifactId></dependency>
   </dependencies>
   <build>

@@ -8,30 +8,30 @@
     <version>0.1.0</version>
     <relativePath>../../pom.xml</relativePath>
   </parent>
-  <artifactId>core</artifactId>
+  <artifactId>hedgerow-core</artifactId>
   <dependencies>
-    <dependency><groupId>dev.hedgerow</groupId><artifactId>kernel</artifactId></dependency>
-    <dependency><groupId>dev.hedgerow</groupId><artifactId>store</artifactId></dependency>
-    <dependency><groupId>dev.hedgerow</groupId><artifactId>consensus</artifactId></dependency>
-    <dependency><groupId>dev.hedgerow</groupId><artifactId>cluster</artifactId></dependency>
-    <dependency><groupId>dev.hedgerow</groupId><artifactId>operations</artifactId></dependency>
-    <dependency><groupId>dev.hedgerow</groupId><artifactId>cells</artifactId></dependency>
-    <dependency><groupId>dev.hedgerow</groupId><artifactId>egress</artifactId></dependency>
-    <dependency><groupId>dev.hedgerow</groupId><artifactId>files</artifactId></dependency>
-    <dependency><groupId>dev.hedgerow</groupId><artifactId>schema</artifactId></dependency>
-    <dependency><groupId>dev.hedgerow</groupId><artifactId>exports</artifactId></dependency>
-    <dependency><groupId>dev.hedgerow</groupId><artifactId>graph</artifactId></dependency>
-    <dependency><groupId>dev.hedgerow</groupId><artifactId>cypher</artifactId></dependency>
-    <dependency><groupId>dev.hedgerow</groupId><artifactId>columns</artifactId></dependency>
-    <dependency><groupId>dev.hedgerow</groupId><artifactId>query</artifactId></dependency>
-    <dependency><groupId>dev.hedgerow</groupId><artifactId>database</artifactId></dependency>
-    <dependency><groupId>dev.hedgerow</groupId><artifactId>api</artifactId></dependency>
+    <dependency><groupId>dev.hedgerow</groupId><artifactId>hedgerow-kernel</artifactId></dependency>
+    <dependency><groupId>dev.hedgerow</groupId><artifactId>hedgerow-store</artifactId></dependency>
+    <dependency><groupId>dev.hedgerow</groupId><artifactId>hedgerow-consensus</artifactId></dependency>
+    <dependency><groupId>dev.hedgerow</groupId><artifactId>hedgerow-cluster</artifactId></dependency>
+    <dependency><groupId>dev.hedgerow</groupId><artifactId>hedgerow-operations</artifactId></dependency>
+    <dependency><groupId>dev.hedgerow</groupId><artifactId>hedgerow-cells</artifactId></dependency>
+    <dependency><groupId>dev.hedgerow</groupId><artifactId>hedgerow-egress</artifactId></dependency>
+    <dependency><groupId>dev.hedgerow</groupId><artifactId>hedgerow-files</artifactId></dependency>
+    <dependency><groupId>dev.hedgerow</groupId><artifactId>hedgerow-schema</artifactId></dependency>
+    <dependency><groupId>dev.hedgerow</groupId><artifactId>hedgerow-exports</artifactId></dependency>
+    <dependency><groupId>dev.hedgerow</groupId><artifactId>hedgerow-graph</artifactId></dependency>
+    <dependency><groupId>dev.hedgerow</groupId><artifactId>hedgerow-cypher</artifactId></dependency>
+    <dependency><groupId>dev.hedgerow</groupId><artifactId>hedgerow-columns</artifactId></dependency>
+    <dependency><groupId>dev.hedgerow</groupId><artifactId>hedgerow-query</artifactId></dependency>
+    <dependency><groupId>dev.hedgerow</groupId><artifactId>hedgerow-database</artifactId></dependency>
+    <dependency><groupId>dev.hedgerow</groupId><artifactId>hedgerow-api</artifactId></dependency>
     <dependency><groupId>io.github.java-diff-utils</groupId><artifactId>java-diff-utils</artifactId></dependency>
     <dependency><groupId>com.github.ben-manes.caffeine</groupId><artifactId>caffeine</artifactId></dependency>
     <dependency><groupId>tools.jackson.core</groupId><artifactId>jackson-core</artifactId></dependency>
     <dependency><groupId>tools.jackson.core</groupId><artifactId>jackson-databind</artifactId></dependency>
-    <dependency><groupId>dev.hedgerow</groupId><artifactId>harness</artifactId><scope>test</scope></dependency>
-    <dependency><groupId>dev.hedgerow</groupId><artifactId>test-support</artifactId><scope>test</scope></dependency>
-    <dependency><groupId>dev.hedgerow</groupId><artifactId>simulation-runtime</artifactId><scope>test</scope></dependency>
+    <dependency><groupId>dev.hedgerow</groupId><artifactId>hedgerow-harness</artifactId><scope>test</scope></dependency>
+    <dependency><groupId>dev.hedgerow</groupId><artifactId>hedgerow-test-support</artifactId><scope>test</scope></dependency>
+    <dependency><groupId>dev.hedgerow</groupId><artifactId>hedgerow-simulation-runtime</artifactId><scope>test</scope></dependency>
   </dependencies>
 </project>

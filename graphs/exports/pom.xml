@@ -8,11 +8,11 @@
     <version>0.1.0</version>
     <relativePath>../../pom.xml</relativePath>
   </parent>
-  <artifactId>exports</artifactId>
+  <artifactId>hedgerow-exports</artifactId>
   <dependencies>
-    <dependency><groupId>dev.hedgerow</groupId><artifactId>kernel</artifactId></dependency>
-    <dependency><groupId>dev.hedgerow</groupId><artifactId>files</artifactId></dependency>
-    <dependency><groupId>dev.hedgerow</groupId><artifactId>schema</artifactId></dependency>
+    <dependency><groupId>dev.hedgerow</groupId><artifactId>hedgerow-kernel</artifactId></dependency>
+    <dependency><groupId>dev.hedgerow</groupId><artifactId>hedgerow-files</artifactId></dependency>
+    <dependency><groupId>dev.hedgerow</groupId><artifactId>hedgerow-schema</artifactId></dependency>
     <dependency><groupId>tools.jackson.core</groupId><artifactId>jackson-core</artifactId></dependency>
     <dependency><groupId>tools.jackson.core</groupId><artifactId>jackson-databind</artifactId></dependency>
     <dependency><groupId>de.siegmar</groupId><artifactId>fastcsv</artifactId></dependency>
@@ -20,6 +20,6 @@
     <dependency><groupId>org.apache.parquet</groupId><artifactId>parquet-common</artifactId></dependency>
     <dependency><groupId>org.apache.parquet</groupId><artifactId>parquet-hadoop</artifactId></dependency>
     <dependency><groupId>org.xerial.snappy</groupId><artifactId>snappy-java</artifactId></dependency>
-    <dependency><groupId>dev.hedgerow</groupId><artifactId>harness</artifactId><scope>test</scope></dependency>
+    <dependency><groupId>dev.hedgerow</groupId><artifactId>hedgerow-harness</artifactId><scope>test</scope></dependency>
   </dependencies>
 </project>

@@ -8,5 +8,5 @@
     <version>0.1.0</version>
     <relativePath>../../pom.xml</relativePath>
   </parent>
-  <artifactId>disk</artifactId>
+  <artifactId>hedgerow-disk</artifactId>
 </project>

@@ -8,13 +8,13 @@
     <version>0.1.0</version>
     <relativePath>../../pom.xml</relativePath>
   </parent>
-  <artifactId>torture</artifactId>
+  <artifactId>hedgerow-torture</artifactId>
   <dependencies>
-    <dependency><groupId>dev.hedgerow</groupId><artifactId>kernel</artifactId></dependency>
-    <dependency><groupId>dev.hedgerow</groupId><artifactId>api</artifactId></dependency>
-    <dependency><groupId>dev.hedgerow</groupId><artifactId>client</artifactId></dependency>
-    <dependency><groupId>dev.hedgerow</groupId><artifactId>packaged-node</artifactId></dependency>
-    <dependency><groupId>dev.hedgerow</groupId><artifactId>simulation</artifactId></dependency>
+    <dependency><groupId>dev.hedgerow</groupId><artifactId>hedgerow-kernel</artifactId></dependency>
+    <dependency><groupId>dev.hedgerow</groupId><artifactId>hedgerow-api</artifactId></dependency>
+    <dependency><groupId>dev.hedgerow</groupId><artifactId>hedgerow-client</artifactId></dependency>
+    <dependency><groupId>dev.hedgerow</groupId><artifactId>hedgerow-packaged-server</artifactId></dependency>
+    <dependency><groupId>dev.hedgerow</groupId><artifactId>hedgerow-simulation</artifactId></dependency>
     <dependency><groupId>org.neo4j.driver</groupId><artifactId>neo4j-java-driver</artifactId></dependency>
     <!-- the blocking client with the fewest libraries replaces the default ones -->
     <dependency>

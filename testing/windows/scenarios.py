@@ -206,7 +206,7 @@ class Windows(unittest.TestCase):
     def test_what_cannot_run_says_so(self) -> None:
         for words in [["cluster", "init"], ["up", "--join", "http://127.0.0.1:1"]]:
             self.assertIn("do not run on Windows", self.command(*words, fails=True))
-        with self.assertRaisesRegex(hedgerow.NodeError, "emoji"):
+        with self.assertRaisesRegex(hedgerow.ServerError, "emoji"):
             hedgerow.open(self.folder / "🌳")
 
     def test_kills_lose_no_acknowledged_write(self) -> None:

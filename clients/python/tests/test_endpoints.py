@@ -13,7 +13,7 @@ from pathlib import Path
 import yaml
 
 ROOT = Path(__file__).parents[3]
-OPENAPI = "node/server/src/main/resources/dev/hedgerow/server/openapi/openapi.yaml"
+OPENAPI = "server/server/src/main/resources/dev/hedgerow/server/openapi/openapi.yaml"
 
 # By the reason. `Client.request` reaches all of them.
 WITHOUT_METHOD = {

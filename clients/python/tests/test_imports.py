@@ -6,7 +6,7 @@ from conftest import ROOT
 
 import hedgerow
 
-TABLE = ROOT / "node/server/src/test/resources/dev/hedgerow/server/live/cli/reimports.txt"
+TABLE = ROOT / "server/server/src/test/resources/dev/hedgerow/server/live/cli/reimports.txt"
 CASES = [each.splitlines() for each in TABLE.read_text("utf-8").split("\n\n")[1:]]
 
 

@@ -348,7 +348,7 @@ def test_bad_input_is_refused_and_nothing_is_lost(
         hedgerow.open(shared.directory, heap="2g")
     with pytest.raises(hedgerow.ConflictError, match="hedgerow up"):
         hedgerow.open(node.data)
-    with pytest.raises(hedgerow.NodeError, match="did you mean `workers`"):
+    with pytest.raises(hedgerow.ServerError, match="did you mean `workers`"):
         hedgerow.open(tmp_path / "new", wrokers=2)
 
 

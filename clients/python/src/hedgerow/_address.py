@@ -43,7 +43,7 @@ class Address:
 
 
 @dataclass(frozen=True)
-class _RunningNode:
+class _RunningServer:
     url: str
     data: Path
     cluster: str | None
@@ -108,7 +108,7 @@ def _find(
     return Address((DEFAULT_URL,), token)
 
 
-def _certificates(urls: tuple[str, ...], running: Sequence[_RunningNode]) -> tuple[Path, ...]:
+def _certificates(urls: tuple[str, ...], running: Sequence[_RunningServer]) -> tuple[Path, ...]:
     """The certificates of the nodes, unless one of them is on another machine."""
     files = {node.url: node.certificate for node in running}
     found = tuple(file for url in urls if (file := files.get(url)))
@@ -129,7 +129,7 @@ def _urls(named: str | Sequence[str]) -> tuple[str, ...]:
     return urls
 
 
-def _running(home: Path, data: Path | None) -> list[_RunningNode]:
+def _running(home: Path, data: Path | None) -> list[_RunningServer]:
     """The nodes that run on this machine, or only the node of the data directory."""
     here = Path("hedgerow-data")
     # A link could lead to a managed server, which only those use who name its directory.
@@ -138,9 +138,9 @@ def _running(home: Path, data: Path | None) -> list[_RunningNode]:
     return chosen if chosen or data else _alive(_registry.unmanaged(home))
 
 
-def _alive(entries: Sequence[Mapping[str, Any]]) -> list[_RunningNode]:
+def _alive(entries: Sequence[Mapping[str, Any]]) -> list[_RunningServer]:
     return [
-        _RunningNode(
+        _RunningServer(
             each["url"],
             Path(each["data"]),
             each.get("cluster"),

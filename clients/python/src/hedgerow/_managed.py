@@ -105,7 +105,7 @@ class _Hold:
             _platform.await_files_closed(self._pid)
 
 
-class ManagedNode:
+class ManagedServer:
     """The node of a directory, which runs while some process holds it. Thread-safe."""
 
     def __init__(self, directory: Path, settings: Mapping[str, str]) -> None:
@@ -140,7 +140,7 @@ class ManagedNode:
                 fix="choose a directory of your own, or change its permissions",
             ) from error
         except OSError as error:
-            raise hedgerow.NodeError(
+            raise hedgerow.ServerError(
                 f"{directory} cannot be used: {error.strerror}",
                 code="input_output",
                 fix="free its disk, or choose another directory",
@@ -184,7 +184,7 @@ class ManagedNode:
             self._hold = None
             self._restarts.append(time.monotonic())
             if was_lost and "OutOfMemoryError" in self._printed():
-                raise hedgerow.NodeError(
+                raise hedgerow.ServerError(
                     f"The node of {self.directory} ran out of memory during the call",
                     code="limit_exceeded",
                     fix="open it with a larger heap, such as heap='4g'",
@@ -267,7 +267,7 @@ class ManagedNode:
                 output.truncate(0)
             self._read_from = self._output.stat().st_size
             process = _platform.start(command, environment, output)
-        threading.Thread(target=process.wait, name="hedgerow-node", daemon=True).start()
+        threading.Thread(target=process.wait, name="hedgerow-server", daemon=True).start()
         return process
 
     def _printed(self) -> str:
@@ -276,15 +276,15 @@ class ManagedNode:
             return re.sub("WARNING: Using incubator.*", "", text).strip()
         return ""
 
-    def _ended(self, how: str) -> hedgerow.NodeError:
+    def _ended(self, how: str) -> hedgerow.ServerError:
         with suppress(OSError):
             if shutil.disk_usage(self.directory).free < _FREE_MIN:
-                return hedgerow.NodeError(
+                return hedgerow.ServerError(
                     f"The node of {self.directory} {how}, and its disk is full",
                     code="disk_full",
                     fix="free some space, and try again; nothing is lost",
                 )
-        return hedgerow.NodeError(
+        return hedgerow.ServerError(
             f"The node of {self.directory} {how}. {self._printed()[-2000:]}".strip(),
             code="unavailable",
             fix=f"see {self._output.parent}",

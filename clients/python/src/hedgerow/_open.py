@@ -10,7 +10,7 @@ from pathlib import Path
 
 import hedgerow
 
-from ._managed import ManagedNode
+from ._managed import ManagedServer
 
 Setting = str | int | float | bool | os.PathLike[str] | Sequence[str | os.PathLike[str]]
 
@@ -32,7 +32,7 @@ def open(
         InvalidRequestError: It is a file, or a directory of something else.
         AccessError: You may not use the directory.
         ConflictError: It is open with other settings, or by ``hedgerow up`` or a Java program.
-        NodeError: The server did not start. The message has its reason.
+        ServerError: The server did not start. The message has its reason.
     """
     texts = {name.replace("_", "-"): _text(name, value) for name, value in settings.items()}
     if fixed := sorted(texts.keys() & {"bind", "config", "data"}):
@@ -43,7 +43,7 @@ def open(
         )
     path = Path(tempfile.mkdtemp(prefix="hedgerow-") if directory is None else directory)
     try:
-        node = ManagedNode(path.expanduser().absolute(), texts)
+        node = ManagedServer(path.expanduser().absolute(), texts)
         return hedgerow.LocalClient(node, directory is None)
     except BaseException:
         if directory is None:

@@ -120,11 +120,11 @@ def start(
     if sys.platform == "win32":
         flags = subprocess.CREATE_NO_WINDOW
         try:
-            command = import_module("hedgerow_node.windows").command_line(arguments, environment)
+            command = import_module("hedgerow_server.windows").command_line(arguments, environment)
         except ImportError as error:
             raise _not_installed() from error
         except ValueError as error:
-            raise hedgerow.NodeError(
+            raise hedgerow.ServerError(
                 f"The node did not start. {error}", code="unavailable"
             ) from error
     else:
@@ -145,7 +145,7 @@ def start(
 
 def _launcher() -> str:
     distribution = os.environ.get("HEDGEROW_DISTRIBUTION")
-    if not distribution and (wheel := find_spec("hedgerow_node")) and wheel.origin:
+    if not distribution and (wheel := find_spec("hedgerow_server")) and wheel.origin:
         distribution = os.path.dirname(wheel.origin)
     found = shutil.which("hedgerow", path=distribution and os.path.join(distribution, "bin"))
     if not found:

@@ -30,7 +30,7 @@ from ._http import (
 )
 from ._login import explained
 from ._tls import context
-from .errors import HedgerowError, InvalidRequestError, NodeError, UnavailableError, error_of
+from .errors import HedgerowError, InvalidRequestError, ServerError, UnavailableError, error_of
 
 T = TypeVar("T")
 
@@ -268,7 +268,7 @@ class Transport:
 def _hides_earlier_attempt(error: HedgerowError) -> bool:
     """Whether the call failed before its key was looked up: here, at a proxy, or in the node."""
     return (
-        isinstance(error, NodeError)
+        isinstance(error, ServerError)
         or error.status in (0, 401, 403)
         or error.code == "graph_not_found"
     )
@@ -300,7 +300,7 @@ def _problem(response: Response, call: Call) -> HedgerowError:
 def _stranger(response: Response, call: Call) -> HedgerowError:
     """A proxy also fails a request that it has passed on, for example after its timeout."""
     is_refusal = 300 <= response.status < 500
-    return NodeError(
+    return ServerError(
         f"{response.url} answered with status {response.status}, but not like a Hedgerow node",
         code="unavailable",
         fix="check the address, and proxies between",

@@ -116,7 +116,7 @@ class CancelledError(HedgerowError):
     """The call or the operation was cancelled."""
 
 
-class NodeError(HedgerowError):
+class ServerError(HedgerowError):
     """An unexpected error in the server. Its log has the details."""
 
 
@@ -146,7 +146,7 @@ def error_of(problem: Mapping[str, Any], *, write: bool, key: str | None) -> Hed
     code = str(problem.get("code", "internal"))
     status = int(problem.get("status", 500))
     context = problem.get("context") or {}
-    default = InvalidRequestError if 400 <= status < 500 else NodeError
+    default = InvalidRequestError if 400 <= status < 500 else ServerError
     error = _CODES.get(code, _STATUS.get(status, default))(
         str(problem.get("detail") or problem.get("title") or "The node gave no reason"),
         code=code,

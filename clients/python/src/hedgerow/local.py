@@ -9,7 +9,7 @@ import sys
 from contextlib import suppress
 from pathlib import Path
 
-from ._managed import ManagedNode
+from ._managed import ManagedServer
 from ._open import Setting as Setting
 from ._open import open as open
 from ._transport import Call, Transport, path
@@ -25,7 +25,7 @@ _OPEN: set[LocalClient] = set()
 class LocalClient(Client):
     """A :class:`Client` that holds the server of a directory. :func:`open` makes it."""
 
-    def __init__(self, node: ManagedNode, is_temporary: bool) -> None:
+    def __init__(self, node: ManagedServer, is_temporary: bool) -> None:
         super().__init__(Transport(node.address(), 10.0, node.address))
         self._node = node
         self._is_temporary = is_temporary

@@ -3,7 +3,7 @@
 <project xmlns="http://maven.apache.org/POM/4.0.0">
   <modelVersion>4.0.0</modelVersion>
   <groupId>dev.hedgerow</groupId>
-  <artifactId>opengds-oracle</artifactId>
+  <artifactId>hedgerow-opengds-oracle</artifactId>
   <version>0</version>
   <dependencies>
     <dependency><groupId>org.neo4j</groupId><artifactId>neo4j</artifactId><version>2026.01.4</version></dependency>

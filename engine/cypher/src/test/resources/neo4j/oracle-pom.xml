@@ -3,7 +3,7 @@
 <project xmlns="http://maven.apache.org/POM/4.0.0">
   <modelVersion>4.0.0</modelVersion>
   <groupId>dev.hedgerow</groupId>
-  <artifactId>neo4j-oracle</artifactId>
+  <artifactId>hedgerow-neo4j-oracle</artifactId>
   <version>0</version>
   <dependencies>
     <dependency><groupId>org.neo4j</groupId><artifactId>neo4j</artifactId><version>2026.08.1</version></dependency>

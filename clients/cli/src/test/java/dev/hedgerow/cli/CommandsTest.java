@@ -29,7 +29,7 @@ class CommandsTest {
     private static final String NO_OPERATIONS = "{\"operations\": []}";
 
     @TempDir Path home;
-    private final AnsweringNode node = new AnsweringNode();
+    private final AnsweringServer node = new AnsweringServer();
 
     @AfterEach
     void stop() {
@@ -248,7 +248,7 @@ class CommandsTest {
     void currentGraphBelongsToItsNode() {
         node.answers("{\"graph\": \"flights\", \"branch\": \"main\", \"commits\": []}");
         assertThat(run("use", "flights")).isZero();
-        try (var other = new AnsweringNode()) {
+        try (var other = new AnsweringServer()) {
             Map<String, String> environment = Map.of("HOME", home.toString());
             assertThat(other.run(environment, "log", ".")).isEqualTo(2);
             assertThat(other.err()).contains("There is no current graph");

@@ -22,7 +22,7 @@ class MainTest {
                     "Migrate", "Move", "Open", "Pin", "Print", "Read", "Rename", "Return", "Revoke",
                     "Run", "Serve", "Set", "Show", "Sign", "Start", "Undo", "Wake", "Write");
 
-    private final AnsweringNode node = new AnsweringNode();
+    private final AnsweringServer node = new AnsweringServer();
 
     @AfterEach
     void stop() {

@@ -1,6 +1,6 @@
 package dev.hedgerow.client;
 
-import dev.hedgerow.client.http.RunningNode;
+import dev.hedgerow.client.http.RunningServer;
 import dev.hedgerow.kernel.Failure;
 import dev.hedgerow.kernel.Platform;
 import java.io.IOException;
@@ -90,7 +90,7 @@ public record Address(List<URI> urls, Optional<String> token, TrustedCertificate
         Optional<List<URI>> named =
                 addressOptions.url().or(() -> set(environment, "HEDGEROW_URL")).map(Address::urls);
         Path home = Platform.home(environment);
-        List<RunningNode> running = RunningNode.all(home, addressOptions.data());
+        List<RunningServer> running = RunningServer.all(home, addressOptions.data());
         var trust =
                 new TrustedCertificates(
                         set(environment, "HEDGEROW_CA").map(Path::of),
@@ -117,14 +117,14 @@ public record Address(List<URI> urls, Optional<String> token, TrustedCertificate
      * Leaves out the further cells of a fleet, which have no token of their own, unless only they
      * run here.
      */
-    private static List<RunningNode> withTokens(List<RunningNode> running) {
-        List<RunningNode> found =
+    private static List<RunningServer> withTokens(List<RunningServer> running) {
+        List<RunningServer> found =
                 running.stream().filter(node -> tokenIn(Path.of(node.data())).isPresent()).toList();
         return found.isEmpty() ? running : found;
     }
 
-    private static Optional<String> tokenOf(RunningNode node, List<RunningNode> running) {
-        List<RunningNode> control = withTokens(running);
+    private static Optional<String> tokenOf(RunningServer node, List<RunningServer> running) {
+        List<RunningServer> control = withTokens(running);
         return tokenIn(Path.of(node.data()))
                 .or(() ->
                         tokenIn(Path.of(control.getFirst().data()))
@@ -132,14 +132,14 @@ public record Address(List<URI> urls, Optional<String> token, TrustedCertificate
     }
 
     private static Address local(
-            List<RunningNode> running, Optional<Path> data, Optional<String> token) {
+            List<RunningServer> running, Optional<Path> data, Optional<String> token) {
         if (running.size() > 1 && isCluster(running)) {
             return new Address(
                     running.stream().map(node -> url(node.url())).toList(),
                     token.or(() -> tokenIn(Path.of(running.getFirst().data()))));
         }
         if (running.size() > 1) {
-            String urls = String.join(", ", running.stream().map(RunningNode::url).toList());
+            String urls = String.join(", ", running.stream().map(RunningServer::url).toList());
             throw ClientException.local(
                     Failure.INVALID_REQUEST,
                     "Several nodes run on this machine (%s): say which with --url or HEDGEROW_URL"
@@ -155,11 +155,11 @@ public record Address(List<URI> urls, Optional<String> token, TrustedCertificate
         if (running.isEmpty()) {
             return new Address(DEFAULT_URL, token);
         }
-        RunningNode node = running.getFirst();
+        RunningServer node = running.getFirst();
         return new Address(url(node.url()), token.or(() -> tokenIn(Path.of(node.data()))));
     }
 
-    private static boolean isCluster(List<RunningNode> nodes) {
+    private static boolean isCluster(List<RunningServer> nodes) {
         Optional<String> cluster = nodes.getFirst().cluster();
         return cluster.isPresent()
                 && nodes.stream().allMatch(node -> node.cluster().equals(cluster));

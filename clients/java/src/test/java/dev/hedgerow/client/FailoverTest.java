@@ -30,12 +30,12 @@ class FailoverTest {
     private static final String WRITTEN =
             "{\"graph\": \"g\", \"branch\": \"main\", \"commit\": \"co_1\", \"replayed\": false, \"counts\": {}}";
 
-    @AutoClose private final FakeNode first;
-    @AutoClose private final FakeNode second;
+    @AutoClose private final FakeServer first;
+    @AutoClose private final FakeServer second;
 
     FailoverTest() throws IOException {
-        first = new FakeNode();
-        second = new FakeNode();
+        first = new FakeServer();
+        second = new FakeServer();
     }
 
     private GraphClient graph(URI firstUrl) {
@@ -54,7 +54,7 @@ class FailoverTest {
 
     private void assertOneKey() {
         assertThat(second.calls)
-                .extracting(FakeNode.Call::key)
+                .extracting(FakeServer.Call::key)
                 .containsOnly(first.calls.getFirst().key());
     }
 

@@ -6,11 +6,11 @@ import static org.assertj.core.api.Assertions.catchThrowableOfType;
 
 import dev.hedgerow.api.Counts;
 import dev.hedgerow.api.Graph;
-import dev.hedgerow.api.NodeEndpoints;
 import dev.hedgerow.api.Operation;
 import dev.hedgerow.api.Query;
 import dev.hedgerow.api.QueryResult;
 import dev.hedgerow.api.Row;
+import dev.hedgerow.api.ServerEndpoints;
 import dev.hedgerow.api.WriteResult;
 import dev.hedgerow.kernel.Environment;
 import dev.hedgerow.kernel.Failure;
@@ -44,12 +44,12 @@ class HedgerowTest {
             """;
 
     @TempDir Path folder;
-    private FakeNode fakeNode;
+    private FakeServer fakeNode;
     private HedgerowClient node;
 
     @BeforeEach
     void start() throws IOException {
-        fakeNode = new FakeNode();
+        fakeNode = new FakeServer();
         node = at(fakeNode.url());
     }
 
@@ -73,7 +73,7 @@ class HedgerowTest {
 
         assertThat(writeResult.counts().get("Airport")).isEqualTo(new Counts(2, 0, 1));
         assertThat(writeResult.diff()).isEmpty();
-        FakeNode.Call call = fakeNode.calls.getFirst();
+        FakeServer.Call call = fakeNode.calls.getFirst();
         assertThat(call.line()).isEqualTo("POST /v1/graphs/flights/mutate");
         assertThat(call.token()).isEqualTo("Bearer secret");
         assertThat(call.key()).hasSize(26);
@@ -115,7 +115,7 @@ class HedgerowTest {
         node.graph("flights").mutate("main", List.of(), Optional.empty());
 
         assertThat(fakeNode.calls)
-                .extracting(FakeNode.Call::key)
+                .extracting(FakeServer.Call::key)
                 .hasSize(2)
                 .containsOnly(fakeNode.calls.getFirst().key());
     }
@@ -187,7 +187,8 @@ class HedgerowTest {
         fakeNode.then(404, "text/html", "<html>");
 
         var failure =
-                catchThrowableOfType(ClientException.class, () -> node.call(NodeEndpoints.VERSION));
+                catchThrowableOfType(
+                        ClientException.class, () -> node.call(ServerEndpoints.VERSION));
 
         assertThat(failure.detail()).contains("is it one?");
     }
@@ -197,7 +198,8 @@ class HedgerowTest {
         fakeNode.close();
 
         var failure =
-                catchThrowableOfType(ClientException.class, () -> node.call(NodeEndpoints.VERSION));
+                catchThrowableOfType(
+                        ClientException.class, () -> node.call(ServerEndpoints.VERSION));
 
         assertThat(failure.kind()).isEqualTo(Failure.Kind.UNAVAILABLE);
         assertThat(failure.detail()).contains("hedgerow up");
@@ -256,7 +258,7 @@ class HedgerowTest {
 
         assertThat(writeResult.commit()).isEqualTo("co_1");
         assertThat(done).containsExactly(1L);
-        FakeNode.Call call = fakeNode.calls.getFirst();
+        FakeServer.Call call = fakeNode.calls.getFirst();
         assertThat(call.key()).isEqualTo("key-1");
         assertThat(call.type()).startsWith("multipart/form-data; boundary=");
         assertThat(call.body())

@@ -7,7 +7,7 @@ import dev.hedgerow.kernel.Failpoints;
 import dev.hedgerow.kernel.Failure;
 import dev.hedgerow.kernel.HedgerowException;
 import dev.hedgerow.simulationruntime.MemoryDisk;
-import dev.hedgerow.simulationruntime.SimulatedNode;
+import dev.hedgerow.simulationruntime.SimulatedServer;
 import dev.hedgerow.simulationruntime.SimulatedWorld;
 import dev.hedgerow.store.ForwardingStore;
 import dev.hedgerow.store.Key;
@@ -45,7 +45,7 @@ final class TwoCells {
     boolean isSourceRemoved;
 
     private final SimulatedWorld world;
-    private final SimulatedNode machine;
+    private final SimulatedServer machine;
 
     private TwoCells(SimulatedWorld world) {
         this.world = world;

@@ -15,7 +15,7 @@ import dev.hedgerow.operations.record.IndexKeys;
 import dev.hedgerow.operations.record.Keys;
 import dev.hedgerow.operations.record.Records;
 import dev.hedgerow.simulationruntime.MemoryDisk;
-import dev.hedgerow.simulationruntime.SimulatedNode;
+import dev.hedgerow.simulationruntime.SimulatedServer;
 import dev.hedgerow.simulationruntime.SimulatedWorld;
 import dev.hedgerow.store.Key;
 import dev.hedgerow.store.KeyRange;
@@ -49,7 +49,7 @@ final class Fixture implements AutoCloseable {
     /** The first elements of keys that follow from records. */
     private static final List<Integer> INDEXES = List.of(4, 5, 6, 7, 9, 10, 11, 13, 14, 15, 16);
 
-    final SimulatedNode node;
+    final SimulatedServer node;
     final Clock clock;
     final Environment environment;
     final MemoryDisk disk;
@@ -58,7 +58,7 @@ final class Fixture implements AutoCloseable {
     final Schedules schedules;
     private final List<OperationsRunner> runners = new ArrayList<>();
 
-    private Fixture(SimulatedNode node) {
+    private Fixture(SimulatedServer node) {
         this.node = node;
         environment = node.environment();
         clock = environment.clock();

@@ -133,7 +133,7 @@ public record ModelSettings(Source source, String location, Map<String, String> 
                 .findFirst()
                 .orElseThrow(() ->
                         new IllegalArgumentException(
-                                "the model %s needs the module 'onnx', which is not installed: install the wheel hedgerow_embeddings or the full archive, add dev.hedgerow:onnx to the class path, or give the URL of an endpoint"
+                                "the model %s needs the module 'onnx', which is not installed: install the wheel hedgerow_embeddings or the full archive, add dev.hedgerow:hedgerow-onnx to the class path, or give the URL of an endpoint"
                                         .formatted(location)));
     }
 

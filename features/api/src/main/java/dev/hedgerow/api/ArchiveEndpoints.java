@@ -151,6 +151,7 @@ public interface ArchiveEndpoints {
      * each series of backups, and looks for their objects in a listing. Lists the keys that they
      * need.
      */
-    Endpoint<NoParameters, NodeStatus.Archive> CHECK_ARCHIVE =
-            Endpoint.get("/v1/archive", NoParameters.class, NodeStatus.Archive.class).at(Site.NODE);
+    Endpoint<NoParameters, ServerStatus.Archive> CHECK_ARCHIVE =
+            Endpoint.get("/v1/archive", NoParameters.class, ServerStatus.Archive.class)
+                    .at(Site.NODE);
 }

@@ -48,7 +48,7 @@ public final class Endpoints {
                     AccessEndpoints.class,
                     UserEndpoints.class,
                     TableEndpoints.class,
-                    NodeEndpoints.class,
+                    ServerEndpoints.class,
                     ConsoleEndpoints.class);
 
     private Endpoints() {}

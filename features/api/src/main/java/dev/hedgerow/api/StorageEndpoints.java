@@ -52,11 +52,11 @@ public interface StorageEndpoints {
      * server keeps running. {@code hedgerow backup restore} creates a data directory from it. This
      * needs the right to administer all graphs.
      */
-    Endpoint<NodeStatus.Backup.CreateBackup, NodeStatus.Backup> BACKUP =
+    Endpoint<ServerStatus.Backup.CreateBackup, ServerStatus.Backup> BACKUP =
             Endpoint.post(
                             "/v1/backup",
-                            NodeStatus.Backup.CreateBackup.class,
-                            NodeStatus.Backup.class)
+                            ServerStatus.Backup.CreateBackup.class,
+                            ServerStatus.Backup.class)
                     .withStatus(201)
                     .at(Site.NODE);
 }

@@ -1,6 +1,6 @@
 package dev.hedgerow.archives;
 
-import dev.hedgerow.api.NodeStatus;
+import dev.hedgerow.api.ServerStatus;
 import dev.hedgerow.core.Core;
 import dev.hedgerow.egress.Egress;
 import dev.hedgerow.kernel.Clock;
@@ -41,11 +41,11 @@ public final class ArchiveInspection {
      * Reads the index of each hibernated graph, and the newest manifest of the cell and of each
      * graph, and looks for their objects in a listing.
      */
-    static NodeStatus.Archive of(Core core) {
+    static ServerStatus.Archive of(Core core) {
         return new ArchiveInspection(core).inspect();
     }
 
-    private NodeStatus.Archive inspect() {
+    private ServerStatus.Archive inspect() {
         BackupCheck.failures(core).entrySet().stream()
                 .limit(PROBLEMS_MAX / 2)
                 .forEach(each ->
@@ -75,7 +75,7 @@ public final class ArchiveInspection {
                                     "The backups of " + graph.id(),
                                     BackupSeries.ofGraph(archive, graph.tenant(), graph.name())));
         }
-        return new NodeStatus.Archive(
+        return new ServerStatus.Archive(
                 archive.address(),
                 archive.keys().ids(),
                 ids(needed),

@@ -3,9 +3,9 @@ package dev.hedgerow.archives;
 import dev.hedgerow.api.ArchiveEndpoints;
 import dev.hedgerow.api.ArchiveEndpoints.ListBackupsRequest;
 import dev.hedgerow.api.Graph;
-import dev.hedgerow.api.NodeStatus;
 import dev.hedgerow.api.OfGraph;
 import dev.hedgerow.api.Operation;
+import dev.hedgerow.api.ServerStatus;
 import dev.hedgerow.core.Core;
 import dev.hedgerow.core.access.Authorizer;
 import dev.hedgerow.core.access.Principal;
@@ -185,7 +185,7 @@ final class ArchiveResource {
                         .toList());
     }
 
-    private NodeStatus.Archive checkArchive(Call call) {
+    private ServerStatus.Archive checkArchive(Call call) {
         authorizer.checkOperator(call.principal(), Privilege.ADMINISTER, CHECK_ARCHIVE);
         return ArchiveInspection.of(core);
     }

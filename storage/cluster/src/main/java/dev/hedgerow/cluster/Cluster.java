@@ -12,7 +12,7 @@ import dev.hedgerow.kernel.Failure;
 import dev.hedgerow.kernel.HedgerowException;
 import dev.hedgerow.kernel.InstanceId;
 import dev.hedgerow.raft.CertificateAuthority;
-import dev.hedgerow.raft.NodeCertificate;
+import dev.hedgerow.raft.MemberCertificate;
 import dev.hedgerow.raft.RatisLog;
 import dev.hedgerow.store.Store;
 import dev.hedgerow.store.StoreOptions;
@@ -52,7 +52,7 @@ public final class Cluster {
     private final Path data;
     private final ClusterFolder folder;
     private final ClusterSettings settings;
-    private final NodeCertificate certificate;
+    private final MemberCertificate certificate;
     private final Environment environment;
     private final long logBytes;
     private final CompletableFuture<HedgerowException> failure = new CompletableFuture<>();

@@ -5,7 +5,7 @@ import dev.hedgerow.kernel.DurableFiles;
 import dev.hedgerow.kernel.Failure;
 import dev.hedgerow.kernel.HedgerowException;
 import dev.hedgerow.kernel.PrivateFolders;
-import dev.hedgerow.raft.NodeCertificate;
+import dev.hedgerow.raft.MemberCertificate;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -65,7 +65,7 @@ final class ClusterFolder {
      *
      * @param secret encrypts the key of the authority in the store
      */
-    void write(ClusterSettings settings, NodeCertificate certificate, byte[] secret) {
+    void write(ClusterSettings settings, MemberCertificate certificate, byte[] secret) {
         writeSecret(secret);
         write(KEY, Pem.key(certificate.key()));
         write(CERTIFICATE, Pem.certificate(certificate.certificate()));
@@ -85,7 +85,7 @@ final class ClusterFolder {
     private record Renewal(String key, String certificate) {}
 
     /** Replaces key and certificate atomically. */
-    void replace(NodeCertificate next) {
+    void replace(MemberCertificate next) {
         var renewal = new Renewal(Pem.key(next.key()), Pem.certificate(next.certificate()));
         DurableFiles.write(folder.resolve(RENEWAL), Json.write(renewal));
         write(KEY, renewal.key());
@@ -97,11 +97,11 @@ final class ClusterFolder {
         return Instant.ofEpochMilli(folder.resolve(CERTIFICATE).toFile().lastModified());
     }
 
-    NodeCertificate certificate() {
+    MemberCertificate certificate() {
         Renewal own =
                 json(RENEWAL, Renewal.class)
                         .orElseGet(() -> new Renewal(text(KEY), text(CERTIFICATE)));
-        return new NodeCertificate(
+        return new MemberCertificate(
                 Pem.key(own.key()),
                 Pem.certificate(own.certificate()),
                 Pem.certificate(text(AUTHORITY)));

@@ -1,7 +1,7 @@
 package dev.hedgerow.cluster;
 
 import dev.hedgerow.kernel.InstanceId;
-import dev.hedgerow.raft.NodeCertificate;
+import dev.hedgerow.raft.MemberCertificate;
 import dev.hedgerow.raft.RaftGroupOptions;
 import java.util.HashMap;
 import java.util.Map;
@@ -39,7 +39,7 @@ record ClusterSettings(
     RaftGroupOptions group(
             ClusterFolder folder,
             Map<InstanceId, String> addresses,
-            NodeCertificate certificate,
+            MemberCertificate certificate,
             long logBytes) {
         return new RaftGroupOptions(
                 folder.log(),

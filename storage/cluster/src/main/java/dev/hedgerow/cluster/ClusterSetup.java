@@ -14,7 +14,7 @@ import dev.hedgerow.kernel.InstanceId;
 import dev.hedgerow.kernel.PrivateFolders;
 import dev.hedgerow.raft.CertificateAuthority;
 import dev.hedgerow.raft.LogListener;
-import dev.hedgerow.raft.NodeCertificate;
+import dev.hedgerow.raft.MemberCertificate;
 import dev.hedgerow.raft.Ports;
 import dev.hedgerow.raft.RatisGroups;
 import dev.hedgerow.raft.RatisLog;
@@ -148,7 +148,7 @@ public final class ClusterSetup {
         var authority = CertificateAuthority.create(cluster.toString());
         KeyPair keys = CertificateAuthority.keys();
         var certificate =
-                new NodeCertificate(
+                new MemberCertificate(
                         keys.getPrivate(),
                         authority.issue(node, ClusterSettings.host(address), keys.getPublic()),
                         authority.certificate());
@@ -203,7 +203,7 @@ public final class ClusterSetup {
                             .formatted(member));
         }
         var certificate =
-                new NodeCertificate(
+                new MemberCertificate(
                         keys.getPrivate(),
                         Pem.certificate(Base64.getDecoder().decode(answer.certificate())),
                         authority);
@@ -249,7 +249,7 @@ public final class ClusterSetup {
 
     /** The members give it to nodes with a certificate only. They must also reach this node. */
     private byte[] secret(
-            ClusterFolder folder, ClusterSettings settings, NodeCertificate certificate) {
+            ClusterFolder folder, ClusterSettings settings, MemberCertificate certificate) {
         var groups =
                 new RatisGroups(
                         settings.group(folder, settings.addresses(), certificate, 0),

@@ -38,7 +38,7 @@ final class MemberChecks extends ForwardingStore {
     private final Clock clock;
     private final Consumer<HedgerowException> failed;
     private final ReplicaLag lag;
-    private final RemovedNodes removed;
+    private final RemovedMembers removed;
     private final Upkeep upkeep;
     private volatile boolean isClosed;
 
@@ -49,7 +49,7 @@ final class MemberChecks extends ForwardingStore {
             Store store,
             Path data,
             MemberRequests members,
-            RemovedNodes removed,
+            RemovedMembers removed,
             Upkeep upkeep,
             Clock clock,
             Consumer<HedgerowException> failed) {

@@ -13,7 +13,7 @@ import dev.hedgerow.kernel.Ids;
 import dev.hedgerow.kernel.InstanceId;
 import dev.hedgerow.raft.LogFolders;
 import dev.hedgerow.raft.LogListener;
-import dev.hedgerow.raft.NodeCertificate;
+import dev.hedgerow.raft.MemberCertificate;
 import dev.hedgerow.raft.RaftGroupOptions;
 import dev.hedgerow.raft.RatisGroups;
 import dev.hedgerow.store.Store;
@@ -107,7 +107,7 @@ final class MemberStart {
             throw e;
         }
         var records = new ClusterRecords(store, folder.secret(), new Ids(environment));
-        var removed = new RemovedNodes(records);
+        var removed = new RemovedMembers(records);
         var requests =
                 new MemberRequests(
                         groups,
@@ -300,9 +300,9 @@ final class MemberStart {
         }
 
         @Override
-        public NodeCertificate renew() {
-            NodeCertificate old = folder.certificate();
-            NodeCertificate next =
+        public MemberCertificate renew() {
+            MemberCertificate old = folder.certificate();
+            MemberCertificate next =
                     records.authority(old.authority())
                             .renew(settings.self(), ClusterSettings.host(settings.address()), old);
             folder.replace(next);

@@ -8,7 +8,7 @@ import dev.hedgerow.kernel.Failure;
 import dev.hedgerow.kernel.HedgerowException;
 import dev.hedgerow.raft.CertificateAuthority;
 import dev.hedgerow.raft.LogListener;
-import dev.hedgerow.raft.NodeCertificate;
+import dev.hedgerow.raft.MemberCertificate;
 import dev.hedgerow.raft.RatisLog;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -94,7 +94,7 @@ class UpkeepTest extends ClusterFixture {
         Member second = join(first, "second");
         var files = new ClusterFolder(folder.resolve("second"));
         ClusterSettings settings = files.settings().orElseThrow();
-        NodeCertificate stolen = files.certificate();
+        MemberCertificate stolen = files.certificate();
         try (var thief =
                 new RatisLog(
                         settings.group(files, settings.addresses(), stolen, 0),

@@ -117,13 +117,13 @@ public record CertificateAuthority(PrivateKey key, X509Certificate certificate) 
     }
 
     /** Issues the successor of a node's certificate, with a new key and the next generation. */
-    public NodeCertificate renew(InstanceId node, String host, NodeCertificate previous) {
+    public MemberCertificate renew(InstanceId node, String host, MemberCertificate previous) {
         KeyPair keys = keys();
         BigInteger serial =
                 BigInteger.valueOf(generation(previous.certificate()) + 1)
                         .shiftLeft(SERIAL_BITS)
                         .add(new BigInteger(SERIAL_BITS, new SecureRandom()));
-        return new NodeCertificate(
+        return new MemberCertificate(
                 keys.getPrivate(),
                 build(ofNode(node, List.of(host), keys.getPublic()).setSerialNumber(serial)),
                 certificate);

@@ -23,7 +23,7 @@ public record RaftGroupOptions(
         InstanceId self,
         Map<InstanceId, String> addresses,
         boolean isNew,
-        NodeCertificate certificate,
+        MemberCertificate certificate,
         long keptBytes) {
     public RaftGroupOptions {
         addresses = Map.copyOf(addresses);

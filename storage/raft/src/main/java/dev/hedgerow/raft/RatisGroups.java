@@ -49,7 +49,7 @@ public final class RatisGroups implements RaftGroups {
     private final LogListener listener;
     private final List<RatisLog> logs = new CopyOnWriteArrayList<>();
     private volatile @Nullable Path copies;
-    private volatile NodeCertificate presented;
+    private volatile MemberCertificate presented;
 
     /**
      * @param options of the system group
@@ -156,7 +156,7 @@ public final class RatisGroups implements RaftGroups {
     }
 
     /** Uses another certificate for new connections. */
-    public void present(NodeCertificate certificate) {
+    public void present(MemberCertificate certificate) {
         system().connections().present(certificate.tls());
         presented = certificate;
     }

@@ -137,9 +137,9 @@ final class TestCluster implements AutoCloseable {
         return Objects.requireNonNull(logs.get(node(number)));
     }
 
-    private NodeCertificate certificate(InstanceId node) {
+    private MemberCertificate certificate(InstanceId node) {
         KeyPair keys = CertificateAuthority.keys();
-        return new NodeCertificate(
+        return new MemberCertificate(
                 keys.getPrivate(),
                 authority.issue(node, "127.0.0.1", keys.getPublic()),
                 authority.certificate());

@@ -2,8 +2,8 @@ package dev.hedgerow.acceptance;
 
 import dev.hedgerow.client.ClientException;
 import dev.hedgerow.kernel.Environment;
-import dev.hedgerow.packagednode.PackagedCommand;
-import dev.hedgerow.packagednode.PackagedNode;
+import dev.hedgerow.packagedserver.PackagedCommand;
+import dev.hedgerow.packagedserver.PackagedServer;
 import java.nio.file.Path;
 import java.util.List;
 import org.assertj.core.api.Assertions;
@@ -16,13 +16,13 @@ final class AcceptanceFixture {
     private AcceptanceFixture() {}
 
     /** A node that is not started yet, with its data in the folder. */
-    static PackagedNode node(Path folder, String... flags) {
-        return new PackagedNode(
-                PackagedNode.distribution(), folder.resolve("data"), ENVIRONMENT, List.of(flags));
+    static PackagedServer node(Path folder, String... flags) {
+        return new PackagedServer(
+                PackagedServer.distribution(), folder.resolve("data"), ENVIRONMENT, List.of(flags));
     }
 
     static PackagedCommand command(Path folder) {
-        return new PackagedCommand(PackagedNode.distribution(), folder);
+        return new PackagedCommand(PackagedServer.distribution(), folder);
     }
 
     /** The exception of a call that must fail. */

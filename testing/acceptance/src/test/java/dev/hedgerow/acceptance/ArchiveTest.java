@@ -6,9 +6,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.hedgerow.harness.LongTier;
 import dev.hedgerow.harness.Repository;
 import dev.hedgerow.harness.SystemTier;
-import dev.hedgerow.packagednode.PackagedCommand;
-import dev.hedgerow.packagednode.PackagedNode;
-import dev.hedgerow.packagednode.SystemCommand;
+import dev.hedgerow.packagedserver.PackagedCommand;
+import dev.hedgerow.packagedserver.PackagedServer;
+import dev.hedgerow.packagedserver.SystemCommand;
 import java.io.IOException;
 import java.io.RandomAccessFile;
 import java.nio.charset.StandardCharsets;
@@ -67,7 +67,7 @@ final class ArchiveTest {
             }
         }
         try (var jars =
-                Files.newDirectoryStream(PackagedNode.distribution().resolve("lib"), "*.jar")) {
+                Files.newDirectoryStream(PackagedServer.distribution().resolve("lib"), "*.jar")) {
             jars.forEach(jar -> assertThat(listed).contains(jar.getFileName().toString()));
         }
     }
@@ -80,7 +80,7 @@ final class ArchiveTest {
                 Files.find(
                         installed.resolve("smoke-test"),
                         5,
-                        (path, _) -> path.endsWith("hedgerow_node"))) {
+                        (path, _) -> path.endsWith("hedgerow_server"))) {
             home = found.findFirst().orElseThrow();
         }
         Path cache = home.resolve("cache/node.aot");
@@ -225,7 +225,7 @@ final class ArchiveTest {
         var cli = new PackagedCommand(home, home.resolve("examples/flights"));
 
         try (var node =
-                new PackagedNode(
+                new PackagedServer(
                         home,
                         data,
                         AcceptanceFixture.ENVIRONMENT,

@@ -7,7 +7,7 @@ import dev.hedgerow.api.Row;
 import dev.hedgerow.client.GraphClient;
 import dev.hedgerow.client.HedgerowClient;
 import dev.hedgerow.harness.SystemTier;
-import dev.hedgerow.packagednode.PackagedNode;
+import dev.hedgerow.packagedserver.PackagedServer;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -30,7 +30,7 @@ class AttackTest {
     void X2_cypherReachesNoFileNoNetworkAndNoSetting() throws Exception {
         Path secret = Files.writeString(folder.resolve("secret.csv"), "a\n" + SECRET + "\n");
         Path stolen = folder.resolve("stolen.csv");
-        try (PackagedNode node = AcceptanceFixture.node(folder)) {
+        try (PackagedServer node = AcceptanceFixture.node(folder)) {
             node.start();
             HedgerowClient client = node.client(Duration.ofMinutes(2));
             var _ = client.graphs().create("towns", "node Town { code: String @key }");

@@ -8,8 +8,8 @@ import dev.hedgerow.client.ClientException;
 import dev.hedgerow.client.GraphClient;
 import dev.hedgerow.client.HedgerowClient;
 import dev.hedgerow.harness.LongTier;
-import dev.hedgerow.packagednode.PackagedCommand;
-import dev.hedgerow.packagednode.PackagedNode;
+import dev.hedgerow.packagedserver.PackagedCommand;
+import dev.hedgerow.packagedserver.PackagedServer;
 import java.io.IOException;
 import java.net.URI;
 import java.net.http.HttpClient;
@@ -44,7 +44,7 @@ class BadInputTest {
             """;
 
     @TempDir static Path folder;
-    private static PackagedNode node;
+    private static PackagedServer node;
     private static PackagedCommand command;
     private static HedgerowClient client;
     private static GraphClient towns;

@@ -10,8 +10,8 @@ import dev.hedgerow.client.HedgerowClient;
 import dev.hedgerow.harness.LongTier;
 import dev.hedgerow.harness.Scale;
 import dev.hedgerow.harness.Seeds;
-import dev.hedgerow.packagednode.PackagedCluster;
-import dev.hedgerow.packagednode.PackagedNode;
+import dev.hedgerow.packagedserver.PackagedCluster;
+import dev.hedgerow.packagedserver.PackagedServer;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -52,7 +52,7 @@ final class BranchTreeKillTest {
 
     @Test
     void treeOutlastsKillsOfItsNode() throws InterruptedException {
-        try (PackagedNode node = AcceptanceFixture.node(folder)) {
+        try (PackagedServer node = AcceptanceFixture.node(folder)) {
             node.start();
             play(node.client(PATIENCE), () -> node);
         }
@@ -60,13 +60,14 @@ final class BranchTreeKillTest {
 
     @Test
     void treeOutlastsKillsOfTheLeader() throws InterruptedException {
-        try (var cluster = new PackagedCluster(PackagedNode.distribution(), folder, ENVIRONMENT)) {
+        try (var cluster =
+                new PackagedCluster(PackagedServer.distribution(), folder, ENVIRONMENT)) {
             cluster.start();
             play(cluster.client(0, PATIENCE), () -> cluster.nodes().get(cluster.leader(0)));
         }
     }
 
-    private void play(HedgerowClient client, Supplier<PackagedNode> victims)
+    private void play(HedgerowClient client, Supplier<PackagedServer> victims)
             throws InterruptedException {
         System.out.println("-Dseed=" + seed);
         var _ = client.graphs().create("tree", "node N { k: I64 @key  v: I64 }");
@@ -75,7 +76,7 @@ final class BranchTreeKillTest {
             line.add(fork(graph, line.getLast()));
         }
         for (int round = 0; round < Scale.of(6, 3); round++) {
-            PackagedNode victim = victims.get();
+            PackagedServer victim = victims.get();
             Duration delay = Duration.ofMillis(random.nextInt(200, 1_500));
             Thread killer =
                     ENVIRONMENT

@@ -3,7 +3,7 @@ package dev.hedgerow.acceptance;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.hedgerow.acceptance.TableCalls.Answer;
-import dev.hedgerow.packagednode.PackagedNode;
+import dev.hedgerow.packagedserver.PackagedServer;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
@@ -52,7 +52,7 @@ class ConformanceTest {
     void answersEqualDynamoDb() throws IOException {
         var wrong = new TreeMap<String, String>();
         var total = new TreeMap<String, Integer>();
-        try (PackagedNode node =
+        try (PackagedServer node =
                 AcceptanceFixture.node(folder, "--dynamodb-port", "0", "--unsigned")) {
             node.start();
             try (var calls = new TableCalls(node)) {

@@ -7,8 +7,8 @@ import dev.hedgerow.harness.LongTier;
 import dev.hedgerow.harness.Repository;
 import dev.hedgerow.harness.SystemTier;
 import dev.hedgerow.kernel.Environment;
-import dev.hedgerow.packagednode.PackagedCluster;
-import dev.hedgerow.packagednode.PackagedNode;
+import dev.hedgerow.packagedserver.PackagedCluster;
+import dev.hedgerow.packagedserver.PackagedServer;
 import dev.hedgerow.testsupport.Mutant;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -29,12 +29,12 @@ import org.junit.jupiter.params.provider.MethodSource;
 
 /**
  * The console in a browser, with a packaged node, and the copies of its libraries. {@code
- * testing/install-clients} has installed what the scripts in {@code node/console} need. Without
+ * testing/install-clients} has installed what the scripts in {@code server/console} need. Without
  * Node or Chromium, they are skipped.
  */
 @Timeout(900)
 final class ConsoleTest {
-    private static final Path CONSOLE = Repository.file("node/console");
+    private static final Path CONSOLE = Repository.file("server/console");
 
     private static final Pattern CONTROL = Pattern.compile("control: (kill|start) (\\d)");
     private static final String PASSED = "all as expected\n";
@@ -76,17 +76,18 @@ final class ConsoleTest {
     /**
      * Runs a script on the first node, and kills and starts nodes when it asks. Returns its output.
      */
-    private static String run(ProcessBuilder script, List<PackagedNode> nodes) throws IOException {
-        PackagedNode first = nodes.getFirst();
+    private static String run(ProcessBuilder script, List<PackagedServer> nodes)
+            throws IOException {
+        PackagedServer first = nodes.getFirst();
 
         script.environment()
                 .putAll(
                         Map.of(
-                                "NODE_URL",
+                                "SERVER_URL",
                                 first.url(),
-                                "NODE_TOKEN",
+                                "SERVER_TOKEN",
                                 first.token().orElseThrow(),
-                                "NODE_LINK",
+                                "SERVER_LINK",
                                 first.consoleLink()));
         Process process = script.start();
         var output = new StringBuilder();
@@ -97,7 +98,7 @@ final class ConsoleTest {
                 output.append(line).append('\n');
                 var control = CONTROL.matcher(line);
                 if (control.matches()) {
-                    PackagedNode node = nodes.get(Integer.parseInt(control.group(2)));
+                    PackagedServer node = nodes.get(Integer.parseInt(control.group(2)));
                     node.keepPort();
                     if (control.group(1).equals("kill")) {
                         node.kill();
@@ -118,7 +119,7 @@ final class ConsoleTest {
         ProcessBuilder browser = browser(script);
         browser.command().addAll(List.of(lastStep));
         try (var node =
-                new PackagedNode(distribution, folder.resolve("data"), Environment.system())) {
+                new PackagedServer(distribution, folder.resolve("data"), Environment.system())) {
             node.start();
             return run(browser, List.of(node));
         }
@@ -127,44 +128,44 @@ final class ConsoleTest {
     @Test
     @SystemTier
     void queriesWorkInABrowser() throws IOException {
-        assertThat(run("console.js", PackagedNode.distribution(), "text from data is never HTML"))
+        assertThat(run("console.js", PackagedServer.distribution(), "text from data is never HTML"))
                 .endsWith(PASSED);
     }
 
     @Test
     @LongTier
     void consoleWorksInABrowser() throws IOException {
-        assertThat(run("console.js", PackagedNode.distribution())).endsWith(PASSED);
+        assertThat(run("console.js", PackagedServer.distribution())).endsWith(PASSED);
     }
 
     @Test
     @LongTier
     void historyOfAGraphWithManyTypesWorksInABrowser() throws IOException {
-        assertThat(run("music.js", PackagedNode.distribution())).endsWith(PASSED);
+        assertThat(run("music.js", PackagedServer.distribution())).endsWith(PASSED);
     }
 
     @Test
     @LongTier
     void reviewOfAnOpenGraphWorksInABrowser() throws IOException {
-        assertThat(run("open.js", PackagedNode.distribution())).endsWith(PASSED);
+        assertThat(run("open.js", PackagedServer.distribution())).endsWith(PASSED);
     }
 
     @Test
     @LongTier
     void treeOfThousandsOfBranchesWorksInABrowser() throws IOException {
-        assertThat(run("tree.js", PackagedNode.distribution())).endsWith(PASSED);
+        assertThat(run("tree.js", PackagedServer.distribution())).endsWith(PASSED);
     }
 
     @Test
     @LongTier
     void awkwardGraphWorksInABrowser() throws IOException {
-        assertThat(run("awkward.js", PackagedNode.distribution())).endsWith(PASSED);
+        assertThat(run("awkward.js", PackagedServer.distribution())).endsWith(PASSED);
     }
 
     @Test
     @LongTier
     void reviewWorksInABrowser() throws IOException {
-        assertThat(run("review.js", PackagedNode.distribution())).endsWith(PASSED);
+        assertThat(run("review.js", PackagedServer.distribution())).endsWith(PASSED);
     }
 
     @Test
@@ -172,7 +173,7 @@ final class ConsoleTest {
     void consoleOperatesAClusterAndOutlastsARestart() throws IOException {
         ProcessBuilder browser = browser("cluster.js");
         try (var cluster =
-                new PackagedCluster(PackagedNode.distribution(), folder, Environment.system())) {
+                new PackagedCluster(PackagedServer.distribution(), folder, Environment.system())) {
             cluster.start();
             assertThat(run(browser, cluster.nodes())).endsWith(PASSED);
         }
@@ -182,7 +183,7 @@ final class ConsoleTest {
     @LongTier
     @EnabledIfSystemProperty(named = "console", matches = "speed")
     void consoleKeepsItsBudgetsOfTime() throws IOException {
-        assertThat(run("speed.js", PackagedNode.distribution())).endsWith(PASSED);
+        assertThat(run("speed.js", PackagedServer.distribution())).endsWith(PASSED);
     }
 
     /** Each mutant with the step of the story that must fail. */
@@ -218,7 +219,12 @@ final class ConsoleTest {
             throws IOException, InterruptedException {
         Path distribution = folder.resolve("distribution");
         Path classes = Files.createDirectory(folder.resolve("classes"));
-        var _ = output("cp", "-R", PackagedNode.distribution().toString(), distribution.toString());
+        var _ =
+                output(
+                        "cp",
+                        "-R",
+                        PackagedServer.distribution().toString(),
+                        distribution.toString());
         try (Stream<Path> files = Files.list(distribution.resolve("lib"))) {
             String jars =
                     files.map(Path::toString)

@@ -3,8 +3,8 @@ package dev.hedgerow.acceptance;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.hedgerow.harness.SystemTier;
-import dev.hedgerow.packagednode.PackagedCommand;
-import dev.hedgerow.packagednode.PackagedNode;
+import dev.hedgerow.packagedserver.PackagedCommand;
+import dev.hedgerow.packagedserver.PackagedServer;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -21,7 +21,7 @@ import org.junit.jupiter.api.io.TempDir;
 @Timeout(300)
 class CredentialLeaksTest {
     @TempDir static Path folder;
-    private static PackagedNode server;
+    private static PackagedServer server;
     private static Map<String, String> user;
 
     @TempDir Path cloned;
@@ -102,7 +102,7 @@ class CredentialLeaksTest {
 
     private String run(Map<String, String> environment, String... words) {
         PackagedCommand.Result result =
-                new PackagedCommand(PackagedNode.distribution(), cloned).run(environment, words);
+                new PackagedCommand(PackagedServer.distribution(), cloned).run(environment, words);
         return result.out() + result.err();
     }
 }

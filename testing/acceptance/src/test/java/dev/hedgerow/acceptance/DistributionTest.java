@@ -3,8 +3,8 @@ package dev.hedgerow.acceptance;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.hedgerow.harness.LongTier;
-import dev.hedgerow.packagednode.PackagedCommand;
-import dev.hedgerow.packagednode.PackagedNode;
+import dev.hedgerow.packagedserver.PackagedCommand;
+import dev.hedgerow.packagedserver.PackagedServer;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -32,7 +32,7 @@ class DistributionTest {
     @Test
     void distributionHasTheLibraryOfTheStoreForEachPlatform() throws IOException {
         Path jar;
-        try (var files = Files.list(PackagedNode.distribution().resolve("lib"))) {
+        try (var files = Files.list(PackagedServer.distribution().resolve("lib"))) {
             jar =
                     files.filter(file -> file.getFileName().toString().startsWith("rocksdbjni-"))
                             .findFirst()
@@ -51,7 +51,7 @@ class DistributionTest {
     @Test
     void startLoadsNoSlowPartsOfTheJdkThatItDoesNotNeed() throws IOException {
         Path loaded = folder.resolve("classes");
-        try (PackagedNode node = AcceptanceFixture.node(folder)) {
+        try (PackagedServer node = AcceptanceFixture.node(folder)) {
             node.set("HEDGEROW_JAVA_OPTS", "-Xlog:class+load=info:file=" + loaded);
             node.start();
 
@@ -67,12 +67,12 @@ class DistributionTest {
         Path home = folder.resolve("copy");
         Path lib = Files.createDirectories(home.resolve("lib"));
         Files.copy(
-                PackagedNode.distribution().resolve("bin/hedgerow"),
+                PackagedServer.distribution().resolve("bin/hedgerow"),
                 Files.createDirectory(home.resolve("bin")).resolve("hedgerow"),
                 StandardCopyOption.COPY_ATTRIBUTES);
         try (var jars =
                 Files.newDirectoryStream(
-                        PackagedNode.distribution().resolve("lib"), "*.{jar,options}")) {
+                        PackagedServer.distribution().resolve("lib"), "*.{jar,options}")) {
             for (Path jar : jars) {
                 Files.createSymbolicLink(lib.resolve(jar.getFileName()), jar.toAbsolutePath());
             }
@@ -85,7 +85,7 @@ class DistributionTest {
         Map<String, Long> small = archives(lib);
 
         try (var node =
-                new PackagedNode(home, folder.resolve("data"), AcceptanceFixture.ENVIRONMENT)) {
+                new PackagedServer(home, folder.resolve("data"), AcceptanceFixture.ENVIRONMENT)) {
             node.start();
             command.run(node, "status");
             node.terminate();

@@ -5,8 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.hedgerow.harness.LongTier;
 import dev.hedgerow.harness.Repository;
 import dev.hedgerow.harness.SeaweedFs;
-import dev.hedgerow.packagednode.PackagedNode;
-import dev.hedgerow.packagednode.PageExamples;
+import dev.hedgerow.packagedserver.PackagedServer;
+import dev.hedgerow.packagedserver.PageExamples;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -27,8 +27,8 @@ final class ExportPageTest {
             var flags = new ArrayList<>(s3.flags());
             flags.addAll(List.of("--export-locations", "s3://lake/graphs"));
             try (var node =
-                    new PackagedNode(
-                            PackagedNode.distribution(),
+                    new PackagedServer(
+                            PackagedServer.distribution(),
                             folder.resolve("data"),
                             AcceptanceFixture.ENVIRONMENT,
                             flags)) {

@@ -6,9 +6,9 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 import dev.hedgerow.api.Query;
 import dev.hedgerow.client.McpMessages;
 import dev.hedgerow.harness.LongTier;
-import dev.hedgerow.packagednode.MemoryFileSystem;
-import dev.hedgerow.packagednode.NetworkNamespaces;
-import dev.hedgerow.packagednode.PackagedNode;
+import dev.hedgerow.packagedserver.MemoryFileSystem;
+import dev.hedgerow.packagedserver.NetworkNamespaces;
+import dev.hedgerow.packagedserver.PackagedServer;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -28,7 +28,7 @@ class FullDiskTest {
 
     @TempDir Path folder;
     private MemoryFileSystem disk;
-    private PackagedNode node;
+    private PackagedServer node;
 
     @BeforeEach
     void start() {

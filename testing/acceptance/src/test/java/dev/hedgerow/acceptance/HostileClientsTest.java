@@ -3,12 +3,12 @@ package dev.hedgerow.acceptance;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.hedgerow.api.AccessEndpoints;
-import dev.hedgerow.api.NodeStatus;
+import dev.hedgerow.api.ServerStatus;
 import dev.hedgerow.api.StorageEndpoints;
 import dev.hedgerow.api.Token;
 import dev.hedgerow.harness.LongTier;
 import dev.hedgerow.harness.SystemTier;
-import dev.hedgerow.packagednode.PackagedNode;
+import dev.hedgerow.packagedserver.PackagedServer;
 import java.io.IOException;
 import java.net.URI;
 import java.net.http.HttpClient;
@@ -52,7 +52,7 @@ class HostileClientsTest {
     @Test
     @LongTier
     void bodiesOfManySmallValuesDoNotEndANode() throws Exception {
-        try (PackagedNode node =
+        try (PackagedServer node =
                         AcceptanceFixture.node(folder, "--dynamodb-port", "0", "--unsigned");
                 HttpClient http = HttpClient.newHttpClient()) {
             node.start();
@@ -98,7 +98,7 @@ class HostileClientsTest {
      * meanwhile.
      */
     private static List<HttpResponse<String>> answers(
-            PackagedNode node, HttpClient http, HttpRequest.Builder request, String body)
+            PackagedServer node, HttpClient http, HttpRequest.Builder request, String body)
             throws Exception {
         HttpRequest whole = request.POST(HttpRequest.BodyPublishers.ofString(body)).build();
         List<CompletableFuture<HttpResponse<String>>> sent =
@@ -120,7 +120,7 @@ class HostileClientsTest {
     @Test
     void killedNodeLeavesNothingInTheTemporaryFolder() throws IOException {
         Path temporary = Files.createDirectory(folder.resolve("tmp"));
-        try (PackagedNode node = AcceptanceFixture.node(folder)) {
+        try (PackagedServer node = AcceptanceFixture.node(folder)) {
             node.set("HEDGEROW_JAVA_OPTS", "-Djava.io.tmpdir=" + temporary);
             for (int i = 0; i < 2; i++) {
                 node.start();
@@ -142,14 +142,14 @@ class HostileClientsTest {
     @Test
     void otherUsersReadNothingOfANodeAndItsBackup() throws IOException {
         Path backup = folder.resolve("backup");
-        try (PackagedNode node = AcceptanceFixture.node(folder)) {
+        try (PackagedServer node = AcceptanceFixture.node(folder)) {
             node.start();
             var client = node.client(Duration.ofMinutes(2));
             var _ = client.graphs().create("towns", "node Town { code: String @key }");
             var _ =
                     client.call(
                             StorageEndpoints.BACKUP,
-                            new NodeStatus.Backup.CreateBackup(backup.toString()));
+                            new ServerStatus.Backup.CreateBackup(backup.toString()));
             for (Path root : List.of(folder.resolve("data"), backup)) {
                 for (Path path : below(root)) {
                     assertThat(PosixFilePermissions.toString(Files.getPosixFilePermissions(path)))

@@ -4,10 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import dev.hedgerow.harness.LongTier;
-import dev.hedgerow.packagednode.MemoryFileSystem;
-import dev.hedgerow.packagednode.NetworkNamespaces;
-import dev.hedgerow.packagednode.PackagedCluster;
-import dev.hedgerow.packagednode.PackagedNode;
+import dev.hedgerow.packagedserver.MemoryFileSystem;
+import dev.hedgerow.packagedserver.NetworkNamespaces;
+import dev.hedgerow.packagedserver.PackagedCluster;
+import dev.hedgerow.packagedserver.PackagedServer;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.URI;
@@ -93,7 +93,7 @@ class HostileTenantTest {
     @Test
     void quietTenantOfOneNodeIsServed() {
         disks.add(MemoryFileSystem.mount(folder.resolve("data")));
-        try (PackagedNode node = AcceptanceFixture.node(folder, FLAGS.toArray(String[]::new))) {
+        try (PackagedServer node = AcceptanceFixture.node(folder, FLAGS.toArray(String[]::new))) {
             node.set("HEDGEROW_HEAP", HEAP);
             node.start();
             play(List.of(node));
@@ -107,7 +107,7 @@ class HostileTenantTest {
                         disks.add(MemoryFileSystem.mount(PackagedCluster.data(folder, each))));
         try (var cluster =
                 new PackagedCluster(
-                        PackagedNode.distribution(),
+                        PackagedServer.distribution(),
                         folder,
                         AcceptanceFixture.ENVIRONMENT,
                         FLAGS)) {
@@ -117,7 +117,7 @@ class HostileTenantTest {
         }
     }
 
-    private void play(List<PackagedNode> nodes) {
+    private void play(List<PackagedServer> nodes) {
         url = nodes.getFirst().url();
         String operator = nodes.getFirst().token().orElseThrow();
         String quiet = tenant(operator, "quiet");

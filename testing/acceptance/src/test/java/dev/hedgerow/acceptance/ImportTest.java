@@ -7,9 +7,9 @@ import dev.hedgerow.api.Operation;
 import dev.hedgerow.api.Query;
 import dev.hedgerow.client.GraphImport;
 import dev.hedgerow.harness.LongTier;
-import dev.hedgerow.packagednode.PackagedCommand;
-import dev.hedgerow.packagednode.PackagedCommand.Result;
-import dev.hedgerow.packagednode.PackagedNode;
+import dev.hedgerow.packagedserver.PackagedCommand;
+import dev.hedgerow.packagedserver.PackagedCommand.Result;
+import dev.hedgerow.packagedserver.PackagedServer;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -36,7 +36,7 @@ class ImportTest {
             "MATCH (o:Order)-[:HasCustomer]->(c) RETURN o.order_id, c.customer_id ORDER BY o.order_id";
 
     @TempDir static Path folder;
-    private static PackagedNode node;
+    private static PackagedServer node;
     private static PackagedCommand command;
 
     @BeforeAll

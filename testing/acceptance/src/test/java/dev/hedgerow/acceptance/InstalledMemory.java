@@ -2,7 +2,7 @@ package dev.hedgerow.acceptance;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.hedgerow.packagednode.SystemCommand;
+import dev.hedgerow.packagedserver.SystemCommand;
 import io.modelcontextprotocol.client.transport.ServerParameters;
 import io.modelcontextprotocol.modern.McpSchema.CallToolResult;
 import io.modelcontextprotocol.modern.client.McpClient;

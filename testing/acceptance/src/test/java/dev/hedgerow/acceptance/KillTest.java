@@ -13,7 +13,7 @@ import dev.hedgerow.client.HedgerowClient;
 import dev.hedgerow.harness.Scale;
 import dev.hedgerow.harness.Seeds;
 import dev.hedgerow.harness.SystemTier;
-import dev.hedgerow.packagednode.PackagedNode;
+import dev.hedgerow.packagedserver.PackagedServer;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -50,7 +50,7 @@ class KillTest {
     private final long seed = Seeds.next();
     private final SplittableRandom random = new SplittableRandom(seed);
     private final Map<String, String> acknowledged = new TreeMap<>();
-    private PackagedNode node;
+    private PackagedServer node;
     private int unacknowledged;
     private int happenedUnheard;
 

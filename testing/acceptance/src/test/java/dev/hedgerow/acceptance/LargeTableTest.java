@@ -3,7 +3,7 @@ package dev.hedgerow.acceptance;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.hedgerow.harness.LongTier;
-import dev.hedgerow.packagednode.PackagedNode;
+import dev.hedgerow.packagedserver.PackagedServer;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -43,7 +43,7 @@ final class LargeTableTest {
     private static final int RESIDENT_MAX = 600;
 
     @TempDir Path folder;
-    private PackagedNode node;
+    private PackagedServer node;
 
     @BeforeEach
     void start() throws IOException {
@@ -191,7 +191,7 @@ final class LargeTableTest {
         Path out = folder.resolve("items.jsonl");
         var builder =
                 new ProcessBuilder(
-                        PackagedNode.distribution().resolve("bin/hedgerow").toString(),
+                        PackagedServer.distribution().resolve("bin/hedgerow").toString(),
                         "table",
                         "scan",
                         "large");

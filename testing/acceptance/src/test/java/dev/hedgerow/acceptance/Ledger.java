@@ -5,7 +5,7 @@ import dev.hedgerow.api.Row;
 import dev.hedgerow.api.WriteResult;
 import dev.hedgerow.client.Export;
 import dev.hedgerow.client.GraphClient;
-import dev.hedgerow.packagednode.PackagedNode;
+import dev.hedgerow.packagedserver.PackagedServer;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -36,13 +36,13 @@ record Ledger(GraphClient graph) {
             edge Pays: Account -> Account { amount: I64 }
             """;
 
-    static Ledger create(PackagedNode node) {
+    static Ledger create(PackagedServer node) {
         var _ = node.client(PATIENCE).graphs().create(NAME, SCHEMA);
         return new Ledger(node.client(PATIENCE).graph(NAME));
     }
 
     /** The same ledger on a restarted node. */
-    Ledger on(PackagedNode node) {
+    Ledger on(PackagedServer node) {
         return new Ledger(node.client(PATIENCE).graph(NAME));
     }
 

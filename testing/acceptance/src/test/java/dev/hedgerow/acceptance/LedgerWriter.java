@@ -3,7 +3,7 @@ package dev.hedgerow.acceptance;
 import dev.hedgerow.api.WriteResult;
 import dev.hedgerow.client.ClientException;
 import dev.hedgerow.client.GraphClient;
-import dev.hedgerow.packagednode.PackagedNode;
+import dev.hedgerow.packagedserver.PackagedServer;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -29,7 +29,7 @@ final class LedgerWriter {
     }
 
     /** Starts writers whose entries contain the number of the round. */
-    static List<LedgerWriter> start(int count, PackagedNode node, int round) {
+    static List<LedgerWriter> start(int count, PackagedServer node, int round) {
         List<LedgerWriter> writers = new ArrayList<>();
         for (int i = 0; i < count; i++) {
             GraphClient graph = node.client(Duration.ZERO).graph(Ledger.NAME);

@@ -13,7 +13,7 @@ import dev.hedgerow.client.GraphClient;
 import dev.hedgerow.client.HedgerowClient;
 import dev.hedgerow.client.McpMessages;
 import dev.hedgerow.harness.SystemTier;
-import dev.hedgerow.packagednode.PackagedNode;
+import dev.hedgerow.packagedserver.PackagedServer;
 import io.modelcontextprotocol.client.transport.HttpClientStreamableHttpTransport;
 import io.modelcontextprotocol.client.transport.ServerParameters;
 import io.modelcontextprotocol.modern.McpSchema.CallToolResult;
@@ -52,7 +52,7 @@ class McpTest {
     private static final String SCHEMA = "node Person { name: String @key  city: String? }";
     private static final JsonMapper JSON = JsonMapper.shared();
 
-    private PackagedNode node;
+    private PackagedServer node;
     private HedgerowClient person;
     private String agentToken;
     private GraphClient graph;
@@ -548,7 +548,7 @@ class McpTest {
     void commandServesTheToolsOverStandardInput() {
         var parameters =
                 ServerParameters.builder(
-                                PackagedNode.distribution().resolve("bin/hedgerow").toString())
+                                PackagedServer.distribution().resolve("bin/hedgerow").toString())
                         .args("mcp", "--data", node.data().toString())
                         .build();
         try (var transport = StdioMcpClientTransport.builder(parameters).start()) {

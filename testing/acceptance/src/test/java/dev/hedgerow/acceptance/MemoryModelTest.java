@@ -7,8 +7,8 @@ import dev.hedgerow.harness.LongTier;
 import dev.hedgerow.harness.Scale;
 import dev.hedgerow.harness.Seeds;
 import dev.hedgerow.harness.SystemTier;
-import dev.hedgerow.packagednode.PackagedCluster;
-import dev.hedgerow.packagednode.PackagedNode;
+import dev.hedgerow.packagedserver.PackagedCluster;
+import dev.hedgerow.packagedserver.PackagedServer;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Random;
@@ -31,7 +31,7 @@ final class MemoryModelTest {
 
     @Test
     void factsAreLostAndSharedOnlyByDecisions() throws InterruptedException {
-        try (PackagedNode node = AcceptanceFixture.node(folder)) {
+        try (PackagedServer node = AcceptanceFixture.node(folder)) {
             node.start();
             play(() -> node.client(PATIENCE), () -> node, Scale.of(10));
         }
@@ -40,7 +40,8 @@ final class MemoryModelTest {
     @Test
     @LongTier
     void factsOutlastKillsOfTheLeader() throws InterruptedException {
-        try (var cluster = new PackagedCluster(PackagedNode.distribution(), folder, ENVIRONMENT)) {
+        try (var cluster =
+                new PackagedCluster(PackagedServer.distribution(), folder, ENVIRONMENT)) {
             cluster.start();
             play(
                     () -> cluster.client(0, PATIENCE),
@@ -49,7 +50,7 @@ final class MemoryModelTest {
         }
     }
 
-    private void play(Supplier<HedgerowClient> clients, Supplier<PackagedNode> victims, int kills)
+    private void play(Supplier<HedgerowClient> clients, Supplier<PackagedServer> victims, int kills)
             throws InterruptedException {
         System.out.println("-Dseed=" + seed);
         var random = new Random(seed);
@@ -58,7 +59,7 @@ final class MemoryModelTest {
             for (int step = 0; step < STEPS_PER_KILL; step++) {
                 model.step(false);
             }
-            PackagedNode victim = victims.get();
+            PackagedServer victim = victims.get();
             Duration delay = Duration.ofMillis(random.nextInt(300));
             Thread killer =
                     ENVIRONMENT

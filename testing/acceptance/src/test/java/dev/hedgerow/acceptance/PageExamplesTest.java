@@ -5,9 +5,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.hedgerow.harness.LongTier;
 import dev.hedgerow.harness.Repository;
 import dev.hedgerow.harness.SystemTier;
-import dev.hedgerow.packagednode.PackagedNode;
-import dev.hedgerow.packagednode.PageExamples;
-import dev.hedgerow.packagednode.PageExamples.Example;
+import dev.hedgerow.packagedserver.PackagedServer;
+import dev.hedgerow.packagedserver.PageExamples;
+import dev.hedgerow.packagedserver.PageExamples.Example;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -32,16 +32,16 @@ import org.junit.jupiter.params.provider.ValueSource;
 @SystemTier
 final class PageExamplesTest {
     private static final Path ROOT = Repository.root();
-    private static final Path FLIGHTS = PackagedNode.distribution().resolve("examples/flights");
+    private static final Path FLIGHTS = PackagedServer.distribution().resolve("examples/flights");
 
     @TempDir Path folder;
-    private PackagedNode node;
+    private PackagedServer node;
 
     @BeforeEach
     void start() {
         node =
-                new PackagedNode(
-                        PackagedNode.distribution(),
+                new PackagedServer(
+                        PackagedServer.distribution(),
                         folder.resolve("hedgerow-data"),
                         AcceptanceFixture.ENVIRONMENT,
                         List.of("--dynamodb-port", "0", "--webhook-hosts", "127.0.0.1:9000"));
@@ -91,13 +91,13 @@ final class PageExamplesTest {
     @LongTier
     void pageAboutTheFleetWorksAsWritten(@TempDir Path home) throws IOException {
         try (var control =
-                        new PackagedNode(
-                                PackagedNode.distribution(),
+                        new PackagedServer(
+                                PackagedServer.distribution(),
                                 home.resolve("control"),
                                 AcceptanceFixture.ENVIRONMENT);
                 var east =
-                        new PackagedNode(
-                                PackagedNode.distribution(),
+                        new PackagedServer(
+                                PackagedServer.distribution(),
                                 home.resolve("east"),
                                 AcceptanceFixture.ENVIRONMENT)) {
             control.start();
@@ -230,7 +230,7 @@ final class PageExamplesTest {
                 "versions/versions",
                 "versions/reviews",
                 "versions/many-agents",
-                "operations/operating-a-node"
+                "operations/operating-a-server"
             })
     @LongTier
     void guideWorksAsWrittenOnItsOwn(String guide) throws IOException {

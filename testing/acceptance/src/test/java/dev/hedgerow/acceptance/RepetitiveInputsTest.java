@@ -3,7 +3,7 @@ package dev.hedgerow.acceptance;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Named.named;
 
-import dev.hedgerow.packagednode.PackagedNode;
+import dev.hedgerow.packagedserver.PackagedServer;
 import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
@@ -43,7 +43,7 @@ class RepetitiveInputsTest {
     private static final String SCHEMA = "node A { id: I64 @key  s: String? } edge R: A -> A\n";
 
     private final HttpClient http = HttpClient.newHttpClient();
-    private PackagedNode server;
+    private PackagedServer server;
     private int serial;
 
     @BeforeAll

@@ -3,8 +3,8 @@ package dev.hedgerow.acceptance;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.hedgerow.harness.LongTier;
-import dev.hedgerow.packagednode.PackagedCommand.Result;
-import dev.hedgerow.packagednode.PackagedNode;
+import dev.hedgerow.packagedserver.PackagedCommand.Result;
+import dev.hedgerow.packagedserver.PackagedServer;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -19,7 +19,7 @@ import org.junit.jupiter.api.io.TempDir;
 class ReviewCommandsTest {
     @TempDir Path folder;
 
-    private String run(PackagedNode node, String... arguments) {
+    private String run(PackagedServer node, String... arguments) {
         Result result = AcceptanceFixture.command(folder).run(node, arguments);
         assertThat(result.code()).as(result.err()).isZero();
         return result.out();
@@ -32,7 +32,7 @@ class ReviewCommandsTest {
     @Test
     void printedCommandMergesTheDecidedReviewUntilItsBranchMoves() throws IOException {
         Files.writeString(folder.resolve("items.csv"), "id,price\na.b,1\n");
-        try (PackagedNode node = AcceptanceFixture.node(folder)) {
+        try (PackagedServer node = AcceptanceFixture.node(folder)) {
             node.start();
             run(node, "import", "shop", "items.csv", "--yes");
             run(node, "branch", "create", "shop", "dev");

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.hedgerow.api.AccessEndpoints;
 import dev.hedgerow.api.Token;
 import dev.hedgerow.harness.SystemTier;
-import dev.hedgerow.packagednode.PackagedNode;
+import dev.hedgerow.packagedserver.PackagedServer;
 import java.io.IOException;
 import java.net.URI;
 import java.net.http.HttpClient;
@@ -34,7 +34,7 @@ class SecretsTest {
     @Test
     void nodeKeepsNoTokenButTheAdministratorsAndThatInOneFile() throws Exception {
         var secrets = new ArrayList<String>(List.of(WRONG));
-        try (PackagedNode node = AcceptanceFixture.node(folder, "--log-level", "debug")) {
+        try (PackagedServer node = AcceptanceFixture.node(folder, "--log-level", "debug")) {
             node.start();
             String administrator = node.token().orElseThrow();
             var client = node.client(Duration.ofMinutes(2));
@@ -66,7 +66,7 @@ class SecretsTest {
         }
     }
 
-    private static void ask(PackagedNode node, String path, String token) throws Exception {
+    private static void ask(PackagedServer node, String path, String token) throws Exception {
         var request =
                 HttpRequest.newBuilder(URI.create(node.url() + path))
                         .header("Authorization", "Bearer " + token)

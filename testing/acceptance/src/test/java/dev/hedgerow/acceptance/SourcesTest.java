@@ -19,9 +19,9 @@ import dev.hedgerow.harness.SystemTier;
 import dev.hedgerow.kernel.Deadline;
 import dev.hedgerow.kernel.Environment;
 import dev.hedgerow.kernel.Task;
-import dev.hedgerow.packagednode.PackagedCluster;
-import dev.hedgerow.packagednode.PackagedNode;
-import dev.hedgerow.packagednode.PageExamples;
+import dev.hedgerow.packagedserver.PackagedCluster;
+import dev.hedgerow.packagedserver.PackagedServer;
+import dev.hedgerow.packagedserver.PageExamples;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -53,8 +53,8 @@ final class SourcesTest {
     void guideWorksAsWritten() throws IOException {
         try (var postgres = Postgres.start();
                 var node =
-                        new PackagedNode(
-                                PackagedNode.distribution(),
+                        new PackagedServer(
+                                PackagedServer.distribution(),
                                 folder.resolve("data"),
                                 ENVIRONMENT,
                                 List.of("--source-hosts", postgres.host()))) {
@@ -87,7 +87,7 @@ final class SourcesTest {
         try (var postgres = Postgres.start();
                 var cluster =
                         new PackagedCluster(
-                                PackagedNode.distribution(),
+                                PackagedServer.distribution(),
                                 folder,
                                 ENVIRONMENT,
                                 List.of("--source-hosts", postgres.host()))) {
@@ -99,7 +99,7 @@ final class SourcesTest {
                     INSERT INTO accounts SELECT i, 100 FROM generate_series(0, 19) i
                     """);
             cluster.start();
-            cluster.nodes().forEach(PackagedNode::keepPort);
+            cluster.nodes().forEach(PackagedServer::keepPort);
             HedgerowClient client = cluster.client(0, TIMEOUT);
             client.graphs().create("bank", "typed");
             var stop = new AtomicBoolean();
@@ -155,7 +155,7 @@ final class SourcesTest {
             postgres.startAgain();
             return;
         }
-        PackagedNode victim =
+        PackagedServer victim =
                 cluster.nodes()
                         .get(
                                 (cluster.leader(0) + (round % 4 == 2 ? 1 : 0))

@@ -4,9 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.hedgerow.harness.LongTier;
 import dev.hedgerow.harness.Repository;
-import dev.hedgerow.packagednode.PackagedCommand;
-import dev.hedgerow.packagednode.PackagedNode;
-import dev.hedgerow.packagednode.PageExamples;
+import dev.hedgerow.packagedserver.PackagedCommand;
+import dev.hedgerow.packagedserver.PackagedServer;
+import dev.hedgerow.packagedserver.PageExamples;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -37,15 +37,15 @@ final class SparkTest {
     private static final List<Process> DAEMONS = new ArrayList<>();
 
     @TempDir static Path folder;
-    private static PackagedNode node;
+    private static PackagedServer node;
     private static String master;
 
     @BeforeAll
     @Timeout(300)
     static void start() throws IOException, InterruptedException {
         node =
-                new PackagedNode(
-                        PackagedNode.distribution(),
+                new PackagedServer(
+                        PackagedServer.distribution(),
                         folder.resolve("data"),
                         AcceptanceFixture.ENVIRONMENT);
         node.start();
@@ -106,7 +106,7 @@ final class SparkTest {
                 "MATCH (n) WHERE n.%1$s IS NOT NULL RETURN elementId(n) AS id, n.%1$s AS value"
                         .formatted(property);
         var result =
-                new PackagedCommand(PackagedNode.distribution(), folder)
+                new PackagedCommand(PackagedServer.distribution(), folder)
                         .run(node, "query", view, cypher, "--format", "jsonl");
         assertThat(result.code()).as(result.err()).isZero();
         return result.out()

@@ -7,7 +7,7 @@ import dev.hedgerow.api.WriteResult;
 import dev.hedgerow.client.GraphClient;
 import dev.hedgerow.client.Load;
 import dev.hedgerow.harness.SystemTier;
-import dev.hedgerow.packagednode.PackagedNode;
+import dev.hedgerow.packagedserver.PackagedServer;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -31,7 +31,7 @@ class StopTest {
     private static final int ROWS = 60_000;
 
     @TempDir Path folder;
-    private PackagedNode node;
+    private PackagedServer node;
 
     @BeforeEach
     void start() {
@@ -85,7 +85,7 @@ class StopTest {
         assertThat(content.accounts()).isGreaterThanOrEqualTo(ROWS);
     }
 
-    private Optional<WriteResult> load(PackagedNode at, CountDownLatch accepted) {
+    private Optional<WriteResult> load(PackagedServer at, CountDownLatch accepted) {
         GraphClient graph = at.client(Duration.ZERO).graph(Ledger.NAME);
         var listener =
                 new Load.Listener() {

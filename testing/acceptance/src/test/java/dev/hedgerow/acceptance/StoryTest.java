@@ -15,8 +15,8 @@ import dev.hedgerow.client.GraphClient;
 import dev.hedgerow.client.HedgerowClient;
 import dev.hedgerow.client.Load;
 import dev.hedgerow.harness.LongTier;
-import dev.hedgerow.packagednode.PackagedCommand;
-import dev.hedgerow.packagednode.PackagedNode;
+import dev.hedgerow.packagedserver.PackagedCommand;
+import dev.hedgerow.packagedserver.PackagedServer;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -46,7 +46,7 @@ import tools.jackson.databind.json.JsonMapper;
 class StoryTest {
     private static final Duration PATIENCE = Duration.ofMinutes(2);
     private static final JsonMapper JSON = JsonMapper.shared();
-    private static final Path FLIGHTS = PackagedNode.distribution().resolve("examples/flights");
+    private static final Path FLIGHTS = PackagedServer.distribution().resolve("examples/flights");
     private static final String BUSIEST =
             """
             MATCH (a:Airport)-[r:Route]-(:Airport)
@@ -62,7 +62,7 @@ class StoryTest {
             "MATCH (:Airport)-[r:Route]->(:Airport) RETURN count(r), sum(r.flights)";
 
     @TempDir Path folder;
-    private PackagedNode node;
+    private PackagedServer node;
     private PackagedCommand command;
     private HedgerowClient client;
 

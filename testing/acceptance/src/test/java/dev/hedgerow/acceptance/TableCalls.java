@@ -1,6 +1,6 @@
 package dev.hedgerow.acceptance;
 
-import dev.hedgerow.packagednode.PackagedNode;
+import dev.hedgerow.packagedserver.PackagedServer;
 import java.io.IOException;
 import java.net.URI;
 import java.net.http.HttpClient;
@@ -25,7 +25,7 @@ final class TableCalls implements AutoCloseable {
                     .build();
     private final URI url;
 
-    TableCalls(PackagedNode node) {
+    TableCalls(PackagedServer node) {
         url = URI.create(node.dynamodb().orElseThrow());
     }
 

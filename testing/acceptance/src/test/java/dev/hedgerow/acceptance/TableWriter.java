@@ -1,6 +1,6 @@
 package dev.hedgerow.acceptance;
 
-import dev.hedgerow.packagednode.PackagedNode;
+import dev.hedgerow.packagedserver.PackagedServer;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -41,7 +41,7 @@ final class TableWriter {
         void step(int number) throws IOException;
     }
 
-    private TableWriter(PackagedNode node, String name, long seed, int kind) {
+    private TableWriter(PackagedServer node, String name, long seed, int kind) {
         calls = new TableCalls(node);
         this.name = name;
         random = new SplittableRandom(seed);
@@ -57,7 +57,7 @@ final class TableWriter {
     /**
      * Starts writers: a third of them put items, a third make transfers, a third increase counters.
      */
-    static List<TableWriter> start(int count, PackagedNode node, int round, long seed) {
+    static List<TableWriter> start(int count, PackagedServer node, int round, long seed) {
         var writers = new ArrayList<TableWriter>();
         for (int i = 0; i < count; i++) {
             writers.add(new TableWriter(node, "r%d-w%d".formatted(round, i), seed + i, i));

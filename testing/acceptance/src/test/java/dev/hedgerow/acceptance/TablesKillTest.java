@@ -6,7 +6,7 @@ import dev.hedgerow.acceptance.TableWriter.Transfer;
 import dev.hedgerow.harness.Scale;
 import dev.hedgerow.harness.Seeds;
 import dev.hedgerow.harness.SystemTier;
-import dev.hedgerow.packagednode.PackagedNode;
+import dev.hedgerow.packagedserver.PackagedServer;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -36,7 +36,7 @@ class TablesKillTest {
     private final SplittableRandom random = new SplittableRandom(seed);
     private final Set<String> puts = new HashSet<>();
     private final Map<String, Transfer> transfers = new HashMap<>();
-    private PackagedNode node;
+    private PackagedServer node;
     private long countsLeast;
     private long countsMost;
 

@@ -2,7 +2,7 @@ package dev.hedgerow.acceptance;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.hedgerow.packagednode.PackagedNode;
+import dev.hedgerow.packagedserver.PackagedServer;
 import java.io.IOException;
 import java.nio.file.FileSystems;
 import java.nio.file.Files;
@@ -29,7 +29,7 @@ class ThirdPartyNoticesTest {
     @Test
     void everyBundledLibraryIsNamedWithItsVersionAndNoOther() throws IOException {
         Set<String> bundled = new TreeSet<>();
-        try (var files = Files.list(PackagedNode.distribution().resolve("lib"))) {
+        try (var files = Files.list(PackagedServer.distribution().resolve("lib"))) {
             files.map(file -> JAR.matcher(file.getFileName().toString()))
                     .filter(Matcher::matches)
                     .forEach(jar -> bundled.add(jar.group(1) + " " + jar.group(2)));
@@ -48,7 +48,7 @@ class ThirdPartyNoticesTest {
 
     @Test
     void everyLibraryOfTheConsoleIsNamedWithItsVersionAndNoOther() throws IOException {
-        Path jar = PackagedNode.distribution().resolve("lib/hedgerow-console.jar");
+        Path jar = PackagedServer.distribution().resolve("lib/hedgerow-console.jar");
         Set<String> bundled;
         try (var files = FileSystems.newFileSystem(jar)) {
             String licences = Files.readString(files.getPath("META-INF/LICENCES.txt"));
@@ -70,10 +70,10 @@ class ThirdPartyNoticesTest {
 
     @Test
     void distributionHasItsLicence() {
-        assertThat(PackagedNode.distribution().resolve("LICENSE")).isNotEmptyFile();
+        assertThat(PackagedServer.distribution().resolve("LICENSE")).isNotEmptyFile();
     }
 
     private static String notice() throws IOException {
-        return Files.readString(PackagedNode.distribution().resolve("NOTICE"));
+        return Files.readString(PackagedServer.distribution().resolve("NOTICE"));
     }
 }

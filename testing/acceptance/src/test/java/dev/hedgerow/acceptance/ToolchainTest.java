@@ -3,7 +3,7 @@ package dev.hedgerow.acceptance;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.hedgerow.harness.Repository;
-import dev.hedgerow.packagednode.SystemCommand;
+import dev.hedgerow.packagedserver.SystemCommand;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;

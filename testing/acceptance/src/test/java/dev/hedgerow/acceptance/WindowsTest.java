@@ -5,7 +5,7 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import dev.hedgerow.harness.LongTier;
 import dev.hedgerow.harness.Repository;
-import dev.hedgerow.packagednode.SystemCommand;
+import dev.hedgerow.packagedserver.SystemCommand;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Test;

@@ -37,7 +37,7 @@ final class BoundariesTest {
         "dev.hedgerow.server..",
         "dev.hedgerow.cli..",
         "dev.hedgerow.harness..",
-        "dev.hedgerow.packagednode..",
+        "dev.hedgerow.packagedserver..",
         "dev.hedgerow.testsupport..",
         "dev.hedgerow.simulation..",
         "dev.hedgerow.torture.."
@@ -119,7 +119,7 @@ final class BoundariesTest {
 
     /** The store, its logs and copies, and the few small files and libraries that a start needs. */
     private static final String OF_THE_STORE =
-            "Backups|Platform|LogFile|WalTailCheck|ClusterRecovery|StoreCopies|CommitMark|VoteFile|CellBackup|RocksLibrary|NativeLibraries|DurableFiles|FolderLock|NodeFiles|KeptPorts|Logs";
+            "Backups|Platform|LogFile|WalTailCheck|ClusterRecovery|StoreCopies|CommitMark|VoteFile|CellBackup|RocksLibrary|NativeLibraries|DurableFiles|FolderLock|ServerFiles|KeptPorts|Logs";
 
     /** These only read, or write outside every data directory. */
     private static final String ELSEWHERE =
@@ -154,7 +154,7 @@ final class BoundariesTest {
                                     "dev.hedgerow.cli..",
                                     "dev.hedgerow.bench..",
                                     "dev.hedgerow.harness..",
-                                    "dev.hedgerow.packagednode..",
+                                    "dev.hedgerow.packagedserver..",
                                     "dev.hedgerow.testsupport..",
                                     "dev.hedgerow.simulation..",
                                     "dev.hedgerow.torture.."))

@@ -44,12 +44,12 @@ final class CyclesTest {
 
     /** The console has one class. */
     private static Stream<String> ofTheServer() {
-        return Stream.of("features", "node")
+        return Stream.of("features", "server")
                 .flatMap(group ->
                         Stream.of(Objects.requireNonNull(Repository.file(group).toFile().list()))
                                 .map(name -> group + "/" + name))
                 .filter(module ->
-                        !module.equals("node/console")
+                        !module.equals("server/console")
                                 && Files.exists(Repository.file(module + "/pom.xml")));
     }
 

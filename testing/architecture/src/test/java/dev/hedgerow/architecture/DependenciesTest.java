@@ -45,18 +45,18 @@ final class DependenciesTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"dev.hedgerow:onnx", "dev.hedgerow:ec2"})
+    @ValueSource(strings = {"dev.hedgerow:hedgerow-onnx", "dev.hedgerow:hedgerow-ec2"})
     void onlyTheDistributionDependsOnAnOptionalModule(String optional) {
         assertThat(DECLARED.entrySet())
                 .filteredOn(module -> module.getValue().contains(optional))
                 .map(Map.Entry::getKey)
-                .containsExactly("dev.hedgerow:dist");
+                .containsExactly("dev.hedgerow:hedgerow-dist");
     }
 
     @Test
     void databaseBringsNoLibraryOfTheServer() {
         var brought = new TreeSet<String>();
-        collect("dev.hedgerow:database", brought);
+        collect("dev.hedgerow:hedgerow-database", brought);
 
         assertThat(brought)
                 .contains("org.rocksdb:rocksdbjni")

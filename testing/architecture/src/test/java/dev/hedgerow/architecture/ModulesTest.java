@@ -302,7 +302,7 @@ final class ModulesTest {
                     Map.entry("api", Set.of("kernel")),
                     Map.entry("console", Set.of()),
                     Map.entry("client", Set.of("kernel", "api")),
-                    Map.entry("packagednode", Set.of("kernel", "harness", "client", "api")),
+                    Map.entry("packagedserver", Set.of("kernel", "harness", "client", "api")),
                     Map.entry(
                             "cli",
                             Set.of(
@@ -326,7 +326,7 @@ final class ModulesTest {
                     Map.entry("simulationruntime", Set.of("kernel", "disk")),
                     Map.entry(
                             "torture",
-                            Set.of("kernel", "api", "client", "packagednode", "simulation")),
+                            Set.of("kernel", "api", "client", "packagedserver", "simulation")),
                     Map.entry(
                             "simulation",
                             Set.of(

@@ -29,9 +29,9 @@ final class PackagesTest {
     /** Only tests use these. */
     private static final Set<String> FOR_TESTS =
             Set.of(
-                    "dev.hedgerow.packagednode.PackagedCommand",
-                    "dev.hedgerow.packagednode.PageExamples",
-                    "dev.hedgerow.packagednode.SystemCommand",
+                    "dev.hedgerow.packagedserver.PackagedCommand",
+                    "dev.hedgerow.packagedserver.PageExamples",
+                    "dev.hedgerow.packagedserver.SystemCommand",
                     "dev.hedgerow.sources.SourceStore",
                     "dev.hedgerow.testsupport.EmbeddingServer",
                     "dev.hedgerow.testsupport.Mutant",

@@ -71,8 +71,9 @@ record BoltBench(String python, Optional<Path> neo4j, Optional<Path> before, Lis
         }
     }
 
-    private static MeasuredNode start(Path distribution, Path data, int port) {
-        return MeasuredNode.start(distribution, data, HEAP, "--bolt-port", Integer.toString(port));
+    private static MeasuredServer start(Path distribution, Path data, int port) {
+        return MeasuredServer.start(
+                distribution, data, HEAP, "--bolt-port", Integer.toString(port));
     }
 
     private Process startNeo4j(Path home, int port) throws IOException {
@@ -104,7 +105,7 @@ record BoltBench(String python, Optional<Path> neo4j, Optional<Path> before, Lis
         throw new IOException("Neo4j did not start:\n" + output);
     }
 
-    private static List<String> server(int port, MeasuredNode node) {
+    private static List<String> server(int port, MeasuredServer node) {
         return server(port, node.address().token().orElseThrow(), node.pid());
     }
 

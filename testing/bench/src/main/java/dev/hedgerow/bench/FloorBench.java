@@ -46,7 +46,7 @@ final class FloorBench implements Benchmark {
     @Override
     public void run(Path folder, Report report) {
         var store = new CountingStore(Stores.open(folder.resolve("store"), Environment.system()));
-        try (var node = new EmbeddedNode(store, folder);
+        try (var node = new EmbeddedServer(store, folder);
                 var floor = Stores.open(folder.resolve("floor"), Environment.system())) {
             Graph graph =
                     node.create(new CreateGraph("default", "items", SCHEMA, "items.pg", "bench"));

@@ -25,12 +25,12 @@ final class HttpBench implements Benchmark {
         Files.writeString(file, PEOPLE.nodes(0, PEOPLE.count()) + PEOPLE.edges(0, PEOPLE.edges()));
         Path data = folder.resolve("data");
         report.doing("the same in process: loading");
-        try (var side = new EmbeddedNode(folder.resolve("side"))) {
+        try (var side = new EmbeddedServer(folder.resolve("side"))) {
             var graph = side.create(SocialGraph.graph(GRAPH));
             side.load(graph, Files.readString(file));
             queryBench.inProcess(side, graph, report);
             report.doing("starting %s", DistributionFolder.folder());
-            try (var node = MeasuredNode.start(data)) {
+            try (var node = MeasuredServer.start(data)) {
                 report.line(
                         "first start, without data: %.0f ms, %d MiB resident",
                         node.startMillis(), node.residentMebibytes());
@@ -44,7 +44,7 @@ final class HttpBench implements Benchmark {
         restarts(data, queryBench, report);
     }
 
-    private static void fill(MeasuredNode node, Path file, Report report) {
+    private static void fill(MeasuredServer node, Path file, Report report) {
         report.doing("loading over HTTP");
         var client = node.client();
         var _ = client.graphs().create(GRAPH, SocialGraph.SCHEMA);
@@ -69,7 +69,7 @@ final class HttpBench implements Benchmark {
         var starts = new long[STARTS];
         long resident = 0;
         for (int i = 0; i < STARTS; i++) {
-            try (var node = MeasuredNode.start(data)) {
+            try (var node = MeasuredServer.start(data)) {
                 starts[i] = (long) (node.startMillis() * 1e6);
                 queryBench.askOnce(node);
                 resident = node.residentMebibytes();

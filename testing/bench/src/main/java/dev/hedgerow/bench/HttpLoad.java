@@ -27,7 +27,7 @@ public record HttpLoad(LatencySamples latencies, double perSecond, double nodeMi
     }
 
     /** Sends requests until the time has passed or the count is reached. */
-    static HttpLoad of(MeasuredNode node, int connections, long nanos, long max, Request request)
+    static HttpLoad of(MeasuredServer node, int connections, long nanos, long max, Request request)
             throws InterruptedException {
         return of(List.of(node.address()), node::processorNanos, connections, nanos, max, request);
     }

@@ -13,10 +13,10 @@ final class HttpWrites {
     private static final int WRITERS = 32;
     private static final long PATIENCE_MILLIS = 60_000;
 
-    private final MeasuredNode node;
+    private final MeasuredServer node;
     private final AtomicLong numbers = new AtomicLong(1_000_000);
 
-    HttpWrites(MeasuredNode node) {
+    HttpWrites(MeasuredServer node) {
         this.node = node;
     }
 

@@ -47,14 +47,14 @@ final class LargeGraphBench implements Benchmark {
 
     @Override
     public void run(Path folder, Report report) throws IOException {
-        try (var node = new EmbeddedNode(folder.resolve("dense"))) {
+        try (var node = new EmbeddedServer(folder.resolve("dense"))) {
             commits(node, report);
         }
-        try (var node = new EmbeddedNode(folder.resolve("many"))) {
+        try (var node = new EmbeddedServer(folder.resolve("many"))) {
             graphs(node, report);
         }
         Path large = folder.resolve("large");
-        try (var node = new EmbeddedNode(large)) {
+        try (var node = new EmbeddedServer(large)) {
             report.doing("load of %,d relationships", LARGE * DEGREE);
             Graph graph = node.create(SocialGraph.graph("large"));
             var source = new SocialGraph(LARGE, DEGREE).source();
@@ -62,13 +62,13 @@ final class LargeGraphBench implements Benchmark {
             queries(node, "in memory", report);
         }
         for (String start : List.of("in a file", "in a file, after a restart")) {
-            try (var node = new EmbeddedNode(large, SMALL)) {
+            try (var node = new EmbeddedServer(large, SMALL)) {
                 queries(node, start, report);
             }
         }
     }
 
-    private static void commits(EmbeddedNode node, Report report) {
+    private static void commits(EmbeddedServer node, Report report) {
         report.doing("load of a node with %,d relationships", FOLLOWERS);
         Graph graph = node.create(new CreateGraph("default", "dense", FOLLOW, "dense.pg", "bench"));
         var lines = new StringBuilder();
@@ -139,7 +139,7 @@ final class LargeGraphBench implements Benchmark {
         };
     }
 
-    private static void graphs(EmbeddedNode node, Report report) {
+    private static void graphs(EmbeddedServer node, Report report) {
         report.doing("%,d graphs", GRAPHS);
         var people = new SocialGraph(1_000, 2);
         String lines = people.nodes(0, people.count()) + people.edges(0, people.edges());
@@ -155,7 +155,7 @@ final class LargeGraphBench implements Benchmark {
     }
 
     /** Queries on ten million relationships. */
-    private static void queries(EmbeddedNode node, String where, Report report) {
+    private static void queries(EmbeddedServer node, String where, Report report) {
         Graph graph = node.graph("large");
         long begun = System.nanoTime();
         var _ = node.query(graph, SocialGraph.TWO_HOPS, Map.of("number", 7));

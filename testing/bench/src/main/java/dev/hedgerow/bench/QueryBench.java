@@ -48,7 +48,7 @@ final class QueryBench {
         return random.nextInt(socialGraph.count());
     }
 
-    void inProcess(EmbeddedNode side, Graph open, Report report) {
+    void inProcess(EmbeddedServer side, Graph open, Report report) {
         LongConsumer node =
                 _ -> {
                     var key = new EntityKey.NodeKey("Person", List.of((long) anyone()));
@@ -79,7 +79,7 @@ final class QueryBench {
         report.line("in process, %s: %s, %.3f ms of processors", name, latencySamples, each);
     }
 
-    void overHttp(MeasuredNode node, EmbeddedNode side, Graph open, Report report)
+    void overHttp(MeasuredServer node, EmbeddedServer side, Graph open, Report report)
             throws InterruptedException {
         overHttp(NODE, node, (httpConnection, _) -> lookUp(httpConnection), report);
         for (var question : CYPHER.entrySet()) {
@@ -92,7 +92,7 @@ final class QueryBench {
         }
     }
 
-    private Runnable asker(EmbeddedNode side, Graph open, String cypher) {
+    private Runnable asker(EmbeddedServer side, Graph open, String cypher) {
         return () -> one(side.query(open, cypher, Map.of("number", (long) anyone())).rows());
     }
 
@@ -102,7 +102,7 @@ final class QueryBench {
      */
     private void compareWithInProcess(
             Map.Entry<String, String> question,
-            MeasuredNode node,
+            MeasuredServer node,
             Runnable inProcess,
             Report report) {
         var http = new ArrayList<Long>();
@@ -139,7 +139,7 @@ final class QueryBench {
     }
 
     private static void overHttp(
-            String name, MeasuredNode node, HttpLoad.Request request, Report report)
+            String name, MeasuredServer node, HttpLoad.Request request, Report report)
             throws InterruptedException {
         report.doing("over HTTP: %s", name);
         var _ = HttpLoad.of(node, 1, WARM_NANOS, WARM, request);
@@ -163,7 +163,7 @@ final class QueryBench {
     }
 
     /** Executes one query and reads its result. */
-    void askOnce(MeasuredNode node) {
+    void askOnce(MeasuredServer node) {
         try (var httpConnection = new HttpConnection(node.address())) {
             ask(httpConnection, SocialGraph.LOOKUP);
         }

@@ -48,12 +48,12 @@ final class RemotesBench implements Benchmark {
     public void run(Path folder, Report report) throws IOException {
         Path exports = Files.createDirectory(folder.resolve("exports"));
         try (var origin =
-                        MeasuredNode.start(
+                        MeasuredServer.start(
                                 folder.resolve("origin"),
                                 "--export-locations",
                                 exports.toString());
                 var local =
-                        MeasuredNode.start(
+                        MeasuredServer.start(
                                 folder.resolve("local"),
                                 "--source-hosts",
                                 origin.address().url().getAuthority(),
@@ -80,7 +80,7 @@ final class RemotesBench implements Benchmark {
         return values.stream().sorted().toList().get(values.size() / 2);
     }
 
-    private record Pair(MeasuredNode origin, MeasuredNode local, Path exports, Report report) {
+    private record Pair(MeasuredServer origin, MeasuredServer local, Path exports, Report report) {
         void fill(String graph, SocialGraph people) throws IOException {
             Path file =
                     Files.writeString(
@@ -93,7 +93,7 @@ final class RemotesBench implements Benchmark {
             Files.delete(file);
         }
 
-        private static void load(MeasuredNode server, String graph, Path rows) {
+        private static void load(MeasuredServer server, String graph, Path rows) {
             var _ = server.client().graphs().create(graph, SocialGraph.SCHEMA);
             var _ =
                     server.client()
@@ -105,7 +105,7 @@ final class RemotesBench implements Benchmark {
         }
 
         /** Both ways end with a query, so that both have built their columns. */
-        private static Object count(MeasuredNode server, String graph) {
+        private static Object count(MeasuredServer server, String graph) {
             return server.client()
                     .graph(graph)
                     .query(Query.of("MATCH (p:Person)-[k:Knows]->() RETURN count(k), sum(p.age)"))

@@ -36,7 +36,7 @@ final class ReviewBench implements Benchmark {
 
     @Override
     public void run(Path folder, Report report) throws IOException, InterruptedException {
-        try (var node = MeasuredNode.start(folder.resolve("data"));
+        try (var node = MeasuredServer.start(folder.resolve("data"));
                 var http = HttpClient.newHttpClient()) {
             var requests = new Requests(http, node);
             report.doing("loading");
@@ -69,7 +69,7 @@ final class ReviewBench implements Benchmark {
         }
     }
 
-    private static void fill(MeasuredNode node, Requests requests, Path folder)
+    private static void fill(MeasuredServer node, Requests requests, Path folder)
             throws IOException, InterruptedException {
         Path file = folder.resolve("people.jsonl");
         Files.writeString(file, PEOPLE.nodes(0, PEOPLE.count()) + PEOPLE.edges(0, PEOPLE.edges()));
@@ -86,13 +86,13 @@ final class ReviewBench implements Benchmark {
         var _ = node.client().operations().watch(node.client().graph(GRAPH).warm().id(), _ -> {});
     }
 
-    private static void load(MeasuredNode node, String branch, Path file) {
+    private static void load(MeasuredServer node, String branch, Path file) {
         var load = new Load(branch, List.of(), List.of(), List.of(file), "people", null);
         var _ = node.client().graph(GRAPH).load(load, Load.Listener.NONE);
     }
 
     private static void change(
-            MeasuredNode node, Requests requests, Path folder, String branch, int round)
+            MeasuredServer node, Requests requests, Path folder, String branch, int round)
             throws IOException, InterruptedException {
         requests.send(
                 "POST",
@@ -105,7 +105,7 @@ final class ReviewBench implements Benchmark {
         load(node, branch, file);
     }
 
-    private record Requests(HttpClient http, MeasuredNode node) {
+    private record Requests(HttpClient http, MeasuredServer node) {
         private HttpRequest request(String method, String path, String body) {
             URI url = node.address().url().resolve(path);
             return HttpRequest.newBuilder(url)

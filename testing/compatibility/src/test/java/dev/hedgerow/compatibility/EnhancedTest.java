@@ -92,12 +92,12 @@ final class EnhancedTest {
 
     @Test
     void beansAreStoredFoundVersionedAndDeleted() {
-        try (var node = new Node(folder);
+        try (var node = new DynamoDbFixture(folder);
                 var low = node.client()) {
             var enhanced = DynamoDbEnhancedClient.builder().dynamoDbClient(low).build();
             var table = enhanced.table("readings", TableSchema.fromBean(Reading.class));
             table.createTable();
-            Node.awaitTable(low, "readings");
+            DynamoDbFixture.awaitTable(low, "readings");
 
             for (int i = 0; i < 30; i++) {
                 table.putItem(reading("roof", i, i / 2.0));

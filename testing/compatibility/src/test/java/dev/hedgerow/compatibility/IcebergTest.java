@@ -30,7 +30,7 @@ final class IcebergTest {
 
     @TempDir Path folder;
 
-    private static DynamoDbCatalog catalog(Node node) {
+    private static DynamoDbCatalog catalog(DynamoDbFixture node) {
         // the catalog creates its own client, which reads its key from there
         System.setProperty("aws.accessKeyId", node.admin().id());
         System.setProperty("aws.secretAccessKey", node.admin().secret().orElse(""));
@@ -55,7 +55,7 @@ final class IcebergTest {
 
     @Test
     void tablesAreMadeCommittedRenamedAndDropped() throws Exception {
-        try (var node = new Node(folder);
+        try (var node = new DynamoDbFixture(folder);
                 var catalog = catalog(node);
                 var other = catalog(node)) {
             var space = Namespace.of("shop");

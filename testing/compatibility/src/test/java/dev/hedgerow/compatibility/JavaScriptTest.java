@@ -37,7 +37,7 @@ final class JavaScriptTest {
     @ParameterizedTest
     @ValueSource(strings = {"document.js", "electro.js"})
     void scriptSucceeds(String script) throws IOException, InterruptedException {
-        try (var node = new Node(folder)) {
+        try (var node = new DynamoDbFixture(folder)) {
             var environment =
                     Map.of(
                             "ENDPOINT",
@@ -67,7 +67,7 @@ final class JavaScriptTest {
     @Test
     @LongTier
     void inspectorCallsToolsForAgents() throws IOException, InterruptedException {
-        try (var node = new Node(folder)) {
+        try (var node = new DynamoDbFixture(folder)) {
             String url = node.packaged().url() + "/mcp";
             String token = "Authorization: Bearer " + node.packaged().token().orElseThrow();
             String[] inspector = {

@@ -47,16 +47,16 @@ final class KinesisLibraryTest {
         private final Scheduler scheduler;
         private final Thread thread;
 
-        Worker(Node node, String arn, String name, RecordingProcessor consumed) {
+        Worker(DynamoDbFixture node, String arn, String name, RecordingProcessor consumed) {
             streams = node.streams();
             leases = node.asynchronous();
             metrics =
                     CloudWatchAsyncClient.builder()
                             .endpointOverride(node.endpoint())
-                            .region(Node.REGION)
-                            .credentialsProvider(Node.credentials(node.admin()))
+                            .region(DynamoDbFixture.REGION)
+                            .credentialsProvider(DynamoDbFixture.credentials(node.admin()))
                             .build();
-            var adapter = new AmazonDynamoDBStreamsAdapterClient(streams, Node.REGION);
+            var adapter = new AmazonDynamoDBStreamsAdapterClient(streams, DynamoDbFixture.REGION);
             var start =
                     InitialPositionInStreamExtended.newInitialPosition(
                             InitialPositionInStream.TRIM_HORIZON);
@@ -88,7 +88,7 @@ final class KinesisLibraryTest {
                             configs.processorConfig(),
                             configs.retrievalConfig().retrievalSpecificConfig(polling),
                             adapter);
-            thread = Node.ENVIRONMENT.threads().start(name, scheduler);
+            thread = DynamoDbFixture.ENVIRONMENT.threads().start(name, scheduler);
         }
 
         /** Lets the worker complete its work and store its progress. */
@@ -112,9 +112,9 @@ final class KinesisLibraryTest {
     }
 
     private static void await(BooleanSupplier there) {
-        var deadline = Node.ENVIRONMENT.clock().deadline(SEEN_MAX);
-        while (!there.getAsBoolean() && !deadline.passed(Node.ENVIRONMENT.clock())) {
-            Node.ENVIRONMENT.clock().sleep(STEP);
+        var deadline = DynamoDbFixture.ENVIRONMENT.clock().deadline(SEEN_MAX);
+        while (!there.getAsBoolean() && !deadline.passed(DynamoDbFixture.ENVIRONMENT.clock())) {
+            DynamoDbFixture.ENVIRONMENT.clock().sleep(STEP);
         }
     }
 
@@ -123,7 +123,7 @@ final class KinesisLibraryTest {
         var table = new StreamFixture("events");
         var made = new ArrayList<Change>();
         var first = new RecordingProcessor(100);
-        try (var node = new Node(folder)) {
+        try (var node = new DynamoDbFixture(folder)) {
             String arn;
             try (DynamoDbClient client = node.client()) {
                 arn = table.create(client);

@@ -54,7 +54,7 @@ final class LockClientTest {
 
     @Test
     void lockHasOneHolderUntilItIsReleased() throws IOException, InterruptedException {
-        try (var node = new Node(folder);
+        try (var node = new DynamoDbFixture(folder);
                 var client = node.client()) {
             AmazonDynamoDBLockClient.createLockTableInDynamoDB(
                     CreateDynamoDBTableOptions.builder(
@@ -65,12 +65,12 @@ final class LockClientTest {
                                             .build(),
                                     "locks")
                             .build());
-            Node.awaitTable(client, "locks");
+            DynamoDbFixture.awaitTable(client, "locks");
             try (var first = locks(client, "first");
                     var second = locks(client, "second")) {
                 LockItem held = tryLock(first).orElseThrow();
                 // longer than the lease: the holder renews it
-                Node.ENVIRONMENT.clock().sleep(LEASE.plusMillis(500));
+                DynamoDbFixture.ENVIRONMENT.clock().sleep(LEASE.plusMillis(500));
                 assertThat(tryLock(second)).isEmpty();
                 assertThat(held.isExpired()).isFalse();
                 assertThat(second.getLock("job", Optional.empty()).orElseThrow().getOwnerName())

@@ -45,12 +45,12 @@ import software.amazon.awssdk.services.dynamodb.model.WriteRequest;
 @SystemTier
 final class LowLevelTest {
     @TempDir static Path folder;
-    private static Node node;
+    private static DynamoDbFixture node;
     private static DynamoDbClient client;
 
     @BeforeAll
     static void start() {
-        node = new Node(folder);
+        node = new DynamoDbFixture(folder);
         client = node.client();
         create(client, "orders");
     }
@@ -91,7 +91,7 @@ final class LowLevelTest {
                                                                 .projectionType(ProjectionType.ALL)
                                                                 .build())
                                                 .build()));
-        Node.awaitTable(with, name);
+        DynamoDbFixture.awaitTable(with, name);
     }
 
     private static AttributeDefinition attribute(String name, ScalarAttributeType type) {
@@ -302,7 +302,7 @@ final class LowLevelTest {
         try (DynamoDbClient forged =
                 DynamoDbClient.builder()
                         .endpointOverride(node.endpoint())
-                        .region(Node.REGION)
+                        .region(DynamoDbFixture.REGION)
                         .credentialsProvider(wrong)
                         .build()) {
             var refused =

@@ -6,7 +6,7 @@ import static org.junit.jupiter.api.Assumptions.assumeFalse;
 import dev.hedgerow.harness.LongTier;
 import dev.hedgerow.harness.Repository;
 import dev.hedgerow.harness.SystemTier;
-import dev.hedgerow.packagednode.PackagedNode;
+import dev.hedgerow.packagedserver.PackagedServer;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -51,7 +51,8 @@ final class PythonTest {
                         .directory(Repository.file("clients/python").toFile())
                         .redirectErrorStream(true);
 
-        builder.environment().put("HEDGEROW_DISTRIBUTION", PackagedNode.distribution().toString());
+        builder.environment()
+                .put("HEDGEROW_DISTRIBUTION", PackagedServer.distribution().toString());
 
         Process process = builder.start();
         String output = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);

@@ -5,9 +5,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.hedgerow.harness.LongTier;
 import dev.hedgerow.harness.Repository;
 import dev.hedgerow.harness.SystemTier;
-import dev.hedgerow.packagednode.PackagedNode;
-import dev.hedgerow.packagednode.PageExamples;
-import dev.hedgerow.packagednode.PageExamples.Example;
+import dev.hedgerow.packagedserver.PackagedServer;
+import dev.hedgerow.packagedserver.PageExamples;
+import dev.hedgerow.packagedserver.PageExamples.Example;
 import java.io.IOException;
 import java.net.URI;
 import java.nio.file.Files;
@@ -80,8 +80,8 @@ final class ReadmeTest {
     @LongTier
     void exampleRunsWithTheKeyOfThePage() throws IOException {
         List<Example> examples = PageExamples.of(Files.readString(PAGE));
-        try (var node = new Node(folder)) {
-            PackagedNode packaged = node.packaged();
+        try (var node = new DynamoDbFixture(folder)) {
+            PackagedServer packaged = node.packaged();
             List<Example> key =
                     examples.stream()
                             .filter(example ->

@@ -56,7 +56,7 @@ final class StreamFixture {
                                         stream.streamEnabled(true)
                                                 .streamViewType(
                                                         StreamViewType.NEW_AND_OLD_IMAGES)));
-        Node.awaitTable(client, name);
+        DynamoDbFixture.awaitTable(client, name);
         return arn(client);
     }
 
@@ -88,6 +88,6 @@ final class StreamFixture {
                 client.updateTable(update ->
                         update.tableName(name)
                                 .streamSpecification(stream -> stream.streamEnabled(false)));
-        Node.awaitTable(client, name);
+        DynamoDbFixture.awaitTable(client, name);
     }
 }

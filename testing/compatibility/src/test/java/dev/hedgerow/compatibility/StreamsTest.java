@@ -31,11 +31,11 @@ import software.amazon.awssdk.services.dynamodb.streams.DynamoDbStreamsClient;
 @LongTier
 final class StreamsTest {
     @TempDir static Path folder;
-    private static Node node;
+    private static DynamoDbFixture node;
 
     @BeforeAll
     static void start() {
-        node = new Node(folder);
+        node = new DynamoDbFixture(folder);
     }
 
     @AfterAll

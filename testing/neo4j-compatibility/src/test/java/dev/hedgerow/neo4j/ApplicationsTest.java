@@ -10,7 +10,7 @@ import dev.hedgerow.client.GraphClient;
 import dev.hedgerow.harness.LongTier;
 import dev.hedgerow.harness.Repository;
 import dev.hedgerow.harness.SystemTier;
-import dev.hedgerow.packagednode.PackagedNode;
+import dev.hedgerow.packagedserver.PackagedServer;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -41,12 +41,12 @@ import org.springframework.transaction.support.TransactionTemplate;
 @SystemTier
 final class ApplicationsTest {
     @TempDir static Path folder;
-    private static BoltNode node;
+    private static BoltFixture node;
 
     @BeforeAll
     static void start() {
         node =
-                new BoltNode(
+                new BoltFixture(
                         folder,
                         "--bolt-origins",
                         "http://localhost:8080",
@@ -266,7 +266,7 @@ final class ApplicationsTest {
                                 "PATH",
                                 String.join(
                                         ":",
-                                        PackagedNode.distribution().resolve("bin").toString(),
+                                        PackagedServer.distribution().resolve("bin").toString(),
                                         System.getProperty("java.home") + "/bin",
                                         System.getenv("PATH"))));
 

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.hedgerow.api.Query;
 import dev.hedgerow.harness.LongTier;
-import dev.hedgerow.packagednode.PackagedCommand.Result;
+import dev.hedgerow.packagedserver.PackagedCommand.Result;
 import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.AfterAll;
@@ -23,11 +23,11 @@ final class CopyTest {
             "MATCH (a) OPTIONAL MATCH (a)-[r]->(b) RETURN labels(a), properties(a), type(r), properties(r), b.mail ORDER BY a.mail, r.n";
 
     @TempDir static Path folder;
-    private static BoltNode node;
+    private static BoltFixture node;
 
     @BeforeAll
     static void start() {
-        node = new BoltNode(folder);
+        node = new BoltFixture(folder);
         String graph = node.graph("source");
         rows(graph, "CREATE CONSTRAINT mail FOR (p:Person) REQUIRE p.mail IS UNIQUE");
         rows(graph, "CREATE INDEX age FOR (p:Person) ON (p.i)");

@@ -3,7 +3,7 @@ package dev.hedgerow.neo4j;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.hedgerow.harness.LongTier;
-import dev.hedgerow.packagednode.PackagedNode;
+import dev.hedgerow.packagedserver.PackagedServer;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.net.BindException;
@@ -44,7 +44,7 @@ final class DefaultPortTest {
         var command =
                 new ArrayList<>(
                         List.of(
-                                PackagedNode.distribution().resolve("bin/hedgerow").toString(),
+                                PackagedServer.distribution().resolve("bin/hedgerow").toString(),
                                 "up",
                                 "--port",
                                 "0",

@@ -6,7 +6,7 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 import dev.hedgerow.harness.LongTier;
 import dev.hedgerow.harness.Repository;
 import dev.hedgerow.kernel.DurableFiles;
-import dev.hedgerow.packagednode.PackagedNode;
+import dev.hedgerow.packagedserver.PackagedServer;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.net.ServerSocket;
@@ -42,7 +42,7 @@ final class KeycloakTest {
         try (var free = new ServerSocket(0)) {
             port = free.getLocalPort();
         }
-        try (var node = new BoltNode(folder, "--oidc-hosts", "127.0.0.1:" + port)) {
+        try (var node = new BoltFixture(folder, "--oidc-hosts", "127.0.0.1:" + port)) {
             String url = node.rest().address().url().toString();
             Process keycloak = keycloak(port, url);
             try {
@@ -53,7 +53,7 @@ final class KeycloakTest {
                                         "HEDGEROW_PUBLIC_URL",
                                         url,
                                         "COMMAND",
-                                        PackagedNode.distribution()
+                                        PackagedServer.distribution()
                                                 .resolve("bin/hedgerow")
                                                 .toString(),
                                         "ADMIN_TOKEN",

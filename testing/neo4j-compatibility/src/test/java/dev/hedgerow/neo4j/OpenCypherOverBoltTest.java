@@ -43,7 +43,7 @@ final class OpenCypherOverBoltTest {
         int count = open.size();
         Map<String, String> problems = new ConcurrentSkipListMap<>();
 
-        try (var node = new BoltNode(folder);
+        try (var node = new BoltFixture(folder);
                 Driver driver = node.driver("neo4j");
                 var threads = Executors.newFixedThreadPool(GRAPHS)) {
             List<Callable<Object>> workers =

@@ -48,14 +48,14 @@ final class OpenGdsTest {
                     "MATCH (a) OPTIONAL MATCH (a)-[r]->(b) RETURN gds.graph.project('g', a, b, {relationshipType: type(r), relationshipProperties: {w: coalesce(r.w, r.v, 0.0)}}, {undirectedRelationshipTypes: ['S']})");
 
     @TempDir static Path folder;
-    private static BoltNode node;
+    private static BoltFixture node;
     private static Neo4jProcess oracle;
     private static Driver ours;
     private static Driver theirs;
 
     @BeforeAll
     static void start() throws IOException, InterruptedException {
-        node = new BoltNode(folder);
+        node = new BoltFixture(folder);
         int port;
         try (var free = new ServerSocket(0)) {
             port = free.getLocalPort();

@@ -6,9 +6,9 @@ import static org.assertj.core.api.Assertions.catchThrowable;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import dev.hedgerow.api.ClusterEndpoints;
-import dev.hedgerow.api.NodeEndpoints;
 import dev.hedgerow.api.Query;
 import dev.hedgerow.api.QueryEndpoints;
+import dev.hedgerow.api.ServerEndpoints;
 import dev.hedgerow.api.TransactionEndpoints;
 import dev.hedgerow.api.TransactionEndpoints.OfTransaction;
 import dev.hedgerow.client.GraphClient;
@@ -19,8 +19,8 @@ import dev.hedgerow.harness.SystemTier;
 import dev.hedgerow.kernel.Deadline;
 import dev.hedgerow.kernel.Environment;
 import dev.hedgerow.kernel.Task;
-import dev.hedgerow.packagednode.PackagedCluster;
-import dev.hedgerow.packagednode.PackagedNode;
+import dev.hedgerow.packagedserver.PackagedCluster;
+import dev.hedgerow.packagedserver.PackagedServer;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -81,8 +81,8 @@ final class ShutdownTest {
     @SystemTier
     void openTransactionsCommitAfterSigterm() {
         try (var server =
-                new PackagedNode(
-                        PackagedNode.distribution(),
+                new PackagedServer(
+                        PackagedServer.distribution(),
                         folder,
                         MACHINE,
                         List.of("--bolt-port", "0"))) {
@@ -102,7 +102,7 @@ final class ShutdownTest {
                         catchThrowable(() ->
                                 rest.call(TransactionEndpoints.ROLL_BACK_TRANSACTION, begin(rest)))
                                 != null);
-                assertThatThrownBy(() -> rest.call(NodeEndpoints.READINESS))
+                assertThatThrownBy(() -> rest.call(ServerEndpoints.READINESS))
                         .hasMessageContaining("shutdown");
                 overBolt.commit();
                 var statement =
@@ -127,7 +127,7 @@ final class ShutdownTest {
         }
     }
 
-    private static Process python(List<PackagedNode> members) throws IOException {
+    private static Process python(List<PackagedServer> members) throws IOException {
         Path python = Repository.file("testing/compatibility").resolve("target/python/bin/python");
         assumeTrue(Files.exists(python), "there is no Python 3.10 or later with 'venv'");
         var script = new ProcessBuilder(python.toString(), "-B", "python/keep_writing.py");
@@ -154,7 +154,7 @@ final class ShutdownTest {
     void rollingRestartFailsAndRepeatsNoWrite() throws Exception {
         try (var cluster =
                 new PackagedCluster(
-                        PackagedNode.distribution(),
+                        PackagedServer.distribution(),
                         folder,
                         MACHINE,
                         List.of("--bolt-port", "0"))) {
@@ -186,7 +186,7 @@ final class ShutdownTest {
                                             () -> writeUntil(isDone, url, token)))
                             .toList();
             try {
-                for (PackagedNode member : cluster.nodes()) {
+                for (PackagedServer member : cluster.nodes()) {
                     long before = count(rest.graph("g"), "Python");
                     await(() ->
                             !python.isAlive() || count(rest.graph("g"), "Python") > before + 20);

@@ -79,7 +79,7 @@ final class TableLoadTest {
 
     @Test
     void loadGivesTheGraphAndTheIdsOfMerge() throws IOException {
-        try (var node = new BoltNode(folder)) {
+        try (var node = new BoltFixture(folder)) {
             for (int round = 0; round < Scale.of(100); round++) {
                 GraphClient graph = start(node, List.of());
                 for (int load = 0; load < LOADS; load++) {
@@ -97,7 +97,7 @@ final class TableLoadTest {
         try (var free = new ServerSocket(0)) {
             port = free.getLocalPort();
         }
-        try (var node = new BoltNode(folder);
+        try (var node = new BoltFixture(folder);
                 var _ =
                         Neo4jProcess.withOpenGds(
                                 Files.createDirectory(folder.resolve("oracle")), port);
@@ -128,7 +128,7 @@ final class TableLoadTest {
      * A graph that {@code CREATE} has made, with nodes of two labels or without a key, and parallel
      * relationships.
      */
-    private GraphClient start(BoltNode node, List<Database> others) {
+    private GraphClient start(BoltFixture node, List<Database> others) {
         GraphClient graph = node.rest().graph(node.graph("g" + serial++));
         if (random.nextBoolean()) {
             var _ = at(graph, "main").apply("CREATE CONSTRAINT FOR (a:A) REQUIRE a.id IS UNIQUE");

@@ -28,8 +28,8 @@ public final class SimulatedWorld {
     private final SplittableRandom root;
     private final Trace trace;
     private final Scheduler scheduler;
-    private final SimulatedNode outside;
-    private final List<SimulatedNode> nodes = new ArrayList<>();
+    private final SimulatedServer outside;
+    private final List<SimulatedServer> nodes = new ArrayList<>();
 
     public SimulatedWorld(long seed) {
         this(seed, EVENTS_MAX, false);
@@ -43,12 +43,12 @@ public final class SimulatedWorld {
         root = new SplittableRandom(seed);
         trace = new Trace(wholeTrace);
         scheduler = new Scheduler(root.split(), trace, eventsMax);
-        outside = new SimulatedNode(scheduler, "outside", root.split());
+        outside = new SimulatedServer(scheduler, "outside", root.split());
     }
 
     /** A new machine with this name. */
-    public SimulatedNode node(String name) {
-        var node = new SimulatedNode(scheduler, name, root.split());
+    public SimulatedServer node(String name) {
+        var node = new SimulatedServer(scheduler, name, root.split());
         nodes.add(node);
         return node;
     }
@@ -107,7 +107,7 @@ public final class SimulatedWorld {
 
     /** The number of crashes of all nodes. */
     public int crashes() {
-        return nodes.stream().mapToInt(SimulatedNode::crashes).sum();
+        return nodes.stream().mapToInt(SimulatedServer::crashes).sum();
     }
 
     /** A hash that is equal for all runs of a seed. */

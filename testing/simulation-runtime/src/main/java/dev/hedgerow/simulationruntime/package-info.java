@@ -9,7 +9,8 @@
  * nothing.
  *
  * <p>{@link dev.hedgerow.simulationruntime.SimulatedWorld} is the entry point. A {@link
- * dev.hedgerow.simulationruntime.SimulatedNode} is a machine with its own clocks, and it can crash.
+ * dev.hedgerow.simulationruntime.SimulatedServer} is a machine with its own clocks, and it can
+ * crash.
  *
  * <p>A run is deterministic only if the code follows the rules: clock, threads and random numbers
  * come from {@link dev.hedgerow.kernel.Environment}, and there is no contended {@code

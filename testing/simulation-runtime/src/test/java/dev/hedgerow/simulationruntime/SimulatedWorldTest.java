@@ -432,7 +432,7 @@ final class SimulatedWorldTest {
         return held.getFirst();
     }
 
-    private static void ticker(SimulatedNode node, AtomicLong ticks, Duration each) {
+    private static void ticker(SimulatedServer node, AtomicLong ticks, Duration each) {
         var mine = node.environment();
         mine.threads()
                 .start(

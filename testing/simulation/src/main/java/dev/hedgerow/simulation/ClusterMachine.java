@@ -5,8 +5,8 @@ import dev.hedgerow.kernel.CommitTimestamp;
 import dev.hedgerow.kernel.Environment;
 import dev.hedgerow.kernel.InstanceId;
 import dev.hedgerow.simulation.cluster.ClusterFaults;
-import dev.hedgerow.simulation.cluster.ClusterNode;
-import dev.hedgerow.simulation.cluster.NodeProcess;
+import dev.hedgerow.simulation.cluster.ClusterServer;
+import dev.hedgerow.simulation.cluster.ServerProcess;
 import dev.hedgerow.simulation.cluster.SimulatedCluster;
 import dev.hedgerow.simulationruntime.MemoryDisk;
 import dev.hedgerow.simulationruntime.SimulatedWorld;
@@ -65,7 +65,7 @@ public final class ClusterMachine {
                         world, new SimulatedCluster.Options(nodes, nodes, false), this::open);
     }
 
-    private Store open(NodeProcess process) {
+    private Store open(ServerProcess process) {
         var disk =
                 disks.computeIfAbsent(process.id(), _ -> new MemoryDisk(world.outside().clock()));
         disk.latency(Duration.ofNanos(random.nextInt(3) == 0 ? 0 : random.nextLong(1_000_000)));
@@ -75,7 +75,7 @@ public final class ClusterMachine {
                         process.environment(),
                         options,
                         process.groups(log -> logs.apply(process.environment(), log)));
-        var ids = cluster.nodes().stream().map(ClusterNode::id).toList();
+        var ids = cluster.nodes().stream().map(ClusterServer::id).toList();
         work.start(ids.indexOf(process.id()), store, process.environment());
         return store;
     }
@@ -117,7 +117,7 @@ public final class ClusterMachine {
     /** The stores of the running processes, as soon as they are open. */
     public List<Store> awaitStores() {
         var stores = new ArrayList<Store>();
-        for (ClusterNode<Store> node : cluster.nodes()) {
+        for (ClusterServer<Store> node : cluster.nodes()) {
             while (node.program().isEmpty()) {
                 world.outside().clock().sleep(Duration.ofMillis(10));
             }

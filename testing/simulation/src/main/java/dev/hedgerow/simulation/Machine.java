@@ -2,7 +2,7 @@ package dev.hedgerow.simulation;
 
 import dev.hedgerow.kernel.Clock;
 import dev.hedgerow.simulationruntime.MemoryDisk;
-import dev.hedgerow.simulationruntime.SimulatedNode;
+import dev.hedgerow.simulationruntime.SimulatedServer;
 import dev.hedgerow.simulationruntime.SimulatedWorld;
 import dev.hedgerow.store.Store;
 import dev.hedgerow.store.StoreOptions;
@@ -17,7 +17,7 @@ import org.jspecify.annotations.Nullable;
  * full or broken, its process is killed, and its power fails.
  */
 public final class Machine {
-    private final SimulatedNode node;
+    private final SimulatedServer node;
     private final Clock clock;
     private final RandomGenerator random;
     private final MemoryDisk disk;
@@ -44,7 +44,7 @@ public final class Machine {
         disk.syncLies(syncLies);
     }
 
-    public SimulatedNode node() {
+    public SimulatedServer node() {
         return node;
     }
 

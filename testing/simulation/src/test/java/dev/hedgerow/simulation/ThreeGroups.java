@@ -7,7 +7,7 @@ import dev.hedgerow.consensus.StateMachine;
 import dev.hedgerow.kernel.CommitTimestamp;
 import dev.hedgerow.kernel.Environment;
 import dev.hedgerow.kernel.Task;
-import dev.hedgerow.simulation.cluster.ClusterNode;
+import dev.hedgerow.simulation.cluster.ClusterServer;
 import dev.hedgerow.simulation.cluster.SimulatedCluster;
 import dev.hedgerow.simulationruntime.SimulatedWorld;
 import dev.hedgerow.store.KeyRange;
@@ -110,7 +110,7 @@ final class ThreeGroups {
         return machine.cluster();
     }
 
-    ClusterNode<Store> node(int number) {
+    ClusterServer<Store> node(int number) {
         return machine.cluster().nodes().get(number);
     }
 

@@ -9,7 +9,7 @@ import dev.hedgerow.client.HedgerowClient;
 import dev.hedgerow.kernel.Clock;
 import dev.hedgerow.kernel.Deadline;
 import dev.hedgerow.kernel.Environment;
-import dev.hedgerow.packagednode.PackagedNode;
+import dev.hedgerow.packagedserver.PackagedServer;
 import dev.hedgerow.simulation.InvariantViolation;
 import dev.hedgerow.torture.workload.BoltAccounts;
 import dev.hedgerow.torture.workload.GraphAccounts;
@@ -110,7 +110,7 @@ record CellTorture(
     }
 
     private void lose(PackagedFleet fleet, Endpoints endpoints, int node) throws IOException {
-        Duration took = fleet.lose(node, node == 1 ? PackagedNode::kill : PackagedNode::pause);
+        Duration took = fleet.lose(node, node == 1 ? PackagedServer::kill : PackagedServer::pause);
         endpoints.connect(node, fleet.nodes().get(node));
         progress.accept(
                 "%s: replaced %d s after %s"
@@ -126,7 +126,7 @@ record CellTorture(
             Clients clients,
             String graph,
             RandomGenerator random) {
-        List<PackagedNode> nodes = fleet.nodes();
+        List<PackagedServer> nodes = fleet.nodes();
         HedgerowClient control = fleet.control();
         Clock clock = environment.clock();
         boolean hibernates = random.nextInt(5) == 0;
@@ -140,7 +140,7 @@ record CellTorture(
                     hibernates ? control.graphs().hibernate(graph) : start(control, graph, random);
             clock.sleep(Duration.ofMillis(random.nextInt(300)));
             int victim = random.nextInt(nodes.size());
-            PackagedNode node = nodes.get(victim);
+            PackagedServer node = nodes.get(victim);
             String fault =
                     switch (random.nextInt(10)) {
                         case 0 -> {

@@ -1,6 +1,6 @@
 package dev.hedgerow.torture;
 
-import dev.hedgerow.packagednode.PackagedNode;
+import dev.hedgerow.packagedserver.PackagedServer;
 import dev.hedgerow.torture.workload.Endpoint;
 import java.net.URI;
 import java.time.Duration;
@@ -28,7 +28,7 @@ final class Endpoints implements AutoCloseable {
      * @param isCluster a node that runs alone routes to the name that the driver has used, which
      *     does not exist here
      */
-    Endpoints(List<PackagedNode> nodes, boolean isCluster) {
+    Endpoints(List<PackagedServer> nodes, boolean isCluster) {
         this.isCluster = isCluster;
         tables = new TableClients(nodes.getFirst());
         drivers = new BoltDrivers(nodes.getFirst().token().orElseThrow());
@@ -39,7 +39,7 @@ final class Endpoints implements AutoCloseable {
     }
 
     /** The clients of a node continue at the address of its newest start. */
-    void connect(int node, PackagedNode started) {
+    void connect(int node, PackagedServer started) {
         Driver direct = drivers.connect(node, started);
         all.set(
                 node,
@@ -100,7 +100,7 @@ final class Endpoints implements AutoCloseable {
         }
 
         /** The driver for the newest start of a node. */
-        Driver connect(int node, PackagedNode started) {
+        Driver connect(int node, PackagedServer started) {
             URI address = URI.create(started.bolt().orElseThrow());
             addresses.put(node, address);
             Driver driver = driver(address, Config.builder());

@@ -10,11 +10,11 @@ import dev.hedgerow.kernel.Clock;
 import dev.hedgerow.kernel.CommitTimestamp;
 import dev.hedgerow.kernel.Environment;
 import dev.hedgerow.kernel.HedgerowException;
-import dev.hedgerow.packagednode.MemoryFileSystem;
-import dev.hedgerow.packagednode.NetworkNamespaces;
-import dev.hedgerow.packagednode.PackagedCluster;
-import dev.hedgerow.packagednode.PackagedNode;
-import dev.hedgerow.packagednode.SyncStall;
+import dev.hedgerow.packagedserver.MemoryFileSystem;
+import dev.hedgerow.packagedserver.NetworkNamespaces;
+import dev.hedgerow.packagedserver.PackagedCluster;
+import dev.hedgerow.packagedserver.PackagedServer;
+import dev.hedgerow.packagedserver.SyncStall;
 import dev.hedgerow.simulation.InvariantViolation;
 import dev.hedgerow.torture.workload.Endpoint;
 import dev.hedgerow.torture.workload.RegisterWorkload;
@@ -137,7 +137,7 @@ final class Faults {
         }
     }
 
-    private PackagedNode node(int number) {
+    private PackagedServer node(int number) {
         return cluster.nodes().get(number);
     }
 

@@ -1,7 +1,7 @@
 package dev.hedgerow.torture;
 
 import dev.hedgerow.kernel.Environment;
-import dev.hedgerow.packagednode.Leftovers;
+import dev.hedgerow.packagedserver.Leftovers;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

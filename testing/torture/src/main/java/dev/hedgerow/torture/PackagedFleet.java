@@ -6,7 +6,7 @@ import dev.hedgerow.api.FleetEndpoints;
 import dev.hedgerow.api.Volume;
 import dev.hedgerow.client.HedgerowClient;
 import dev.hedgerow.kernel.Environment;
-import dev.hedgerow.packagednode.PackagedNode;
+import dev.hedgerow.packagedserver.PackagedServer;
 import dev.hedgerow.simulation.InvariantViolation;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -32,8 +32,8 @@ final class PackagedFleet implements AutoCloseable {
     private final Path distribution;
     private final Path folder;
     private final Environment environment;
-    private final List<PackagedNode> started = new ArrayList<>();
-    private final List<PackagedNode> nodes = new ArrayList<>();
+    private final List<PackagedServer> started = new ArrayList<>();
+    private final List<PackagedServer> nodes = new ArrayList<>();
 
     PackagedFleet(Path distribution, Path folder, Environment environment) {
         this.distribution = distribution;
@@ -42,7 +42,7 @@ final class PackagedFleet implements AutoCloseable {
     }
 
     /** Those that serve, in the order of {@link #CELLS}. */
-    List<PackagedNode> nodes() {
+    List<PackagedServer> nodes() {
         return nodes;
     }
 
@@ -53,12 +53,12 @@ final class PackagedFleet implements AutoCloseable {
     void start() throws IOException {
         Files.createDirectories(folder.resolve("archive"));
         Files.writeString(folder.resolve("key"), Base64.getEncoder().encodeToString(new byte[32]));
-        PackagedNode control = node("control", "--replace-after", "30s");
+        PackagedServer control = node("control", "--replace-after", "30s");
         control.start();
         control.keepPort();
         nodes.add(control);
         for (String cell : CELLS.subList(1, 3)) {
-            PackagedNode node = node(cell, "--on-volume", "--cell-token", invite(cell));
+            PackagedServer node = node(cell, "--on-volume", "--cell-token", invite(cell));
             var _ =
                     control()
                             .call(
@@ -67,7 +67,7 @@ final class PackagedFleet implements AutoCloseable {
                                             "create-volume", begin(node, "new"), VOLUME_GIB));
             nodes.add(awaited(node));
         }
-        PackagedNode first = node("ring", "--cell-token", invite("ring"));
+        PackagedServer first = node("ring", "--cell-token", invite("ring"));
         first.foundCluster(PEER);
         joined(first);
         for (String member : List.of("ring2", "ring3")) {
@@ -76,7 +76,7 @@ final class PackagedFleet implements AutoCloseable {
         }
     }
 
-    private void joined(PackagedNode member) throws IOException {
+    private void joined(PackagedServer member) throws IOException {
         member.addFlags(PEER);
         var _ = member.begin();
         nodes.add(awaited(member));
@@ -89,9 +89,9 @@ final class PackagedFleet implements AutoCloseable {
                 .orElseThrow();
     }
 
-    private PackagedNode node(String name, String... flags) {
+    private PackagedServer node(String name, String... flags) {
         var node =
-                new PackagedNode(distribution, folder.resolve(name), environment, List.of(flags));
+                new PackagedServer(distribution, folder.resolve(name), environment, List.of(flags));
         node.addFlags(
                 List.of(
                         "--dynamodb-port",
@@ -111,7 +111,7 @@ final class PackagedFleet implements AutoCloseable {
     }
 
     /** Starts an instance, and returns its id once the provider has it in this state. */
-    private String begin(PackagedNode node, String state) {
+    private String begin(PackagedServer node, String state) {
         var _ = node.begin();
         while (true) {
             InvariantViolation.unless(
@@ -125,7 +125,7 @@ final class PackagedFleet implements AutoCloseable {
         }
     }
 
-    private PackagedNode awaited(PackagedNode node) throws IOException {
+    private PackagedServer awaited(PackagedServer node) throws IOException {
         node.awaitStart();
         node.keepPort();
         Files.writeString(node.data().resolve("token"), nodes.getFirst().token().orElseThrow());
@@ -136,12 +136,12 @@ final class PackagedFleet implements AutoCloseable {
      * Starts a spare, causes a fault of the node on a volume, and only waits. Returns the time
      * until the spare listens.
      */
-    Duration lose(int node, Consumer<PackagedNode> fault) throws IOException {
-        PackagedNode spare = node("spare" + node, "--on-volume");
+    Duration lose(int node, Consumer<PackagedServer> fault) throws IOException {
+        PackagedServer spare = node("spare" + node, "--on-volume");
         var _ = begin(spare, "spare");
         long begun = environment.clock().nanos();
         fault.accept(nodes.get(node));
-        PackagedNode lost = nodes.set(node, awaited(spare));
+        PackagedServer lost = nodes.set(node, awaited(spare));
         InvariantViolation.unless(
                 !lost.isRunning(), "the replaced instance of %s still runs", CELLS.get(node));
         return Duration.ofNanos(environment.clock().nanos() - begun);
@@ -149,7 +149,7 @@ final class PackagedFleet implements AutoCloseable {
 
     @Override
     public void close() {
-        started.forEach(PackagedNode::terminate);
-        started.forEach(PackagedNode::close);
+        started.forEach(PackagedServer::terminate);
+        started.forEach(PackagedServer::close);
     }
 }

@@ -3,7 +3,7 @@ package dev.hedgerow.torture;
 import dev.hedgerow.kernel.Clock;
 import dev.hedgerow.kernel.Environment;
 import dev.hedgerow.kernel.Task;
-import dev.hedgerow.packagednode.PackagedNode;
+import dev.hedgerow.packagedserver.PackagedServer;
 import dev.hedgerow.simulation.InvariantViolation;
 import dev.hedgerow.torture.workload.Endpoint;
 import dev.hedgerow.torture.workload.RegisterWorkload;
@@ -35,7 +35,7 @@ final class StoppedLeader {
      *
      * @param beforeItContinues runs while the process is still stopped
      */
-    String run(PackagedNode leader, Endpoint endpoint, Runnable beforeItContinues) {
+    String run(PackagedServer leader, Endpoint endpoint, Runnable beforeItContinues) {
         Clock clock = environment.clock();
         var reads = new ArrayList<Task<Boolean>>();
         leader.pause();

@@ -2,7 +2,7 @@ package dev.hedgerow.torture;
 
 import dev.hedgerow.api.AccessKey;
 import dev.hedgerow.api.TableEndpoints;
-import dev.hedgerow.packagednode.PackagedNode;
+import dev.hedgerow.packagedserver.PackagedServer;
 import java.net.URI;
 import java.time.Duration;
 import java.util.List;
@@ -29,7 +29,7 @@ public final class TableClients {
     private final StaticCredentialsProvider credentials;
 
     /** Creates an access key with all permissions. */
-    public TableClients(PackagedNode node) {
+    public TableClients(PackagedServer node) {
         AccessKey key =
                 node.client(PATIENCE)
                         .call(
@@ -45,7 +45,7 @@ public final class TableClients {
     }
 
     /** A client of one node, whose DynamoDB API must be on. */
-    public DynamoDbClient connect(PackagedNode node) {
+    public DynamoDbClient connect(PackagedServer node) {
         return DynamoDbClient.builder()
                 .endpointOverride(URI.create(node.dynamodb().orElseThrow()))
                 .region(Region.EU_CENTRAL_1)

@@ -2,10 +2,10 @@ package dev.hedgerow.torture;
 
 import dev.hedgerow.kernel.Deadline;
 import dev.hedgerow.kernel.Environment;
-import dev.hedgerow.packagednode.MemoryFileSystem;
-import dev.hedgerow.packagednode.NetworkNamespaces;
-import dev.hedgerow.packagednode.PackagedCluster;
-import dev.hedgerow.packagednode.SyncStall;
+import dev.hedgerow.packagedserver.MemoryFileSystem;
+import dev.hedgerow.packagedserver.NetworkNamespaces;
+import dev.hedgerow.packagedserver.PackagedCluster;
+import dev.hedgerow.packagedserver.SyncStall;
 import dev.hedgerow.simulation.InvariantViolation;
 import dev.hedgerow.torture.workload.BoltAccounts;
 import dev.hedgerow.torture.workload.GraphAccounts;

@@ -1,6 +1,6 @@
 package dev.hedgerow.torture;
 
-import dev.hedgerow.packagednode.PackagedNode;
+import dev.hedgerow.packagedserver.PackagedServer;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -32,7 +32,7 @@ record WallClock(Path file) {
     /**
      * Runs the start of a node so that its process has this clock. Later starts have the machine's.
      */
-    void start(PackagedNode node, Duration offset, Runnable start) {
+    void start(PackagedServer node, Duration offset, Runnable start) {
         set(offset);
         node.set("FAKETIME_TIMESTAMP_FILE", file.toString());
         node.set("FAKETIME_CACHE_DURATION", "1");

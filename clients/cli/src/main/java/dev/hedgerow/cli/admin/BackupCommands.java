@@ -1,8 +1,8 @@
 package dev.hedgerow.cli.admin;
 
 import dev.hedgerow.api.Graph;
-import dev.hedgerow.api.NodeStatus;
 import dev.hedgerow.api.Operation;
+import dev.hedgerow.api.ServerStatus;
 import dev.hedgerow.api.StorageEndpoints;
 import dev.hedgerow.cli.command.OperationCommands;
 import dev.hedgerow.cli.command.RestoreText;
@@ -68,7 +68,7 @@ public final class BackupCommands {
         String path = directory.get().toAbsolutePath().normalize().toString();
         return session.answer(
                 session.node()
-                        .call(StorageEndpoints.BACKUP, new NodeStatus.Backup.CreateBackup(path)),
+                        .call(StorageEndpoints.BACKUP, new ServerStatus.Backup.CreateBackup(path)),
                 b ->
                         session.print(
                                 "Backed up %s up to %s in %s"

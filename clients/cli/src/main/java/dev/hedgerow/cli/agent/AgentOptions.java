@@ -4,7 +4,7 @@ import dev.hedgerow.api.AccessEndpoints;
 import dev.hedgerow.api.Token;
 import dev.hedgerow.cli.session.Session;
 import dev.hedgerow.client.HedgerowClient;
-import dev.hedgerow.client.ManagedNode;
+import dev.hedgerow.client.ManagedServer;
 import dev.hedgerow.kernel.Failure;
 import dev.hedgerow.kernel.HedgerowException;
 import java.util.HashMap;
@@ -51,13 +51,13 @@ final class AgentOptions {
     record Connection(HedgerowClient client, Runnable revoke) {}
 
     /** Checks the options, and starts or joins the node of {@code --open}. */
-    Optional<ManagedNode> managed(Session session) {
+    Optional<ManagedServer> managed(Session session) {
         if (name.isEmpty() && branches.isPresent()) {
             throw HedgerowException.of(Failure.INVALID_REQUEST, "--branches needs --as NAME");
         }
         var settings = new HashMap<>(given);
         model.ifPresent(each -> settings.put("embedding-model", each));
-        Optional<ManagedNode> node = session.managed(settings);
+        Optional<ManagedServer> node = session.managed(settings);
         if (node.isEmpty()
                 && (!settings.isEmpty() || (name.isPresent() && !session.isSignedIn()))) {
             throw HedgerowException.of(
@@ -71,7 +71,7 @@ final class AgentOptions {
      * @param memory the graph to whose memory a new token is limited
      */
     Connection connect(Session session, Optional<String> memory) {
-        Optional<ManagedNode> managed = managed(session);
+        Optional<ManagedServer> managed = managed(session);
         if (session.isSignedIn()) {
             // A default would make all agents of a user one actor, with the same branches.
             String agent =
@@ -85,7 +85,7 @@ final class AgentOptions {
         if (name.isEmpty()) {
             return new Connection(session.node(), () -> {});
         }
-        ManagedNode node = managed.orElseThrow();
+        ManagedServer node = managed.orElseThrow();
         HedgerowClient administrator = node.client(Optional.empty());
         Token token =
                 administrator.call(

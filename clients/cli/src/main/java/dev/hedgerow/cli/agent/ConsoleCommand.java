@@ -6,7 +6,7 @@ import dev.hedgerow.api.Review;
 import dev.hedgerow.api.ReviewEndpoints;
 import dev.hedgerow.cli.session.Session;
 import dev.hedgerow.client.HedgerowClient;
-import dev.hedgerow.client.ManagedNode;
+import dev.hedgerow.client.ManagedServer;
 import dev.hedgerow.kernel.Platform;
 import java.io.IOException;
 import java.lang.ProcessBuilder.Redirect;
@@ -56,7 +56,7 @@ public final class ConsoleCommand {
                 "  hedgerow console --open ~/memory",
             })
     int open() throws IOException {
-        Optional<ManagedNode> managed = session.managed(Map.of());
+        Optional<ManagedServer> managed = session.managed(Map.of());
         if (managed.isPresent()) {
             return hold(managed.get());
         }
@@ -65,7 +65,7 @@ public final class ConsoleCommand {
                 made -> session.print("Sign in, once, at " + made.link()));
     }
 
-    private int hold(ManagedNode node) throws IOException {
+    private int hold(ManagedServer node) throws IOException {
         List<Review> waiting = waiting(session.node());
         String page =
                 switch (waiting.size()) {
@@ -130,7 +130,7 @@ public final class ConsoleCommand {
      * Other users can read a command line, so the browser gets its link from a private file, as in
      * Jupyter. That link has its own code, so the printed one stays valid.
      */
-    private void browse(ManagedNode node, String page) {
+    private void browse(ManagedServer node, String page) {
         Optional<String> browser =
                 session.variable("BROWSER")
                         .or(() ->

@@ -10,7 +10,7 @@ import dev.hedgerow.cli.session.UsageErrors;
 import dev.hedgerow.client.ClientException;
 import dev.hedgerow.client.Graphs;
 import dev.hedgerow.client.HedgerowClient;
-import dev.hedgerow.client.ManagedNode;
+import dev.hedgerow.client.ManagedServer;
 import dev.hedgerow.kernel.Failure;
 import dev.hedgerow.kernel.HedgerowException;
 import java.io.IOException;
@@ -83,7 +83,7 @@ public final class McpCommand {
         if (session.opensDirectory()) {
             relay.greetAfter(HANDSHAKE_WAIT, memory.isPresent());
         }
-        Optional<ManagedNode> node = agent.managed(session);
+        Optional<ManagedServer> node = agent.managed(session);
         if (node.isPresent() && memory.isPresent()) {
             prepareMemory(
                     node.get().client(Optional.empty()), memory.get(), agent.name.isPresent());

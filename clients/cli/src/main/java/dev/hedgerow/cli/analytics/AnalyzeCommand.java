@@ -81,7 +81,7 @@ public final class AnalyzeCommand {
         samples.ifPresent(value -> options.put("samples", value));
         Engine engine =
                 spark.engine(session)
-                        .orElseGet(() -> new NodeEngine(session.node().graph(address.graph())));
+                        .orElseGet(() -> new ServerEngine(session.node().graph(address.graph())));
         String written = property.orElse(algorithm.defaultProperty());
         return run(
                 engine, address, algorithm, options, branch.orElse("analysis/" + written), written);

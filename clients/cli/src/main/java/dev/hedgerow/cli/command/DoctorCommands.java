@@ -16,7 +16,7 @@ public final class DoctorCommands {
 
     @Command(name = "doctor", description = "Check the server and its graphs, and say what to do")
     int doctor() {
-        var findings = new NodeDiagnosis(session).findings();
+        var findings = new ServerDiagnosis(session).findings();
         var _ =
                 session.answer(
                         findings,
@@ -26,7 +26,7 @@ public final class DoctorCommands {
                                     table.row(f.check(), f.state().word(), f.found(), f.todo()));
                             table.print(session.terminal());
                         });
-        boolean bad = findings.stream().anyMatch(f -> f.state() == NodeDiagnosis.State.BAD);
+        boolean bad = findings.stream().anyMatch(f -> f.state() == ServerDiagnosis.State.BAD);
         return bad ? Failure.Kind.FAILED.exitCode() : 0;
     }
 }

@@ -6,7 +6,7 @@ import dev.hedgerow.api.FleetEndpoints;
 import dev.hedgerow.api.Instance;
 import dev.hedgerow.client.Address;
 import dev.hedgerow.client.HedgerowClient;
-import dev.hedgerow.client.NodeProcess;
+import dev.hedgerow.client.ServerProcess;
 import dev.hedgerow.kernel.Environment;
 import dev.hedgerow.kernel.Failure;
 import dev.hedgerow.kernel.HedgerowException;
@@ -19,7 +19,7 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /** The nodes of a cluster on this machine, each a process with its own data folder. */
-final class DemoCluster implements DemoNodes {
+final class DemoCluster implements DemoServers {
     private static final Duration PATIENCE = Duration.ofSeconds(30);
 
     /** The nodes choose free ports for each other. */
@@ -31,7 +31,7 @@ final class DemoCluster implements DemoNodes {
     private final Path launcher;
     private final Path folder;
     private final Environment environment;
-    private final List<NodeProcess> nodes = new ArrayList<>();
+    private final List<ServerProcess> nodes = new ArrayList<>();
     private @Nullable FailoverSteps failover;
 
     DemoCluster(DemoOutput demoOutput, Path launcher, Path folder, Environment environment) {
@@ -45,13 +45,13 @@ final class DemoCluster implements DemoNodes {
     @Override
     public HedgerowClient start() {
         long begun = demoOutput.now();
-        NodeProcess first = node(1);
+        ServerProcess first = node(1);
         first.foundCluster(ADDRESS);
         nodes.add(first);
-        HedgerowClient member = first.startReady(DemoNodes.PATIENCE);
+        HedgerowClient member = first.startReady(DemoServers.PATIENCE);
         var starting = new ArrayList<Task<?>>();
         for (int i = 2; i <= COUNT; i++) {
-            NodeProcess joining = node(i);
+            ServerProcess joining = node(i);
             nodes.add(joining);
             joining.addFlags(ADDRESS);
             joining.set("HEDGEROW_JOIN", first.url());
@@ -61,7 +61,7 @@ final class DemoCluster implements DemoNodes {
                     Task.start(
                             environment.threads(),
                             "demo-node-" + i,
-                            () -> joining.startReady(DemoNodes.PATIENCE)));
+                            () -> joining.startReady(DemoServers.PATIENCE)));
         }
         starting.forEach(Task::await);
         demoOutput.line("Three nodes form a cluster after %s:".formatted(demoOutput.since(begun)));
@@ -69,8 +69,8 @@ final class DemoCluster implements DemoNodes {
         return client();
     }
 
-    private NodeProcess node(int number) {
-        return new NodeProcess(launcher, folder.resolve("node-" + number), 0, environment);
+    private ServerProcess node(int number) {
+        return new ServerProcess(launcher, folder.resolve("node-" + number), 0, environment);
     }
 
     /** A client that continues with another node if one does not answer. */
@@ -83,7 +83,7 @@ final class DemoCluster implements DemoNodes {
     }
 
     /** The node that leads the cluster now. */
-    NodeProcess leader() {
+    ServerProcess leader() {
         HedgerowClient client = client();
         String leader =
                 client.call(ClusterEndpoints.SHOW_CLUSTER).members().stream()
@@ -123,12 +123,12 @@ final class DemoCluster implements DemoNodes {
 
     @Override
     public void printSummary() {
-        DemoNodes.printSummary(demoOutput, folder, "cluster status", nodes);
+        DemoServers.printSummary(demoOutput, folder, "cluster status", nodes);
     }
 
     @Override
     public void stop() {
-        nodes.forEach(NodeProcess::terminate);
-        nodes.forEach(NodeProcess::close);
+        nodes.forEach(ServerProcess::terminate);
+        nodes.forEach(ServerProcess::close);
     }
 }

@@ -96,13 +96,13 @@ public final class DemoCommand {
         // the log is written next to the data directory
         Path data =
                 options.data.isPresent() ? folder : Files.createDirectory(folder.resolve("data"));
-        DemoNodes nodes =
+        DemoServers nodes =
                 fleet
                         ? new DemoFleet(demoOutput, launcher, data, port, environment)
                         : count == 1
-                                ? new SingleNode(demoOutput, launcher, data, port, environment)
+                                ? new SingleServer(demoOutput, launcher, data, port, environment)
                                 : new DemoCluster(demoOutput, launcher, data, environment);
-        if (agent && nodes instanceof SingleNode single) {
+        if (agent && nodes instanceof SingleServer single) {
             single.forAgents();
         }
         boolean keepRunning = false;

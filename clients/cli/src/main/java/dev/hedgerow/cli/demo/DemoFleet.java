@@ -7,7 +7,7 @@ import dev.hedgerow.api.Operation;
 import dev.hedgerow.api.Volume;
 import dev.hedgerow.cli.admin.CellCommands;
 import dev.hedgerow.client.HedgerowClient;
-import dev.hedgerow.client.NodeProcess;
+import dev.hedgerow.client.ServerProcess;
 import dev.hedgerow.kernel.Clock;
 import dev.hedgerow.kernel.Deadline;
 import dev.hedgerow.kernel.Environment;
@@ -24,7 +24,7 @@ import java.util.function.Predicate;
 import java.util.stream.IntStream;
 
 /** Three cells on this machine. One is on a volume of the local provider, with a spare instance. */
-final class DemoFleet implements DemoNodes {
+final class DemoFleet implements DemoServers {
     private static final String ON_VOLUME = "west";
     private static final int CUSTOMERS = 9;
     private static final int VOLUME_GIB = 4_096;
@@ -34,8 +34,8 @@ final class DemoFleet implements DemoNodes {
     private final Path launcher;
     private final Path folder;
     private final Environment environment;
-    private final Map<String, NodeProcess> nodes = new LinkedHashMap<>();
-    private final NodeProcess control;
+    private final Map<String, ServerProcess> nodes = new LinkedHashMap<>();
+    private final ServerProcess control;
 
     DemoFleet(DemoOutput out, Path launcher, Path folder, int port, Environment environment) {
         this.out = out;
@@ -45,16 +45,16 @@ final class DemoFleet implements DemoNodes {
         this.control = node("control", port, "--replace-after", "2m");
     }
 
-    private NodeProcess node(String name, int port, String... flags) {
-        var node = new NodeProcess(launcher, folder.resolve(name), port, environment);
+    private ServerProcess node(String name, int port, String... flags) {
+        var node = new ServerProcess(launcher, folder.resolve(name), port, environment);
         node.set("HEDGEROW_PROVIDER", "local:" + folder.resolve("provider").toAbsolutePath());
         node.addFlags(List.of(flags));
         nodes.put(name, node);
         return node;
     }
 
-    private NodeProcess cell(HedgerowClient client, String name, String... flags) {
-        NodeProcess node = node(name, 0, flags);
+    private ServerProcess cell(HedgerowClient client, String name, String... flags) {
+        ServerProcess node = node(name, 0, flags);
         node.set(
                 "HEDGEROW_CELL_TOKEN",
                 client.call(FleetEndpoints.CREATE_CELL, new Cell.CreateCell(name, Optional.empty()))
@@ -68,7 +68,7 @@ final class DemoFleet implements DemoNodes {
     public HedgerowClient start() {
         long begun = out.now();
         HedgerowClient client = control.startReady(PATIENCE);
-        List<NodeProcess> cells =
+        List<ServerProcess> cells =
                 List.of(cell(client, "east"), cell(client, ON_VOLUME, "--on-volume"));
         var _ = node("spare", 0, "--on-volume").begin();
         // a local volume reserves nothing; this one has the same free space as the other cells
@@ -78,7 +78,7 @@ final class DemoFleet implements DemoNodes {
                         FleetEndpoints.START_PROVIDER_TASK,
                         Volume.ProviderTask.sized(
                                 "create-volume", instance(client, "new"), VOLUME_GIB)));
-        cells.forEach(NodeProcess::awaitStart);
+        cells.forEach(ServerProcess::awaitStart);
         out.line(
                 "Three cells form a fleet after %s; all requests go to %s"
                         .formatted(out.since(begun), control.url()));
@@ -186,12 +186,12 @@ final class DemoFleet implements DemoNodes {
 
     @Override
     public void printSummary() {
-        DemoNodes.printSummary(out, folder, "fleet cell list", List.copyOf(nodes.values()));
+        DemoServers.printSummary(out, folder, "fleet cell list", List.copyOf(nodes.values()));
     }
 
     @Override
     public void stop() {
-        nodes.values().forEach(NodeProcess::terminate);
-        nodes.values().forEach(NodeProcess::close);
+        nodes.values().forEach(ServerProcess::terminate);
+        nodes.values().forEach(ServerProcess::close);
     }
 }

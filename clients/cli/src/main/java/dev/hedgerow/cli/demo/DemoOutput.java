@@ -6,7 +6,7 @@ import dev.hedgerow.cli.terminal.Styled;
 import dev.hedgerow.cli.terminal.Table;
 import dev.hedgerow.cli.terminal.Terminal;
 import dev.hedgerow.cli.terminal.TextFormat;
-import dev.hedgerow.client.NodeProcess;
+import dev.hedgerow.client.ServerProcess;
 import dev.hedgerow.kernel.Clock;
 import dev.hedgerow.kernel.Platform;
 import dev.hedgerow.kernel.ShellWords;
@@ -66,7 +66,7 @@ final class DemoOutput {
     /**
      * Prints how to open the console. A sign-in link is a credential, so only a terminal gets one.
      */
-    void console(NodeProcess server) {
+    void console(ServerProcess server) {
         terminal.out().println();
         line(
                 terminal.bold(

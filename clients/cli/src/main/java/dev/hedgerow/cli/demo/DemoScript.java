@@ -33,12 +33,12 @@ final class DemoScript {
     private static final int PAUSE_QUERIES = 50;
 
     private final DemoOutput demoOutput;
-    private final DemoNodes nodes;
+    private final DemoServers nodes;
     private final Environment environment;
     private final Path example;
     private final HedgerowClient node;
 
-    DemoScript(DemoOutput demoOutput, DemoNodes nodes, Environment environment, Path example) {
+    DemoScript(DemoOutput demoOutput, DemoServers nodes, Environment environment, Path example) {
         this.demoOutput = demoOutput;
         this.nodes = nodes;
         this.environment = environment;

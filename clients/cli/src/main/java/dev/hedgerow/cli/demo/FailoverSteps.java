@@ -3,7 +3,7 @@ package dev.hedgerow.cli.demo;
 import dev.hedgerow.api.Graph;
 import dev.hedgerow.cli.terminal.CellFormat;
 import dev.hedgerow.cli.terminal.Table;
-import dev.hedgerow.client.NodeProcess;
+import dev.hedgerow.client.ServerProcess;
 import dev.hedgerow.kernel.Environment;
 import dev.hedgerow.kernel.Failure;
 import dev.hedgerow.kernel.HedgerowException;
@@ -20,7 +20,7 @@ final class FailoverSteps {
     private final DemoCluster cluster;
     private final Environment environment;
     private final String graph;
-    private @Nullable NodeProcess killed;
+    private @Nullable ServerProcess killed;
 
     FailoverSteps(
             DemoOutput demoOutput, DemoCluster cluster, Environment environment, String graph) {
@@ -37,7 +37,7 @@ final class FailoverSteps {
                 writer.around(
                         BEFORE,
                         () -> {
-                            NodeProcess leader = cluster.leader();
+                            ServerProcess leader = cluster.leader();
                             killed = leader;
                             leader.kill();
                             demoOutput.line(
@@ -52,12 +52,12 @@ final class FailoverSteps {
 
     /** Starts the killed node again, and compares its graph with that of the others. */
     void restart() {
-        NodeProcess node = killed;
+        ServerProcess node = killed;
         if (node == null) {
             throw new IllegalStateException("no node was killed");
         }
         long begun = demoOutput.now();
-        Graph own = node.startReady(DemoNodes.PATIENCE).graph(graph).show();
+        Graph own = node.startReady(DemoServers.PATIENCE).graph(graph).show();
         demoOutput.line("up again in %s, at %s".formatted(demoOutput.since(begun), node.url()));
         Table table = Table.of("", "HEAD", "HOLDS");
         Graph others = cluster.client().graph(graph).show();

@@ -6,7 +6,7 @@ import dev.hedgerow.cli.terminal.Terminal;
 import dev.hedgerow.client.Address;
 import dev.hedgerow.client.ClientException;
 import dev.hedgerow.client.HedgerowClient;
-import dev.hedgerow.client.ManagedNode;
+import dev.hedgerow.client.ManagedServer;
 import dev.hedgerow.kernel.Environment;
 import dev.hedgerow.kernel.Failure;
 import dev.hedgerow.kernel.HedgerowException;
@@ -35,7 +35,7 @@ public final class Session {
     private final Map<String, String> environment;
     private @Nullable Address address;
     private @Nullable HedgerowClient node;
-    private @Nullable ManagedNode managed;
+    private @Nullable ManagedServer managed;
 
     /** The URL of the saved login, once {@link #node} uses it. */
     private Optional<String> signedIn = Optional.empty();
@@ -241,7 +241,7 @@ public final class Session {
      *
      * @param settings of the node; they count at the first call
      */
-    public Optional<ManagedNode> managed(Map<String, String> settings) {
+    public Optional<ManagedServer> managed(Map<String, String> settings) {
         if (managed == null && options.open.isPresent()) {
             if (!options.wish().equals(Address.AddressOptions.NONE)) {
                 throw HedgerowException.of(
@@ -257,7 +257,7 @@ public final class Session {
                                     .collect(Collectors.joining(","))
                             : value);
             managed =
-                    new ManagedNode(
+                    new ManagedServer(
                             Versions.launcher(),
                             Versions.own(),
                             Path.of(absolute(options.open.get())),
@@ -286,7 +286,9 @@ public final class Session {
      * create.
      */
     public boolean opensNewDirectory() {
-        return options.open.filter(path -> ManagedNode.isNew(Path.of(absolute(path)))).isPresent();
+        return options.open
+                .filter(path -> ManagedServer.isNew(Path.of(absolute(path))))
+                .isPresent();
     }
 
     /** The configuration of an agent passes through no shell, which would expand the tilde. */

@@ -3,7 +3,7 @@ package dev.hedgerow.cli.agent;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.hedgerow.cli.AnsweringNode;
+import dev.hedgerow.cli.AnsweringServer;
 import dev.hedgerow.client.Address;
 import dev.hedgerow.client.HedgerowClient;
 import dev.hedgerow.kernel.Environment;
@@ -47,7 +47,7 @@ final class McpRelayTest {
         assertThat(lines.take())
                 .contains("\"id\":1", "2025-06-18", "\"capabilities\":{\"tools\":{}}");
 
-        try (var server = new AnsweringNode()) {
+        try (var server = new AnsweringServer()) {
             server.answers(
                     "/mcp", "{\"result\": {\"instructions\": \"Recall first.\", \"tools\": [{}]}}");
             var address =

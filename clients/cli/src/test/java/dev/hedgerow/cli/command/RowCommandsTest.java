@@ -2,7 +2,7 @@ package dev.hedgerow.cli.command;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.hedgerow.cli.AnsweringNode;
+import dev.hedgerow.cli.AnsweringServer;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -28,7 +28,7 @@ class RowCommandsTest {
             """;
 
     @TempDir Path folder;
-    private final AnsweringNode node = new AnsweringNode();
+    private final AnsweringServer node = new AnsweringServer();
 
     @AfterEach
     void stop() {

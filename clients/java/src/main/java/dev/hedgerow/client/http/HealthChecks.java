@@ -39,7 +39,7 @@ final class HealthChecks {
 
     private final HttpClient http;
     private final Environment environment;
-    private final Map<URI, NodeCalls> nodes = new ConcurrentHashMap<>();
+    private final Map<URI, ServerCalls> nodes = new ConcurrentHashMap<>();
 
     HealthChecks(HttpClient http, Environment environment) {
         this.http = http;
@@ -52,7 +52,7 @@ final class HealthChecks {
      */
     HttpResponse<InputStream> send(URI node, HttpRequest request)
             throws IOException, InterruptedException {
-        NodeCalls calls = nodes.computeIfAbsent(node, NodeCalls::new);
+        ServerCalls calls = nodes.computeIfAbsent(node, ServerCalls::new);
         BodyHandler<InputStream> body =
                 _ ->
                         BodySubscribers.mapping(
@@ -73,12 +73,12 @@ final class HealthChecks {
     /** A call that waits for its node. Closing the connection ends the wait. */
     private record Wait(Deadline checked, Closeable connection) {}
 
-    private final class NodeCalls {
+    private final class ServerCalls {
         private final URI node;
         private final Set<Wait> waits = ConcurrentHashMap.newKeySet();
         private final AtomicBoolean hasThread = new AtomicBoolean();
 
-        NodeCalls(URI node) {
+        ServerCalls(URI node) {
             this.node = node;
         }
 
@@ -104,7 +104,7 @@ final class HealthChecks {
                                 .filter(wait -> wait.checked.passed(environment.clock()))
                                 .toList();
                 if (!due.isEmpty() && isSilent()) {
-                    due.stream().filter(waits::remove).forEach(NodeCalls::end);
+                    due.stream().filter(waits::remove).forEach(ServerCalls::end);
                 }
             } finally {
                 hasThread.set(false);
@@ -136,9 +136,9 @@ final class HealthChecks {
     }
 
     private static final class CheckedBody extends FilterInputStream {
-        private final NodeCalls calls;
+        private final ServerCalls calls;
 
-        CheckedBody(InputStream body, NodeCalls calls) {
+        CheckedBody(InputStream body, ServerCalls calls) {
             super(body);
             this.calls = calls;
         }

@@ -47,7 +47,7 @@ public final class Hold implements AutoCloseable {
 
     /** Empty unless such a node listens. */
     public static Optional<Hold> take(Path directory, Environment environment) throws IOException {
-        Optional<Integer> holds = registered(directory).flatMap(RunningNode::holds);
+        Optional<Integer> holds = registered(directory).flatMap(RunningServer::holds);
         if (holds.isEmpty()) {
             return Optional.empty();
         }
@@ -85,8 +85,8 @@ public final class Hold implements AutoCloseable {
         return Files.exists(directory.resolve("node.json")) && registered(directory).isEmpty();
     }
 
-    private static Optional<RunningNode> registered(Path directory) {
-        return RunningNode.of(Platform.home(System.getenv()), directory);
+    private static Optional<RunningServer> registered(Path directory) {
+        return RunningServer.of(Platform.home(System.getenv()), directory);
     }
 
     private static String proof(String token, String role, int port, String nonce) {

@@ -1,9 +1,9 @@
 package dev.hedgerow.core.catalog;
 
 import dev.hedgerow.api.Graph.Storage;
-import dev.hedgerow.api.NodeStatus.Backup;
 import dev.hedgerow.api.OfGraph;
 import dev.hedgerow.api.Operation;
+import dev.hedgerow.api.ServerStatus.Backup;
 import dev.hedgerow.api.StorageEndpoints;
 import dev.hedgerow.api.StorageEndpoints.EraseNodeRequest;
 import dev.hedgerow.api.StorageEndpoints.RetainGraphRequest;
@@ -51,7 +51,7 @@ import java.util.function.Consumer;
 public final class StorageResource {
     private static final String CHANGE_RETENTION = "change a retention";
     private static final String ERASE_NODE = "erase a node";
-    private static final String BACK_UP_NODE = "back up the node";
+    private static final String BACK_UP_SERVER = "back up the node";
 
     private static final int DAYS_MAX = 36_500;
     private static final System.Logger LOG = System.getLogger(StorageResource.class.getName());
@@ -106,7 +106,7 @@ public final class StorageResource {
                 Route.of(
                                 StorageEndpoints.BACKUP,
                                 (call, body) -> backup(call, body.folder(), checkPlace))
-                        .needs(Privilege.ADMINISTER, BACK_UP_NODE));
+                        .needs(Privilege.ADMINISTER, BACK_UP_SERVER));
     }
 
     /** Sets where the sizes of a graph are whose rows are not in the store. */
@@ -247,7 +247,7 @@ public final class StorageResource {
     /** Backs up the store at one timestamp into an empty or new directory, while the node runs. */
     private Backup backup(Call call, String folder, Consumer<Path> checkPlace) {
         Principal principal = call.principal();
-        authorizer.checkOperator(principal, Privilege.ADMINISTER, BACK_UP_NODE);
+        authorizer.checkOperator(principal, Privilege.ADMINISTER, BACK_UP_SERVER);
         String act = "backup " + folder;
         Optional<String> earlier = once.previousResult(principal, call.key(), act);
         if (earlier.isPresent()) {

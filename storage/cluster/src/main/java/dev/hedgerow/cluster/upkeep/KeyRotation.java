@@ -5,7 +5,7 @@ import dev.hedgerow.kernel.Deadline;
 import dev.hedgerow.kernel.Failure;
 import dev.hedgerow.kernel.HedgerowException;
 import dev.hedgerow.kernel.InstanceId;
-import dev.hedgerow.raft.NodeCertificate;
+import dev.hedgerow.raft.MemberCertificate;
 import dev.hedgerow.raft.RatisGroups;
 import dev.hedgerow.store.KeyRange;
 import dev.hedgerow.store.Reader;
@@ -46,7 +46,7 @@ public final class KeyRotation {
         Instant issued();
 
         /** Durably replaces the key by a new one of the next generation. */
-        NodeCertificate renew();
+        MemberCertificate renew();
     }
 
     KeyRotation(Store store, RatisGroups groups, Holder holder, Clock clock) {

@@ -8,7 +8,7 @@ import dev.hedgerow.kernel.Environment;
 import dev.hedgerow.kernel.InstanceId;
 import dev.hedgerow.kernel.Task;
 import dev.hedgerow.raft.CertificateAuthority;
-import dev.hedgerow.raft.NodeCertificate;
+import dev.hedgerow.raft.MemberCertificate;
 import dev.hedgerow.raft.Ports;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -58,7 +58,7 @@ final class TlsTransportTest {
     private static SSLContext tls(InstanceId node, CertificateAuthority issuer) {
         KeyPair keys = CertificateAuthority.keys();
         var issued = issuer.issue(node, "127.0.0.1", keys.getPublic());
-        return new NodeCertificate(keys.getPrivate(), issued, AUTHORITY.certificate()).tls();
+        return new MemberCertificate(keys.getPrivate(), issued, AUTHORITY.certificate()).tls();
     }
 
     private TlsTransport transport(InstanceId node, CertificateAuthority issuer) {

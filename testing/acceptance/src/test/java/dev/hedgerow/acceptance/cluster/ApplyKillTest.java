@@ -10,8 +10,8 @@ import dev.hedgerow.api.Operation;
 import dev.hedgerow.api.Query;
 import dev.hedgerow.client.HedgerowClient;
 import dev.hedgerow.harness.LongTier;
-import dev.hedgerow.packagednode.PackagedCommand;
-import dev.hedgerow.packagednode.PackagedNode;
+import dev.hedgerow.packagedserver.PackagedCommand;
+import dev.hedgerow.packagedserver.PackagedServer;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -49,7 +49,7 @@ final class ApplyKillTest {
                                     .orElseThrow()));
             east.start();
             createGraphs(client);
-            var command = new PackagedCommand(PackagedNode.distribution(), folder);
+            var command = new PackagedCommand(PackagedServer.distribution(), folder);
             String started =
                     command.run(control, "apply", "cust/*", "db", "--no-wait").out().strip();
             String id = started.substring(started.indexOf("op_"));
@@ -141,7 +141,7 @@ final class ApplyKillTest {
         return client.graph(graph).query(Query.of(cypher)).rows().toString();
     }
 
-    private PackagedNode node(String name) throws IOException {
-        return new PackagedNode(folder.resolve(name), Programs.freePort());
+    private PackagedServer node(String name) throws IOException {
+        return new PackagedServer(folder.resolve(name), Programs.freePort());
     }
 }

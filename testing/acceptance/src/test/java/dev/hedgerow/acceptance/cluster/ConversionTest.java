@@ -14,8 +14,8 @@ import dev.hedgerow.harness.Seeds;
 import dev.hedgerow.kernel.Deadline;
 import dev.hedgerow.kernel.Environment;
 import dev.hedgerow.kernel.Task;
-import dev.hedgerow.packagednode.PackagedCluster;
-import dev.hedgerow.packagednode.PackagedNode;
+import dev.hedgerow.packagedserver.PackagedCluster;
+import dev.hedgerow.packagedserver.PackagedServer;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -108,8 +108,8 @@ class ConversionTest {
     @Test
     void conversionContinuesAfterKillsOfItsNode() throws IOException {
         try (var node =
-                new PackagedNode(
-                        PackagedNode.distribution(), folder.resolve("data"), ENVIRONMENT)) {
+                new PackagedServer(
+                        PackagedServer.distribution(), folder.resolve("data"), ENVIRONMENT)) {
             node.start();
             survives(
                     () -> node.client(PATIENCE),
@@ -122,7 +122,8 @@ class ConversionTest {
 
     @Test
     void conversionContinuesAfterKillsOfThreeNodes() throws IOException {
-        try (var cluster = new PackagedCluster(PackagedNode.distribution(), folder, ENVIRONMENT)) {
+        try (var cluster =
+                new PackagedCluster(PackagedServer.distribution(), folder, ENVIRONMENT)) {
             cluster.start();
             // the worker can be on any node, so each one is killed once
             survives(
@@ -169,8 +170,8 @@ class ConversionTest {
     void writersGetNoErrorWhileAMillionRowsChange() throws IOException {
         int rows = 1_000_000;
         try (var node =
-                new PackagedNode(
-                        PackagedNode.distribution(), folder.resolve("data"), ENVIRONMENT)) {
+                new PackagedServer(
+                        PackagedServer.distribution(), folder.resolve("data"), ENVIRONMENT)) {
             node.start();
             HedgerowClient client = node.client(PATIENCE);
             load(client, rows);

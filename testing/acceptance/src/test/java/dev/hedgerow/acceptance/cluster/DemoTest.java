@@ -3,8 +3,8 @@ package dev.hedgerow.acceptance.cluster;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.hedgerow.harness.LongTier;
-import dev.hedgerow.packagednode.PackagedCommand;
-import dev.hedgerow.packagednode.PackagedNode;
+import dev.hedgerow.packagedserver.PackagedCommand;
+import dev.hedgerow.packagedserver.PackagedServer;
 import java.nio.file.Path;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
@@ -15,7 +15,7 @@ class DemoTest {
     @Test
     void demoOnThreeNodesKillsTheLeaderAndPrintsTheGap(@TempDir Path folder) {
         PackagedCommand.Result demo =
-                new PackagedCommand(PackagedNode.distribution(), folder)
+                new PackagedCommand(PackagedServer.distribution(), folder)
                         .run(
                                 Map.of(),
                                 "demo",
@@ -34,7 +34,7 @@ class DemoTest {
     @Test
     void demoOfAFleetMovesAGraphAndReplacesAnInstance(@TempDir Path folder) {
         PackagedCommand.Result demo =
-                new PackagedCommand(PackagedNode.distribution(), folder)
+                new PackagedCommand(PackagedServer.distribution(), folder)
                         .run(
                                 Map.of(),
                                 "demo",

@@ -11,8 +11,8 @@ import dev.hedgerow.harness.FileSearch;
 import dev.hedgerow.harness.LongTier;
 import dev.hedgerow.kernel.Environment;
 import dev.hedgerow.kernel.Task;
-import dev.hedgerow.packagednode.PackagedCluster;
-import dev.hedgerow.packagednode.PackagedNode;
+import dev.hedgerow.packagedserver.PackagedCluster;
+import dev.hedgerow.packagedserver.PackagedServer;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -47,8 +47,11 @@ class ErasureTest {
     @Test
     void G12_erasuresContinueAfterKillsOfTheirNode() {
         try (var node =
-                new PackagedNode(
-                        PackagedNode.distribution(), folder.resolve("data"), ENVIRONMENT, FLAGS)) {
+                new PackagedServer(
+                        PackagedServer.distribution(),
+                        folder.resolve("data"),
+                        ENVIRONMENT,
+                        FLAGS)) {
             node.start();
             node.keepPort();
             survives(List.of(node), () -> node.client(PATIENCE));
@@ -58,13 +61,13 @@ class ErasureTest {
     @Test
     void G12_erasuresContinueAfterKillsOfThreeNodes() {
         try (var cluster =
-                new PackagedCluster(PackagedNode.distribution(), folder, ENVIRONMENT, FLAGS)) {
+                new PackagedCluster(PackagedServer.distribution(), folder, ENVIRONMENT, FLAGS)) {
             cluster.start();
             survives(cluster.nodes(), () -> cluster.client(0, PATIENCE));
         }
     }
 
-    private void survives(List<PackagedNode> nodes, Supplier<HedgerowClient> clients) {
+    private void survives(List<PackagedServer> nodes, Supplier<HedgerowClient> clients) {
         var _ = clients.get().graphs().create("g", SCHEMA);
         String first = fill(clients.get());
 
@@ -124,7 +127,7 @@ class ErasureTest {
 
     /** Kills all nodes once in each step that it sees running, after a write. Returns how often. */
     private static int killInSteps(
-            List<PackagedNode> nodes, Supplier<HedgerowClient> clients, String id) {
+            List<PackagedServer> nodes, Supplier<HedgerowClient> clients, String id) {
         var interrupted = new TreeSet<String>();
         HedgerowClient client = clients.get();
         Operation now = client.operations().show(id);
@@ -146,7 +149,7 @@ class ErasureTest {
                                                                 interrupted.size()))),
                                         Optional.empty());
                 System.out.println(now.kind() + " was killed in " + interrupted);
-                nodes.forEach(PackagedNode::kill);
+                nodes.forEach(PackagedServer::kill);
                 // a member starts only with a majority
                 nodes.stream()
                         .map(each -> Task.start(ENVIRONMENT.threads(), "start", each::start))
@@ -159,7 +162,7 @@ class ErasureTest {
         return interrupted.size();
     }
 
-    private static void assertGone(List<PackagedNode> nodes, String marker) {
+    private static void assertGone(List<PackagedServer> nodes, String marker) {
         nodes.forEach(node -> assertThat(FileSearch.filesWith(node.data(), marker)).isEmpty());
     }
 }

@@ -8,8 +8,8 @@ import dev.hedgerow.api.Query;
 import dev.hedgerow.client.HedgerowClient;
 import dev.hedgerow.harness.LongTier;
 import dev.hedgerow.kernel.Environment;
-import dev.hedgerow.packagednode.PackagedCommand;
-import dev.hedgerow.packagednode.PackagedNode;
+import dev.hedgerow.packagedserver.PackagedCommand;
+import dev.hedgerow.packagedserver.PackagedServer;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -57,13 +57,13 @@ final class FencedCellTest {
         }
     }
 
-    private PackagedNode node(String name) {
-        return new PackagedNode(
-                PackagedNode.distribution(), folder.resolve(name), Environment.system());
+    private PackagedServer node(String name) {
+        return new PackagedServer(
+                PackagedServer.distribution(), folder.resolve(name), Environment.system());
     }
 
-    private void run(PackagedNode node, String... words) {
-        var result = new PackagedCommand(PackagedNode.distribution(), folder).run(node, words);
+    private void run(PackagedServer node, String... words) {
+        var result = new PackagedCommand(PackagedServer.distribution(), folder).run(node, words);
         assertThat(result.code()).as("%s", result).isZero();
     }
 }

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.hedgerow.harness.LongTier;
 import dev.hedgerow.harness.Repository;
 import dev.hedgerow.kernel.DurableFiles;
-import dev.hedgerow.packagednode.PackagedNode;
+import dev.hedgerow.packagedserver.PackagedServer;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -129,7 +129,7 @@ final class HelmChartTest {
             variables.put(each.get("name").asString(), value.replace("0.0.0.0", address(pod)));
         }
         variables.put(
-                "PATH", PackagedNode.distribution().resolve("bin") + ":" + System.getenv("PATH"));
+                "PATH", PackagedServer.distribution().resolve("bin") + ":" + System.getenv("PATH"));
         variables.put(
                 "HEDGEROW_JAVA_OPTS",
                 "-XX:TieredStopAtLevel=1 -Djdk.net.hosts.file=" + folder.resolve("hosts"));

@@ -6,7 +6,7 @@ import dev.hedgerow.harness.LongTier;
 import dev.hedgerow.harness.Repository;
 import dev.hedgerow.harness.SystemTier;
 import dev.hedgerow.kernel.Environment;
-import dev.hedgerow.packagednode.PackagedNode;
+import dev.hedgerow.packagedserver.PackagedServer;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -25,10 +25,12 @@ import tools.jackson.databind.json.JsonMapper;
 final class ImageTest {
     @TempDir private Path folder;
 
-    private PackagedNode node() {
+    private PackagedServer node() {
         var node =
-                new PackagedNode(
-                        PackagedNode.distribution(), folder.resolve("data"), Environment.system());
+                new PackagedServer(
+                        PackagedServer.distribution(),
+                        folder.resolve("data"),
+                        Environment.system());
         node.set("HEDGEROW_BIND", "0.0.0.0");
         return node;
     }
@@ -47,7 +49,7 @@ final class ImageTest {
 
     @Test
     void healthCheckPassesOnlyWhileANodeWithTlsRuns() throws Exception {
-        try (PackagedNode node = node()) {
+        try (PackagedServer node = node()) {
             node.set("HEDGEROW_TLS", "true");
             assertThat(isHealthy()).isFalse();
             node.foundCluster(List.of("--cluster-address", "127.0.0.1:" + Programs.freePort()));
@@ -65,7 +67,7 @@ final class ImageTest {
     void nodeWithTheSettingsOfTheComposeFileIsHealthy() throws Exception {
         Programs.assumeInstalled("docker-compose");
         try (var programs = new Programs(folder);
-                PackagedNode node = node()) {
+                PackagedServer node = node()) {
             String config =
                     programs.run(
                             "docker-compose --file '%s' config --format json"

@@ -7,9 +7,9 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import dev.hedgerow.api.Cluster;
 import dev.hedgerow.api.ClusterEndpoints;
-import dev.hedgerow.api.NodeEndpoints;
-import dev.hedgerow.api.NodeStatus;
 import dev.hedgerow.api.Row;
+import dev.hedgerow.api.ServerEndpoints;
+import dev.hedgerow.api.ServerStatus;
 import dev.hedgerow.client.ClientException;
 import dev.hedgerow.client.GraphClient;
 import dev.hedgerow.client.HedgerowClient;
@@ -18,10 +18,10 @@ import dev.hedgerow.harness.SystemTier;
 import dev.hedgerow.kernel.Environment;
 import dev.hedgerow.kernel.Failure;
 import dev.hedgerow.kernel.Task;
-import dev.hedgerow.packagednode.MemoryFileSystem;
-import dev.hedgerow.packagednode.NetworkNamespaces;
-import dev.hedgerow.packagednode.PackagedCluster;
-import dev.hedgerow.packagednode.PackagedNode;
+import dev.hedgerow.packagedserver.MemoryFileSystem;
+import dev.hedgerow.packagedserver.NetworkNamespaces;
+import dev.hedgerow.packagedserver.PackagedCluster;
+import dev.hedgerow.packagedserver.PackagedServer;
 import dev.hedgerow.torture.TableClients;
 import dev.hedgerow.torture.workload.TableItems;
 import java.nio.file.Path;
@@ -80,7 +80,7 @@ final class PartitionTest {
         smallDisk = MemoryFileSystem.mount(PackagedCluster.data(folder, SMALL));
         cluster =
                 new PackagedCluster(
-                        PackagedNode.distribution(),
+                        PackagedServer.distribution(),
                         folder,
                         ENVIRONMENT,
                         Optional.of(network),
@@ -195,7 +195,7 @@ final class PartitionTest {
         assertThat(Duration.ofNanos(ENVIRONMENT.clock().nanos() - begin)).isLessThan(REFUSAL_MAX);
         for (int node = 0; node < PackagedCluster.size(); node++) {
             var client = only(node);
-            assertThatThrownBy(() -> client.call(NodeEndpoints.READINESS))
+            assertThatThrownBy(() -> client.call(ServerEndpoints.READINESS))
                     .hasMessageContaining("not ready: cluster");
         }
         network.heal();
@@ -203,9 +203,9 @@ final class PartitionTest {
             assertThat(read(any(node).graph("majorities"))).isEqualTo("1");
         }
         write(any(2).graph("majorities"), 3);
-        for (PackagedNode node : cluster.nodes()) {
-            assertThat(node.client(PATIENCE).call(NodeEndpoints.READINESS).checks())
-                    .extracting(NodeStatus.Check::name)
+        for (PackagedServer node : cluster.nodes()) {
+            assertThat(node.client(PATIENCE).call(ServerEndpoints.READINESS).checks())
+                    .extracting(ServerStatus.Check::name)
                     .contains("cluster");
         }
     }
@@ -223,7 +223,7 @@ final class PartitionTest {
         write(any(1).graph("disks"), 2);
         assertThat(cluster.leader(1)).isNotEqualTo(SMALL);
         assertThat(read(any(1).graph("disks"))).isEqualTo("2");
-        PackagedNode full = cluster.nodes().get(SMALL);
+        PackagedServer full = cluster.nodes().get(SMALL);
         assertThat(full.ended()).as(full::logTail).hasValue(Failure.DISK_FULL.kind().exitCode());
         assertThat(full.logTail()).contains("There is no space left");
         full.begin();

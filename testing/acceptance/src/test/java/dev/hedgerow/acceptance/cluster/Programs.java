@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.hedgerow.kernel.Clock;
 import dev.hedgerow.kernel.Deadline;
 import dev.hedgerow.kernel.Environment;
-import dev.hedgerow.packagednode.PackagedNode;
+import dev.hedgerow.packagedserver.PackagedServer;
 import dev.hedgerow.testsupport.Mutant;
 import java.io.IOException;
 import java.net.ServerSocket;
@@ -92,7 +92,7 @@ final class Programs implements AutoCloseable {
     static List<String> changedRelease(Path folder, Mutant change) throws Exception {
         Path next = folder.resolve("next");
         try (var programs = new Programs(folder)) {
-            programs.run("cp -R '%s' next".formatted(PackagedNode.distribution()));
+            programs.run("cp -R '%s' next".formatted(PackagedServer.distribution()));
             try (Stream<Path> files = Files.list(next.resolve("lib"))) {
                 String jars =
                         files.map(Path::toString)

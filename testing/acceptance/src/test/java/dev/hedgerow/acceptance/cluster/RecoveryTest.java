@@ -4,16 +4,16 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.hedgerow.api.ClusterEndpoints;
 import dev.hedgerow.api.ClusterEndpoints.OfMember;
-import dev.hedgerow.api.NodeStatus;
 import dev.hedgerow.api.Query;
 import dev.hedgerow.api.Row;
+import dev.hedgerow.api.ServerStatus;
 import dev.hedgerow.api.StorageEndpoints;
 import dev.hedgerow.client.HedgerowClient;
 import dev.hedgerow.harness.LongTier;
 import dev.hedgerow.kernel.Environment;
-import dev.hedgerow.packagednode.PackagedCluster;
-import dev.hedgerow.packagednode.PackagedCommand;
-import dev.hedgerow.packagednode.PackagedNode;
+import dev.hedgerow.packagedserver.PackagedCluster;
+import dev.hedgerow.packagedserver.PackagedCommand;
+import dev.hedgerow.packagedserver.PackagedServer;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -35,7 +35,7 @@ class RecoveryTest {
     @TempDir Path folder;
 
     private PackagedCommand command() {
-        return new PackagedCommand(PackagedNode.distribution(), folder);
+        return new PackagedCommand(PackagedServer.distribution(), folder);
     }
 
     private static void write(HedgerowClient client, String town) {
@@ -69,7 +69,7 @@ class RecoveryTest {
                                         data.toString())
                                 .code())
                 .isZero();
-        try (var node = new PackagedNode(PackagedNode.distribution(), data, ENVIRONMENT)) {
+        try (var node = new PackagedServer(PackagedServer.distribution(), data, ENVIRONMENT)) {
             node.start();
             assertThat(towns(node.client(PATIENCE))).containsExactly("A", "B");
         }
@@ -79,9 +79,10 @@ class RecoveryTest {
     void lastMemberBecomesANewClusterWithItsAcknowledgedWrites() {
         Path rescued = folder.resolve("rescued");
         Path backup = folder.resolve("backup");
-        try (var cluster = new PackagedCluster(PackagedNode.distribution(), folder, ENVIRONMENT)) {
+        try (var cluster =
+                new PackagedCluster(PackagedServer.distribution(), folder, ENVIRONMENT)) {
             cluster.start();
-            PackagedNode survivor = cluster.nodes().getLast();
+            PackagedServer survivor = cluster.nodes().getLast();
             HedgerowClient client = cluster.client(2, PATIENCE);
             assertThat(command().run(survivor, "cluster", "retention", "30").out())
                     .contains("30 days");
@@ -103,7 +104,7 @@ class RecoveryTest {
             var _ =
                     client.call(
                             StorageEndpoints.BACKUP,
-                            new NodeStatus.Backup.CreateBackup(backup.toString()));
+                            new ServerStatus.Backup.CreateBackup(backup.toString()));
             write(client, "C");
             cluster.nodes().get(1).kill();
 
@@ -131,7 +132,7 @@ class RecoveryTest {
                                         "127.0.0.1:0")
                                 .code())
                 .isZero();
-        try (var first = new PackagedNode(PackagedNode.distribution(), rescued, ENVIRONMENT)) {
+        try (var first = new PackagedServer(PackagedServer.distribution(), rescued, ENVIRONMENT)) {
             first.start();
             HedgerowClient client = first.client(PATIENCE);
             assertThat(towns(client)).containsExactly("A", "B", "C");

@@ -15,8 +15,8 @@ import dev.hedgerow.harness.SystemTier;
 import dev.hedgerow.kernel.DurableFiles;
 import dev.hedgerow.kernel.Environment;
 import dev.hedgerow.kernel.FolderLock;
-import dev.hedgerow.packagednode.PackagedCommand;
-import dev.hedgerow.packagednode.PackagedNode;
+import dev.hedgerow.packagedserver.PackagedCommand;
+import dev.hedgerow.packagedserver.PackagedServer;
 import dev.hedgerow.testsupport.Mutant;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -39,13 +39,13 @@ import org.junit.jupiter.api.io.TempDir;
 @Timeout(600)
 final class ReplacementTest {
     private static final Duration RETRIES = Duration.ofMinutes(1);
-    private final List<PackagedNode> nodes = new ArrayList<>();
+    private final List<PackagedServer> nodes = new ArrayList<>();
     private final BlockingQueue<String> alerts = new LinkedBlockingQueue<>();
     @TempDir Path folder;
     @TempDir Path archives;
     private HttpServer receiver;
-    private PackagedNode control;
-    private PackagedNode old;
+    private PackagedServer control;
+    private PackagedServer old;
     private HedgerowClient client;
     private String oldId;
 
@@ -91,14 +91,14 @@ final class ReplacementTest {
 
     @AfterEach
     void stop() {
-        nodes.forEach(PackagedNode::kill);
+        nodes.forEach(PackagedServer::kill);
         receiver.stop(0);
     }
 
-    private PackagedNode node(String name, String... flags) {
+    private PackagedServer node(String name, String... flags) {
         nodes.add(
-                new PackagedNode(
-                        PackagedNode.distribution(),
+                new PackagedServer(
+                        PackagedServer.distribution(),
                         folder.resolve(name),
                         Environment.system(),
                         List.of(flags)));
@@ -113,7 +113,7 @@ final class ReplacementTest {
     }
 
     /** Starts an instance, and returns its id when it has this state. */
-    private String begin(PackagedNode node, String state) throws Exception {
+    private String begin(PackagedServer node, String state) throws Exception {
         var _ = node.begin();
         Programs.await(() -> !node.isRunning() || node.logTail().contains("waits for a volume"));
         assertThat(node.isRunning()).as("%s", node.logTail()).isTrue();
@@ -125,7 +125,7 @@ final class ReplacementTest {
     }
 
     private String run(String... words) {
-        var result = new PackagedCommand(PackagedNode.distribution(), folder).run(control, words);
+        var result = new PackagedCommand(PackagedServer.distribution(), folder).run(control, words);
         assertThat(result.code()).as("%s", result).isZero();
         return result.out();
     }
@@ -159,7 +159,7 @@ final class ReplacementTest {
     @SystemTier
     void F5_F6_F7_pausedInstanceIsStoppedBeforeASlowSpareGetsItsVolume() throws Exception {
         assertThatThrownBy(() -> replace(oldId)).hasMessageContaining("no free spare");
-        PackagedNode spare = node("spare", "--on-volume");
+        PackagedServer spare = node("spare", "--on-volume");
         String spareId = begin(spare, "spare");
         old.pause();
         spare.pause();
@@ -279,7 +279,7 @@ final class ReplacementTest {
         old.kill();
         Path store = Path.of(volume().handle(), "store");
         DurableFiles.delete(store);
-        PackagedNode refusing = node("refusing", "--on-volume");
+        PackagedServer refusing = node("refusing", "--on-volume");
         String refusingId = begin(refusing, "spare");
         assertThat(ended(replace(oldId)).failure().orElseThrow().detail())
                 .contains(refusingId + " has stopped");
@@ -321,7 +321,7 @@ final class ReplacementTest {
         old.start();
         run("graph", "create", "awake", "--cell", "east");
         run("graph", "hibernate", "shop");
-        PackagedNode wrong = node("wrong", "--on-volume");
+        PackagedServer wrong = node("wrong", "--on-volume");
         wrong.addFlags(
                 List.of(
                         "--archive-location",

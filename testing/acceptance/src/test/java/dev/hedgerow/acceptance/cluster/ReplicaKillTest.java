@@ -7,8 +7,8 @@ import dev.hedgerow.api.Source;
 import dev.hedgerow.client.HedgerowClient;
 import dev.hedgerow.harness.LongTier;
 import dev.hedgerow.kernel.Environment;
-import dev.hedgerow.packagednode.PackagedCluster;
-import dev.hedgerow.packagednode.PackagedNode;
+import dev.hedgerow.packagedserver.PackagedCluster;
+import dev.hedgerow.packagedserver.PackagedServer;
 import java.net.URI;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -34,12 +34,12 @@ final class ReplicaKillTest {
     void eachCommitArrivesOnce() throws Exception {
         try (var cluster =
                         new PackagedCluster(
-                                PackagedNode.distribution(), folder, Environment.system());
-                var replica = new PackagedNode(folder.resolve("replica"), Programs.freePort())) {
+                                PackagedServer.distribution(), folder, Environment.system());
+                var replica = new PackagedServer(folder.resolve("replica"), Programs.freePort())) {
             cluster.start();
             int leader = cluster.leader(0);
             int other = (leader + 1) % PackagedCluster.size();
-            PackagedNode member = cluster.nodes().get(other);
+            PackagedServer member = cluster.nodes().get(other);
             HedgerowClient origin = cluster.client(other, Duration.ofMinutes(2));
             replica.addFlags(List.of("--source-hosts", URI.create(member.url()).getAuthority()));
             HedgerowClient local = replica.startReady(Duration.ofMinutes(1));

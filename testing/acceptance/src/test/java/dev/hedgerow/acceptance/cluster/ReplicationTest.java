@@ -16,10 +16,10 @@ import dev.hedgerow.harness.LongTier;
 import dev.hedgerow.harness.Repository;
 import dev.hedgerow.kernel.Environment;
 import dev.hedgerow.kernel.Failure;
-import dev.hedgerow.packagednode.PackagedCluster;
-import dev.hedgerow.packagednode.PackagedCommand;
-import dev.hedgerow.packagednode.PackagedNode;
-import dev.hedgerow.packagednode.PageExamples;
+import dev.hedgerow.packagedserver.PackagedCluster;
+import dev.hedgerow.packagedserver.PackagedCommand;
+import dev.hedgerow.packagedserver.PackagedServer;
+import dev.hedgerow.packagedserver.PageExamples;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -48,7 +48,7 @@ class ReplicationTest {
     void formCluster() {
         cluster =
                 new PackagedCluster(
-                        PackagedNode.distribution(), folder, ENVIRONMENT, List.of("--tls"));
+                        PackagedServer.distribution(), folder, ENVIRONMENT, List.of("--tls"));
         cluster.start();
     }
 
@@ -61,7 +61,7 @@ class ReplicationTest {
         return cluster.client(first, PATIENCE);
     }
 
-    private PackagedNode node(int number) {
+    private PackagedServer node(int number) {
         return cluster.nodes().get(number);
     }
 
@@ -100,11 +100,11 @@ class ReplicationTest {
                                                         "AttributeType",
                                                         "S"))));
         PackagedCommand.Result moved =
-                new PackagedCommand(PackagedNode.distribution(), folder)
+                new PackagedCommand(PackagedServer.distribution(), folder)
                         .run(node(1), "cluster", "move", "--table", "orders", "--group", "1");
         assertThat(moved.out()).as(moved.err()).containsPattern("1 +table orders");
         PackagedCommand.Result verified =
-                new PackagedCommand(PackagedNode.distribution(), folder)
+                new PackagedCommand(PackagedServer.distribution(), folder)
                         .run(node(1), "cluster", "verify");
         assertThat(verified.out()).contains("All members have the same data");
         assertCommandsListAndTransfer();
@@ -123,11 +123,11 @@ class ReplicationTest {
         assertThat(count(node(last).client(PATIENCE).graph("towns0"))).isEqualTo(21);
 
         PackagedCommand.Result refused =
-                new PackagedCommand(PackagedNode.distribution(), folder)
+                new PackagedCommand(PackagedServer.distribution(), folder)
                         .run(node(other), "cluster", "remove", cluster.id(last));
         assertThat(refused.err()).contains("the cluster could not write");
         assertThat(
-                        new PackagedCommand(PackagedNode.distribution(), folder)
+                        new PackagedCommand(PackagedServer.distribution(), folder)
                                 .run(node(other), "cluster", "remove", removed)
                                 .code())
                 .isZero();
@@ -147,7 +147,7 @@ class ReplicationTest {
     }
 
     private void assertCommandsListAndTransfer() {
-        var command = new PackagedCommand(PackagedNode.distribution(), folder);
+        var command = new PackagedCommand(PackagedServer.distribution(), folder);
         assertThat(command.run(node(2), "cluster", "nodes").out())
                 .contains(cluster.id(0), cluster.id(1), cluster.id(2));
         PackagedCommand.Result transferred =

@@ -10,9 +10,9 @@ import dev.hedgerow.client.HedgerowClient;
 import dev.hedgerow.harness.LongTier;
 import dev.hedgerow.kernel.Environment;
 import dev.hedgerow.kernel.Task;
-import dev.hedgerow.packagednode.PackagedCluster;
-import dev.hedgerow.packagednode.PackagedCommand;
-import dev.hedgerow.packagednode.PackagedNode;
+import dev.hedgerow.packagedserver.PackagedCluster;
+import dev.hedgerow.packagedserver.PackagedCommand;
+import dev.hedgerow.packagedserver.PackagedServer;
 import dev.hedgerow.testsupport.Mutant;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -29,7 +29,7 @@ final class RollingUpgradeTest {
     private static final Duration RETRIES = Duration.ofMinutes(1);
     @TempDir Path folder;
 
-    private static void restart(PackagedNode node, List<String> release) {
+    private static void restart(PackagedServer node, List<String> release) {
         node.keepPort();
         node.close();
         node.startWith(release);
@@ -42,10 +42,11 @@ final class RollingUpgradeTest {
                 Programs.changedRelease(
                         folder, new Mutant("cluster.upkeep.Formats", "NEWEST = 1", "NEWEST = 2"));
         Environment environment = Environment.system();
-        try (var cluster = new PackagedCluster(PackagedNode.distribution(), folder, environment)) {
+        try (var cluster =
+                new PackagedCluster(PackagedServer.distribution(), folder, environment)) {
             cluster.start();
-            List<PackagedNode> nodes = cluster.nodes();
-            var commands = new PackagedCommand(PackagedNode.distribution(), folder);
+            List<PackagedServer> nodes = cluster.nodes();
+            var commands = new PackagedCommand(PackagedServer.distribution(), folder);
             assertThat(commands.run(nodes.getFirst(), "graph", "create", "g").code()).isZero();
             HedgerowClient client = cluster.client(0, RETRIES);
             Programs.await(() ->

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.hedgerow.harness.LongTier;
 import dev.hedgerow.harness.Seeds;
 import dev.hedgerow.kernel.Environment;
-import dev.hedgerow.packagednode.PackagedNode;
+import dev.hedgerow.packagedserver.PackagedServer;
 import dev.hedgerow.torture.Fault;
 import dev.hedgerow.torture.Torture;
 import java.nio.file.Path;
@@ -30,7 +30,7 @@ class TortureTest {
         long seed = Seeds.next();
         System.out.println("seed " + seed);
         Torture.Result result =
-                new Torture(PackagedNode.distribution(), folder, ENVIRONMENT, System.out::println)
+                new Torture(PackagedServer.distribution(), folder, ENVIRONMENT, System.out::println)
                         .run(TIME, seed);
         System.out.println(result);
         assertThat(result.writes()).isPositive();
@@ -44,7 +44,7 @@ class TortureTest {
         long seed = Seeds.next();
         System.out.println("seed " + seed);
         Torture.Result result =
-                new Torture(PackagedNode.distribution(), folder, ENVIRONMENT, System.out::println)
+                new Torture(PackagedServer.distribution(), folder, ENVIRONMENT, System.out::println)
                         .run(TIME, seed, Set.of(fault));
         assertThat(result.faults()).containsKey(fault);
     }

@@ -12,8 +12,8 @@ import dev.hedgerow.bench.Report;
 import dev.hedgerow.bench.tables.PutLoad;
 import dev.hedgerow.client.Address;
 import dev.hedgerow.kernel.Environment;
-import dev.hedgerow.packagednode.PackagedCluster;
-import dev.hedgerow.packagednode.PackagedNode;
+import dev.hedgerow.packagedserver.PackagedCluster;
+import dev.hedgerow.packagedserver.PackagedServer;
 import java.io.IOException;
 import java.net.URI;
 import java.nio.file.Files;
@@ -62,7 +62,7 @@ public final class ClusterBench implements Benchmark {
         Path alone = Files.createDirectories(folder.resolve("alone"));
         Path together = Files.createDirectories(folder.resolve("together"));
         try (var node =
-                        new PackagedNode(
+                        new PackagedServer(
                                 DistributionFolder.folder(),
                                 alone.resolve("data"),
                                 ENVIRONMENT,
@@ -111,7 +111,7 @@ public final class ClusterBench implements Benchmark {
                 .sum();
     }
 
-    private static long processorNanos(List<PackagedNode> nodes) {
+    private static long processorNanos(List<PackagedServer> nodes) {
         return nodes.stream()
                 .map(node -> ProcessHandle.of(node.pid()).orElseThrow().info())
                 .mapToLong(info -> info.totalCpuDuration().orElseThrow().toNanos())
@@ -123,7 +123,7 @@ public final class ClusterBench implements Benchmark {
         report.doing("an idle cluster");
         long entries = entries(cluster);
         ENVIRONMENT.clock().sleep(SETTLING);
-        List<PackagedNode> nodes = cluster.nodes();
+        List<PackagedServer> nodes = cluster.nodes();
         long[] before = nodes.stream().mapToLong(node -> processorNanos(List.of(node))).toArray();
         ENVIRONMENT.clock().sleep(IDLE);
         DoubleSummaryStatistics shares =
@@ -135,7 +135,7 @@ public final class ClusterBench implements Benchmark {
                         .summaryStatistics();
         entries = entries(cluster) - entries;
         long most = 0;
-        for (PackagedNode node : nodes) {
+        for (PackagedServer node : nodes) {
             most = Math.max(most, Memory.residentMebibytes(node.pid()));
         }
         report.line(
@@ -147,7 +147,7 @@ public final class ClusterBench implements Benchmark {
                 60.0 * entries / SETTLING.plus(IDLE).toSeconds());
     }
 
-    private static PutLoad putLoad(List<PackagedNode> nodes) throws InterruptedException {
+    private static PutLoad putLoad(List<PackagedServer> nodes) throws InterruptedException {
         var requested =
                 new AccessKey.CreateKey(
                         "bench", Optional.empty(), Optional.of(List.of("admin")), Optional.empty());
@@ -157,7 +157,7 @@ public final class ClusterBench implements Benchmark {
         return new PutLoad(urls, key);
     }
 
-    private static void puts(PutLoad load, List<PackagedNode> nodes, Report report)
+    private static void puts(PutLoad load, List<PackagedServer> nodes, Report report)
             throws InterruptedException {
         report.doing("PutItem at all nodes");
         int warming = warmUp(load, nodes, report);
@@ -183,7 +183,7 @@ public final class ClusterBench implements Benchmark {
     }
 
     /** Sends requests until the nodes have compiled what these need. Returns the seconds. */
-    private static int warmUp(PutLoad load, List<PackagedNode> nodes, Report report)
+    private static int warmUp(PutLoad load, List<PackagedServer> nodes, Report report)
             throws InterruptedException {
         int seconds = 0;
         for (int calm = 0; calm < 2 && seconds < WARMING_MAX.toSeconds(); ) {
@@ -197,10 +197,10 @@ public final class ClusterBench implements Benchmark {
         return seconds;
     }
 
-    private void commits(List<PackagedNode> alone, List<PackagedNode> together, Report report)
+    private void commits(List<PackagedServer> alone, List<PackagedServer> together, Report report)
             throws InterruptedException {
         report.doing("commits to a graph");
-        for (List<PackagedNode> nodes : List.of(alone, together)) {
+        for (List<PackagedServer> nodes : List.of(alone, together)) {
             var _ = nodes.getFirst().client(PATIENCE).graphs().create(GRAPH, SCHEMA);
             HttpLoad _ = commits(nodes, CONNECTIONS, WARMING);
         }
@@ -213,7 +213,7 @@ public final class ClusterBench implements Benchmark {
         }
     }
 
-    private HttpLoad commits(List<PackagedNode> nodes, int writers, Duration time)
+    private HttpLoad commits(List<PackagedServer> nodes, int writers, Duration time)
             throws InterruptedException {
         List<Address> addresses =
                 nodes.stream()

@@ -1,6 +1,6 @@
 package dev.hedgerow.bench.cluster;
 
-import dev.hedgerow.packagednode.PackagedNode;
+import dev.hedgerow.packagedserver.PackagedServer;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -15,8 +15,8 @@ import java.util.Map;
  * @param nanos by the folder of each thread
  */
 public record CompilerTime(Map<Path, Long> nanos) {
-    static CompilerTime of(List<PackagedNode> nodes) {
-        return of(nodes.stream().mapToLong(PackagedNode::pid).toArray());
+    static CompilerTime of(List<PackagedServer> nodes) {
+        return of(nodes.stream().mapToLong(PackagedServer::pid).toArray());
     }
 
     public static CompilerTime of(long... processes) {

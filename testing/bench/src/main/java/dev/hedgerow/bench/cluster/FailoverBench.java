@@ -12,8 +12,8 @@ import dev.hedgerow.client.GraphClient;
 import dev.hedgerow.kernel.Clock;
 import dev.hedgerow.kernel.Environment;
 import dev.hedgerow.kernel.Task;
-import dev.hedgerow.packagednode.PackagedCluster;
-import dev.hedgerow.packagednode.PackagedNode;
+import dev.hedgerow.packagedserver.PackagedCluster;
+import dev.hedgerow.packagedserver.PackagedServer;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -144,7 +144,7 @@ public final class FailoverBench implements Benchmark {
     /** The leader must keep its term. */
     private void pause(PackagedCluster cluster, int leader)
             throws IOException, InterruptedException {
-        PackagedNode node = cluster.nodes().get(leader);
+        PackagedServer node = cluster.nodes().get(leader);
         String jcmd = Path.of(System.getProperty("java.home"), "bin", "jcmd").toString();
         if (new ProcessBuilder(jcmd, Long.toString(node.pid()), "GC.run").start().waitFor() != 0) {
             throw new IOException("jcmd could not start a garbage collection");
@@ -157,14 +157,14 @@ public final class FailoverBench implements Benchmark {
     }
 
     private void kill(PackagedCluster cluster, int leader) {
-        PackagedNode node = cluster.nodes().get(leader);
+        PackagedServer node = cluster.nodes().get(leader);
         node.kill();
         clock.sleep(CALM.multipliedBy(2));
         node.start();
     }
 
     private void stop(PackagedCluster cluster, int leader) {
-        PackagedNode node = cluster.nodes().get(leader);
+        PackagedServer node = cluster.nodes().get(leader);
         node.pause();
         clock.sleep(CALM.multipliedBy(2));
         node.resume();

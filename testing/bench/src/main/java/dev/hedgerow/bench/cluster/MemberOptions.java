@@ -2,7 +2,7 @@ package dev.hedgerow.bench.cluster;
 
 import dev.hedgerow.kernel.InstanceId;
 import dev.hedgerow.raft.CertificateAuthority;
-import dev.hedgerow.raft.NodeCertificate;
+import dev.hedgerow.raft.MemberCertificate;
 import dev.hedgerow.raft.RaftGroupOptions;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
@@ -79,7 +79,8 @@ final class MemberOptions {
                 node(number),
                 addresses,
                 true,
-                new NodeCertificate(key, own, certificate(certificates, folder.resolve(AUTHORITY))),
+                new MemberCertificate(
+                        key, own, certificate(certificates, folder.resolve(AUTHORITY))),
                 0);
     }
 

@@ -1,7 +1,7 @@
 package dev.hedgerow.bench.fleet;
 
 import dev.hedgerow.bench.Benchmark;
-import dev.hedgerow.bench.MeasuredNode;
+import dev.hedgerow.bench.MeasuredServer;
 import dev.hedgerow.bench.Report;
 import java.nio.file.Path;
 import java.util.Arrays;
@@ -28,8 +28,9 @@ public record BuildsBench(Optional<Path> before) implements Benchmark {
             report.line("left out: name another distribution with --before=DIRECTORY");
             return;
         }
-        try (var own = MeasuredNode.start(folder.resolve("own"));
-                var other = MeasuredNode.start(before.get(), folder.resolve("before"), Map.of())) {
+        try (var own = MeasuredServer.start(folder.resolve("own"));
+                var other =
+                        MeasuredServer.start(before.get(), folder.resolve("before"), Map.of())) {
             Side now = prepare(own);
             Side baseline = prepare(other);
             report.line("%s", now.against(baseline, Requests.QUERY, 500));
@@ -49,8 +50,8 @@ public record BuildsBench(Optional<Path> before) implements Benchmark {
             for (boolean isOwn : round % 2 == 0 ? List.of(true, false) : List.of(false, true)) {
                 try (var node =
                         isOwn
-                                ? MeasuredNode.start(folder.resolve("own"))
-                                : MeasuredNode.start(
+                                ? MeasuredServer.start(folder.resolve("own"))
+                                : MeasuredServer.start(
                                         baseline, folder.resolve("before"), Map.of())) {
                     (isOwn ? own : other)[place] = node.startMillis();
                 }
@@ -68,7 +69,7 @@ public record BuildsBench(Optional<Path> before) implements Benchmark {
         return values.sorted().toArray()[STARTS / 2];
     }
 
-    private static Side prepare(MeasuredNode node) {
+    private static Side prepare(MeasuredServer node) {
         Requests.prepare(node.address());
         return new Side(node.address(), node::processorNanos);
     }

@@ -3,7 +3,7 @@ package dev.hedgerow.bench.fleet;
 import dev.hedgerow.api.History;
 import dev.hedgerow.api.Query;
 import dev.hedgerow.bench.LatencySamples;
-import dev.hedgerow.bench.MeasuredNode;
+import dev.hedgerow.bench.MeasuredServer;
 import dev.hedgerow.bench.Report;
 import dev.hedgerow.client.HedgerowClient;
 import dev.hedgerow.kernel.Environment;
@@ -33,7 +33,7 @@ record CustomerGraphs(Path data, Report report) {
             "node Project { id: I64 @key } node Ticket { id: I64 @key  title: String } edge PART_OF: Ticket -> Project";
 
     void run() throws IOException {
-        try (MeasuredNode server = start()) {
+        try (MeasuredServer server = start()) {
             HedgerowClient client = client(server);
             var _ = client.graphs().create("template0", SCHEMA);
             var _ = client.graphs().create("template1");
@@ -52,7 +52,7 @@ record CustomerGraphs(Path data, Report report) {
                             client.graph("template" + i % 2)
                                     .fork(new History.Fork("c" + i, Optional.empty()), _ -> {}));
         }
-        try (MeasuredNode server = start()) {
+        try (MeasuredServer server = start()) {
             HedgerowClient client = client(server);
             var random = new SplittableRandom(1);
             measure(server, "first query of each graph", GRAPHS, i -> read(client, i, random));
@@ -89,9 +89,9 @@ record CustomerGraphs(Path data, Report report) {
         }
     }
 
-    private MeasuredNode start() {
+    private MeasuredServer start() {
         var server =
-                MeasuredNode.withOpenFiles(
+                MeasuredServer.withOpenFiles(
                         1_024, data, "--tenant-graphs", "6000", "--token-graphs", "6000");
         report.line(
                 "start: %.0f ms, %.0f ms of CPU",
@@ -99,7 +99,7 @@ record CustomerGraphs(Path data, Report report) {
         return server;
     }
 
-    private static HedgerowClient client(MeasuredNode server) {
+    private static HedgerowClient client(MeasuredServer server) {
         return HedgerowClient.connect(server.address(), Environment.system(), Duration.ZERO);
     }
 
@@ -116,7 +116,7 @@ record CustomerGraphs(Path data, Report report) {
         }
     }
 
-    private void measure(MeasuredNode server, String title, int count, IntConsumer work) {
+    private void measure(MeasuredServer server, String title, int count, IntConsumer work) {
         long before = server.processorNanos();
         var samples = LatencySamples.during(Long.MAX_VALUE, count, i -> work.accept((int) i - 1));
         report.line(

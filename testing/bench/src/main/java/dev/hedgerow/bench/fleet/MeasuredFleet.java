@@ -4,7 +4,7 @@ import dev.hedgerow.api.AccessEndpoints;
 import dev.hedgerow.api.Cell;
 import dev.hedgerow.api.FleetEndpoints;
 import dev.hedgerow.api.Token;
-import dev.hedgerow.bench.MeasuredNode;
+import dev.hedgerow.bench.MeasuredServer;
 import dev.hedgerow.client.Address;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -16,14 +16,14 @@ final class MeasuredFleet implements AutoCloseable {
     static final int TENANT_GRAPHS = 50_000;
 
     private final Path folder;
-    private final List<MeasuredNode> nodes = new ArrayList<>();
+    private final List<MeasuredServer> nodes = new ArrayList<>();
 
     /** Starts the control cell. */
     MeasuredFleet(Path folder) {
         this.folder = folder;
         String quota = Integer.toString(TENANT_GRAPHS);
         nodes.add(
-                MeasuredNode.start(
+                MeasuredServer.start(
                         folder.resolve("control"),
                         "--tenant-graphs",
                         quota,
@@ -41,15 +41,15 @@ final class MeasuredFleet implements AutoCloseable {
                                     new Cell.CreateCell(cell, Optional.empty()))
                             .token()
                             .orElseThrow();
-            nodes.add(MeasuredNode.start(folder.resolve(cell), "--cell-token", token));
+            nodes.add(MeasuredServer.start(folder.resolve(cell), "--cell-token", token));
         }
     }
 
-    MeasuredNode control() {
+    MeasuredServer control() {
         return nodes.getFirst();
     }
 
-    List<MeasuredNode> nodes() {
+    List<MeasuredServer> nodes() {
         return List.copyOf(nodes);
     }
 
@@ -73,11 +73,11 @@ final class MeasuredFleet implements AutoCloseable {
     }
 
     long cpuNanos() {
-        return nodes.stream().mapToLong(MeasuredNode::processorNanos).sum();
+        return nodes.stream().mapToLong(MeasuredServer::processorNanos).sum();
     }
 
     @Override
     public void close() {
-        nodes.reversed().forEach(MeasuredNode::close);
+        nodes.reversed().forEach(MeasuredServer::close);
     }
 }

@@ -1,7 +1,7 @@
 package dev.hedgerow.bench.ladybug;
 
 import dev.hedgerow.bench.Benchmark;
-import dev.hedgerow.bench.MeasuredNode;
+import dev.hedgerow.bench.MeasuredServer;
 import dev.hedgerow.bench.Report;
 import dev.hedgerow.bench.ldbc.SocialNetwork;
 import java.io.IOException;
@@ -60,7 +60,7 @@ public final class LadybugBench implements Benchmark {
         Files.writeString(
                 folder.resolve("network.pg"),
                 SocialNetwork.writeTenth(folder.resolve("network.jsonl"), SEED));
-        try (var node = MeasuredNode.start(folder.resolve("node"))) {
+        try (var node = MeasuredServer.start(folder.resolve("node"))) {
             String peer = ", against LadybugDB " + version.get();
             compare(node, folder, "everyday", "Everyday queries" + peer, report);
             compare(node, folder, "lsqb", "LSQB at about scale factor 0.1" + peer, report);
@@ -81,7 +81,8 @@ public final class LadybugBench implements Benchmark {
         }
     }
 
-    private void compare(MeasuredNode node, Path folder, String suite, String title, Report report)
+    private void compare(
+            MeasuredServer node, Path folder, String suite, String title, Report report)
             throws IOException, InterruptedException {
         report.doing("%s", title);
         report.line("%-28s %12s %12s %8s", "query", "Hedgerow ms", "Ladybug ms", "ratio");
@@ -117,7 +118,7 @@ public final class LadybugBench implements Benchmark {
         }
     }
 
-    private Process start(MeasuredNode node, Path folder, String suite) throws IOException {
+    private Process start(MeasuredServer node, Path folder, String suite) throws IOException {
         var command =
                 new ArrayList<String>(
                         List.of(python, folder.resolve("compare.py").toString(), suite));

@@ -3,7 +3,7 @@ package dev.hedgerow.bench.tables;
 import dev.hedgerow.bench.Benchmark;
 import dev.hedgerow.bench.ConcurrentLoad;
 import dev.hedgerow.bench.DistributionFolder;
-import dev.hedgerow.bench.MeasuredNode;
+import dev.hedgerow.bench.MeasuredServer;
 import dev.hedgerow.bench.Report;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -31,7 +31,7 @@ public final class ScanBench implements Benchmark {
         var environment = Map.of("HEDGEROW_HEAP", HEAP);
         report.doing("starting %s with a heap of %s", DistributionFolder.folder(), HEAP);
         try (var node =
-                MeasuredNode.start(
+                MeasuredServer.start(
                         folder.resolve("data"),
                         environment,
                         "--dynamodb-port",
@@ -85,7 +85,7 @@ public final class ScanBench implements Benchmark {
 
     private static void measure(
             String name,
-            MeasuredNode node,
+            MeasuredServer node,
             Report report,
             long mebibytes,
             long expected,
@@ -110,7 +110,7 @@ public final class ScanBench implements Benchmark {
     }
 
     /** The number of lines that the command line prints. */
-    private static long printed(MeasuredNode node) throws IOException, InterruptedException {
+    private static long printed(MeasuredServer node) throws IOException, InterruptedException {
         var builder =
                 new ProcessBuilder(
                         List.of(

@@ -4,7 +4,7 @@ import dev.hedgerow.api.AccessKey;
 import dev.hedgerow.api.TableEndpoints;
 import dev.hedgerow.bench.Benchmark;
 import dev.hedgerow.bench.DistributionFolder;
-import dev.hedgerow.bench.MeasuredNode;
+import dev.hedgerow.bench.MeasuredServer;
 import dev.hedgerow.bench.Memory;
 import dev.hedgerow.bench.Report;
 import dev.hedgerow.kernel.Environment;
@@ -63,7 +63,7 @@ public final class TablesBench implements Benchmark {
     @Override
     public void run(Path folder, Report report) throws IOException, InterruptedException {
         report.doing("starting %s", DistributionFolder.folder());
-        try (var node = MeasuredNode.start(folder.resolve("data"), "--dynamodb-port", "0")) {
+        try (var node = MeasuredServer.start(folder.resolve("data"), "--dynamodb-port", "0")) {
             var targets = new ArrayList<TableTarget>();
             targets.add(target(node));
             targets.addAll(peers);
@@ -84,7 +84,7 @@ public final class TablesBench implements Benchmark {
     }
 
     /** The node as a target, with an access key that has all permissions. */
-    private static TableTarget target(MeasuredNode node) {
+    private static TableTarget target(MeasuredServer node) {
         var requested =
                 new AccessKey.CreateKey(
                         "bench", Optional.empty(), Optional.of(List.of("admin")), Optional.empty());
@@ -102,7 +102,7 @@ public final class TablesBench implements Benchmark {
         var environment = Map.of("HEDGEROW_HEAP", SMALL_HEAP);
         report.line("with HEDGEROW_HEAP=%s and --store-memory=%s:", SMALL_HEAP, SMALL_STORE);
         try (var node =
-                MeasuredNode.start(
+                MeasuredServer.start(
                         data, environment, "--dynamodb-port", "0", "--store-memory", SMALL_STORE)) {
             TableTarget target = target(node);
             fill(target);
@@ -131,7 +131,7 @@ public final class TablesBench implements Benchmark {
         }
     }
 
-    private static void idle(MeasuredNode node, Report report) {
+    private static void idle(MeasuredServer node, Report report) {
         ENVIRONMENT.clock().sleep(SETTLING);
         long before = node.processorNanos();
         ENVIRONMENT.clock().sleep(IDLE);

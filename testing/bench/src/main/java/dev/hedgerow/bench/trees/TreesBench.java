@@ -45,7 +45,8 @@ public record TreesBench(String python, String only, double scale, double effort
             }
             Optional<List<String>> expected = peer.map(TreeRun.Result::answers);
             for (String kind : List.of("typed", "open")) {
-                var node = new HedgerowNode(folder.resolve(name + "-" + kind), kind.equals("open"));
+                var node =
+                        new HedgerowServer(folder.resolve(name + "-" + kind), kind.equals("open"));
                 TreeRun.Result result = measure(node, workload);
                 if (!expected.orElse(result.answers()).equals(result.answers())) {
                     throw new IllegalStateException(

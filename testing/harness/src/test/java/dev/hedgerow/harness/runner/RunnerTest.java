@@ -159,10 +159,10 @@ final class RunnerTest {
 
     @Test
     void packageOfAModuleIsSelectedWithoutItsOtherClasses() {
-        var selection = Selection.parse(List.of("features/reviews", "node/server:live.reviews"));
-        Path server = Repository.file("node/server");
+        var selection = Selection.parse(List.of("features/reviews", "server/server:live.reviews"));
+        Path server = Repository.file("server/server");
 
-        assertThat(selection.directories()).containsExactly("features/reviews", "node/server");
+        assertThat(selection.directories()).containsExactly("features/reviews", "server/server");
         assertThat(selection.includes(Repository.file("features/reviews"), "a.b.AnyTest")).isTrue();
         assertThat(selection.includes(server, "a.live.reviews.MergeTest")).isTrue();
         assertThat(selection.includes(server, "a.live.bolt.BoltTest")).isFalse();

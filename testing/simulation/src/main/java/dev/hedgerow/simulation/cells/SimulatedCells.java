@@ -6,7 +6,7 @@ import dev.hedgerow.kernel.Failure;
 import dev.hedgerow.kernel.HedgerowException;
 import dev.hedgerow.moves.Moves;
 import dev.hedgerow.simulationruntime.MemoryDisk;
-import dev.hedgerow.simulationruntime.SimulatedNode;
+import dev.hedgerow.simulationruntime.SimulatedServer;
 import dev.hedgerow.simulationruntime.SimulatedWorld;
 import dev.hedgerow.store.Store;
 import dev.hedgerow.store.StoreOptions;
@@ -69,14 +69,14 @@ final class SimulatedCells {
     }
 
     void startAlone(int cell) {
-        SimulatedNode node = world.node("cell-" + cell);
+        SimulatedServer node = world.node("cell-" + cell);
         node.jump(Duration.ofMillis(random.nextInt(3) == 0 ? random.nextInt(-4_000, 4_000) : 0));
         var disk = new MemoryDisk(world.outside().clock());
         disk.latency(upTo(1));
         boot(cell, node, disk);
     }
 
-    private void boot(int cell, SimulatedNode node, MemoryDisk disk) {
+    private void boot(int cell, SimulatedServer node, MemoryDisk disk) {
         Environment environment = node.environment();
         environment
                 .threads()

@@ -95,7 +95,7 @@ public final class ClusterFaults {
     }
 
     /** Starts an election at one of the nodes, as a late message of an earlier leader can. */
-    private <P> void elect(SimulatedCluster<P> cluster, List<ClusterNode<P>> nodes) {
+    private <P> void elect(SimulatedCluster<P> cluster, List<ClusterServer<P>> nodes) {
         if (!nodes.isEmpty()) {
             cluster.run(nodes.get(random.nextInt(nodes.size())), group, SimulatedLog::campaign);
         }
@@ -105,7 +105,7 @@ public final class ClusterFaults {
      * Stops a process. In some cases, answers are on the way to it, and afterwards its log needs
      * time to connect again.
      */
-    private <P> void pause(SimulatedCluster<P> cluster, ClusterNode<P> victim) {
+    private <P> void pause(SimulatedCluster<P> cluster, ClusterServer<P> victim) {
         if (random.nextBoolean()) {
             cluster.slowDown(victim);
             cluster.cutLog(victim, group);
@@ -114,7 +114,7 @@ public final class ClusterFaults {
         victim.machine().pause();
     }
 
-    private <P> void split(SimulatedCluster<P> cluster, List<ClusterNode<P>> nodes) {
+    private <P> void split(SimulatedCluster<P> cluster, List<ClusterServer<P>> nodes) {
         var shuffled = new ArrayList<>(nodes);
         Collections.shuffle(shuffled, random);
         int middle = random.nextInt(1, shuffled.size());
@@ -122,7 +122,7 @@ public final class ClusterFaults {
     }
 
     /** Two sides that only the node without a side reaches. */
-    private <P> void bridge(SimulatedCluster<P> cluster, List<ClusterNode<P>> others) {
+    private <P> void bridge(SimulatedCluster<P> cluster, List<ClusterServer<P>> others) {
         int middle = others.size() / 2;
         cluster.cut(others.subList(0, middle), others.subList(middle, others.size()));
     }
@@ -132,8 +132,8 @@ public final class ClusterFaults {
      *
      * @return the new voters
      */
-    private <P> List<ClusterNode<P>> changeVoters(
-            SimulatedCluster<P> cluster, ClusterNode<P> leader) {
+    private <P> List<ClusterServer<P>> changeVoters(
+            SimulatedCluster<P> cluster, ClusterServer<P> leader) {
         var before = leader.voters(group);
         var next = new ArrayList<>(cluster.nodes());
         next.removeIf(node -> before.contains(node.id()) && random.nextInt(4) > 0);
@@ -141,7 +141,7 @@ public final class ClusterFaults {
             next.add(leader);
         }
         Set<InstanceId> voters =
-                next.stream().map(ClusterNode::id).collect(Collectors.toUnmodifiableSet());
+                next.stream().map(ClusterServer::id).collect(Collectors.toUnmodifiableSet());
         cluster.run(leader, group, log -> log.changeVoters(voters));
         if (random.nextBoolean()) {
             var replaced = new ArrayList<>(cluster.nodes());
@@ -151,7 +151,7 @@ public final class ClusterFaults {
         return next;
     }
 
-    private void setClocks(ClusterNode<?> node) {
+    private void setClocks(ClusterServer<?> node) {
         node.machine().rate(random.nextDouble(1 - DRIFT, 1 + DRIFT));
         node.machine().jump(Duration.ofSeconds(random.nextInt(-20, 20)));
     }

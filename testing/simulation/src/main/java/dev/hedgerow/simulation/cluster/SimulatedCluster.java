@@ -33,14 +33,15 @@ public final class SimulatedCluster<P> {
     private final List<SimulatedNetwork<?>> networks = new ArrayList<>();
     private final SimulatedNetwork<SimulatedTransport.Message> requestNetwork;
     private final Set<InstanceId> firstVoters;
-    private final Function<NodeProcess, P> boot;
+    private final Function<ServerProcess, P> boot;
     private final Ids ids;
-    private final List<ClusterNode<P>> nodes = new ArrayList<>();
+    private final List<ClusterServer<P>> nodes = new ArrayList<>();
 
     /**
      * @param boot starts the program in a thread of the node, and with it the log
      */
-    public SimulatedCluster(SimulatedWorld world, Options options, Function<NodeProcess, P> boot) {
+    public SimulatedCluster(
+            SimulatedWorld world, Options options, Function<ServerProcess, P> boot) {
         this.world = world;
         this.boot = boot;
 
@@ -51,7 +52,8 @@ public final class SimulatedCluster<P> {
             members.add(ids.instance());
         }
         firstVoters = Set.copyOf(members.subList(0, options.voters()));
-        members.forEach(id -> nodes.add(new ClusterNode<>(id, world.node("node-" + nodes.size()))));
+        members.forEach(
+                id -> nodes.add(new ClusterServer<>(id, world.node("node-" + nodes.size()))));
         networks.add(requestNetwork);
         for (int group = 0; group < RaftGroups.GROUPS_MAX; group++) {
             groups.add(new SimulatedGroup(world, members, options.syncLies()));
@@ -60,7 +62,7 @@ public final class SimulatedCluster<P> {
     }
 
     /** All machines, running or not. */
-    public List<ClusterNode<P>> nodes() {
+    public List<ClusterServer<P>> nodes() {
         return List.copyOf(nodes);
     }
 
@@ -70,7 +72,7 @@ public final class SimulatedCluster<P> {
     }
 
     /** The node that leads a group in the newest term; empty if none does. */
-    public Optional<ClusterNode<P>> leader(int group) {
+    public Optional<ClusterServer<P>> leader(int group) {
         return nodes.stream()
                 .filter(node -> node.leads(group) > 0)
                 .max(Comparator.comparingLong(node -> node.leads(group)));
@@ -86,23 +88,23 @@ public final class SimulatedCluster<P> {
         nodes.stream().filter(node -> node.process().isEmpty()).forEach(this::start);
     }
 
-    private void start(ClusterNode<P> node) {
+    private void start(ClusterServer<P> node) {
         var environment = node.machine().environment();
         var transport = new SimulatedTransport(node.id(), environment, requestNetwork);
-        var process = new NodeProcess(node.id(), environment, transport, groups, firstVoters);
+        var process = new ServerProcess(node.id(), environment, transport, groups, firstVoters);
         node.begin(process);
         environment.threads().start("boot", () -> node.started(boot.apply(process)));
     }
 
     /** Kills the process. Its disk loses what was not synced. */
-    public void crash(ClusterNode<P> node) {
+    public void crash(ClusterServer<P> node) {
         networks.forEach(network -> network.disconnect(node.id()));
         node.end();
         node.machine().crash();
     }
 
     /** Runs an action on a node, unless it is down. */
-    public void run(ClusterNode<P> node, int group, Consumer<SimulatedLog> action) {
+    public void run(ClusterServer<P> node, int group, Consumer<SimulatedLog> action) {
         node.log(group)
                 .ifPresent(log ->
                         node.process()
@@ -126,28 +128,28 @@ public final class SimulatedCluster<P> {
     }
 
     /** Cuts one log of a node from all other nodes. Requests still arrive. */
-    public void cutLog(ClusterNode<P> node, int group) {
+    public void cutLog(ClusterServer<P> node, int group) {
         var logNetwork = groups.get(group).network();
-        for (ClusterNode<P> other : nodes) {
+        for (ClusterServer<P> other : nodes) {
             logNetwork.cut(node.id(), other.id());
             logNetwork.cut(other.id(), node.id());
         }
     }
 
     /** Delays the requests and answers of other nodes to this one. */
-    public void slowDown(ClusterNode<P> node) {
+    public void slowDown(ClusterServer<P> node) {
         nodes.forEach(other -> requestNetwork.slowDown(other.id(), node.id()));
     }
 
     /** Cuts one direction between two nodes. */
-    public void cut(ClusterNode<P> from, ClusterNode<P> to) {
+    public void cut(ClusterServer<P> from, ClusterServer<P> to) {
         networks.forEach(network -> network.cut(from.id(), to.id()));
     }
 
     /** Cuts these nodes from those, in both directions. Clients reach all of them. */
-    public void cut(Collection<ClusterNode<P>> these, Collection<ClusterNode<P>> those) {
-        for (ClusterNode<P> one : these) {
-            for (ClusterNode<P> other : those) {
+    public void cut(Collection<ClusterServer<P>> these, Collection<ClusterServer<P>> those) {
+        for (ClusterServer<P> one : these) {
+            for (ClusterServer<P> other : those) {
                 cut(one, other);
                 cut(other, one);
             }

@@ -11,7 +11,7 @@ import dev.hedgerow.kernel.HedgerowException;
 import dev.hedgerow.kernel.Ids;
 import dev.hedgerow.kernel.InstanceId;
 import dev.hedgerow.kernel.VolumeId;
-import dev.hedgerow.simulationruntime.SimulatedNode;
+import dev.hedgerow.simulationruntime.SimulatedServer;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -22,7 +22,7 @@ final class InstanceMachine {
     private static final Duration RETRY = Duration.ofSeconds(1);
     private static final VolumeSpace SPACE = new VolumeSpace(1L << 40, 1L << 39);
 
-    private final SimulatedNode node;
+    private final SimulatedServer node;
     private final InstanceId id;
     private final VolumeId volume;
     private final List<FleetClient> clerks;
@@ -30,7 +30,7 @@ final class InstanceMachine {
     private final RandomGenerator random;
 
     InstanceMachine(
-            SimulatedNode node,
+            SimulatedServer node,
             InstanceId id,
             VolumeId volume,
             List<FleetClient> clerks,

@@ -6,7 +6,7 @@ import dev.hedgerow.simulation.InvariantViolation;
 import dev.hedgerow.simulation.LinearizabilityChecker;
 import dev.hedgerow.simulation.WorkloadStatistics;
 import dev.hedgerow.simulation.cluster.ClusterFaults;
-import dev.hedgerow.simulation.cluster.ClusterNode;
+import dev.hedgerow.simulation.cluster.ClusterServer;
 import dev.hedgerow.simulation.cluster.SimulatedCluster;
 import dev.hedgerow.simulation.cluster.SimulatedCluster.Options;
 import dev.hedgerow.simulationruntime.SimulatedWorld;
@@ -59,7 +59,7 @@ final class LeaseWorkload {
 
     private void run() {
         cluster.start();
-        var nodes = cluster.nodes().stream().map(ClusterNode::id).toList();
+        var nodes = cluster.nodes().stream().map(ClusterServer::id).toList();
         var threads = world.outside().threads();
         for (int number = 0; number < CLIENTS; number++) {
             var client =

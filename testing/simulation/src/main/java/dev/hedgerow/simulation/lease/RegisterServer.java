@@ -8,7 +8,7 @@ import dev.hedgerow.kernel.Clock;
 import dev.hedgerow.kernel.Failure;
 import dev.hedgerow.kernel.HedgerowException;
 import dev.hedgerow.kernel.InstanceId;
-import dev.hedgerow.simulation.cluster.NodeProcess;
+import dev.hedgerow.simulation.cluster.ServerProcess;
 import java.nio.ByteBuffer;
 import java.time.Duration;
 import java.util.HashSet;
@@ -35,7 +35,7 @@ final class RegisterServer implements StateMachine {
         private long released;
     }
 
-    private final NodeProcess process;
+    private final ServerProcess process;
     private final Disk disk;
     private final LeaseFault fault;
     private final LeaderLease lease;
@@ -49,7 +49,7 @@ final class RegisterServer implements StateMachine {
     private long released;
     private volatile long term;
 
-    RegisterServer(NodeProcess process, Disk disk, LeaseFault fault) {
+    RegisterServer(ServerProcess process, Disk disk, LeaseFault fault) {
         this.process = process;
         this.disk = disk;
         this.fault = fault;

@@ -90,8 +90,8 @@ final class AuditSimulationTest implements Scenario {
             return new Setup(machine, PHASES, counts);
         }
 
-        private SimulatedServer start(Store store) {
-            return new SimulatedServer(store, machine.node().environment(), uploads, ++starts);
+        private AuditedServer start(Store store) {
+            return new AuditedServer(store, machine.node().environment(), uploads, ++starts);
         }
 
         @Override
@@ -117,8 +117,8 @@ final class AuditSimulationTest implements Scenario {
             }
         }
 
-        private SimulatedServer serve(Store store) {
-            SimulatedServer server = start(store);
+        private AuditedServer serve(Store store) {
+            AuditedServer server = start(store);
             Environment environment = machine.node().environment();
             clients.forEach(each ->
                     environment
@@ -129,7 +129,7 @@ final class AuditSimulationTest implements Scenario {
 
         @Override
         public Settlement settle(Store store) {
-            SimulatedServer server = serve(store);
+            AuditedServer server = serve(store);
             return new Settlement() {
                 @Override
                 public boolean isComplete() {
@@ -225,7 +225,7 @@ final class AuditSimulationTest implements Scenario {
             return next == story.size();
         }
 
-        void run(SimulatedServer server, Clock clock) {
+        void run(AuditedServer server, Clock clock) {
             if (isWaiting) {
                 counts.lose();
             }

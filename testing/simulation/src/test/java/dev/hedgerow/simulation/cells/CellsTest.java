@@ -15,7 +15,7 @@ import dev.hedgerow.moves.Moves;
 import dev.hedgerow.simulation.Scenarios;
 import dev.hedgerow.simulation.WorkloadStatistics;
 import dev.hedgerow.simulationruntime.MemoryDisk;
-import dev.hedgerow.simulationruntime.SimulatedNode;
+import dev.hedgerow.simulationruntime.SimulatedServer;
 import dev.hedgerow.simulationruntime.SimulatedWorld;
 import dev.hedgerow.store.Key;
 import dev.hedgerow.store.KeyRange;
@@ -298,7 +298,7 @@ final class CellsTest {
         Pair(SimulatedWorld world, Duration skew, Failpoints<Moves.Step> steps) {
             clock = world.outside().clock();
             disk = new MemoryDisk(clock);
-            SimulatedNode far = world.node("far");
+            SimulatedServer far = world.node("far");
             far.jump(skew);
             source = Stores.open(new MemoryDisk(clock).attach(), world.outside());
             var settings =

@@ -8,7 +8,7 @@ import dev.hedgerow.consensus.RaftGroups;
 import dev.hedgerow.kernel.Clock;
 import dev.hedgerow.kernel.HedgerowException;
 import dev.hedgerow.kernel.InstanceId;
-import dev.hedgerow.simulation.cluster.ClusterNode;
+import dev.hedgerow.simulation.cluster.ClusterServer;
 import dev.hedgerow.simulation.cluster.SimulatedCluster;
 import dev.hedgerow.simulation.cluster.SimulatedCluster.Options;
 import dev.hedgerow.simulation.cluster.SimulatedLog;
@@ -26,7 +26,7 @@ import java.util.function.BiConsumer;
 final class DeposedLeader {
     /** Cuts the leader off. */
     interface Cut
-            extends BiConsumer<SimulatedCluster<RegisterServer>, ClusterNode<RegisterServer>> {}
+            extends BiConsumer<SimulatedCluster<RegisterServer>, ClusterServer<RegisterServer>> {}
 
     static final long BEFORE = 1;
     private static final long AFTER = 2;
@@ -102,9 +102,9 @@ final class DeposedLeader {
     }
 
     /** Writes at the node that accepts it. */
-    private void write(List<ClusterNode<RegisterServer>> nodes, long value) {
+    private void write(List<ClusterServer<RegisterServer>> nodes, long value) {
         while (true) {
-            for (ClusterNode<RegisterServer> node : nodes) {
+            for (ClusterServer<RegisterServer> node : nodes) {
                 if (ask(node.id(), value) == value) {
                     return;
                 }
@@ -149,7 +149,7 @@ final class DeposedLeader {
     }
 
     static void cutOff(
-            SimulatedCluster<RegisterServer> cluster, ClusterNode<RegisterServer> leader) {
+            SimulatedCluster<RegisterServer> cluster, ClusterServer<RegisterServer> leader) {
         var others = new ArrayList<>(cluster.nodes());
         others.remove(leader);
         cluster.cut(List.of(leader), others);
@@ -157,7 +157,7 @@ final class DeposedLeader {
 
     /** The log has no connection, and the answers to pings are late. */
     static void slowDown(
-            SimulatedCluster<RegisterServer> cluster, ClusterNode<RegisterServer> leader) {
+            SimulatedCluster<RegisterServer> cluster, ClusterServer<RegisterServer> leader) {
         cluster.slowDown(leader);
         cluster.cutLog(leader, RaftGroups.SYSTEM);
     }

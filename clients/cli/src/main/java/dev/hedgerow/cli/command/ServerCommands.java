@@ -1,0 +1,110 @@
+package dev.hedgerow.cli.command;
+
+import dev.hedgerow.api.Graph;
+import dev.hedgerow.api.Operation;
+import dev.hedgerow.api.ServerEndpoints;
+import dev.hedgerow.api.ServerStatus;
+import dev.hedgerow.cli.session.Session;
+import dev.hedgerow.cli.session.Versions;
+import dev.hedgerow.cli.terminal.TextFormat;
+import dev.hedgerow.client.ClientException;
+import dev.hedgerow.client.HedgerowClient;
+import dev.hedgerow.kernel.Failure;
+import java.util.LinkedHashMap;
+import java.util.Map;
+import java.util.Optional;
+import picocli.CommandLine.Command;
+
+/** The commands {@code status} and {@code version}. */
+@Command
+public final class ServerCommands {
+    private static final int IN_FLIGHT = 20;
+
+    private final Session session;
+
+    public ServerCommands(Session session) {
+        this.session = session;
+    }
+
+    @Command(
+            name = "status",
+            description = "Show the state of the server, its graphs and running operations")
+    int status() {
+        HedgerowClient node = session.node();
+        ServerStatus.Version version = node.call(ServerEndpoints.VERSION);
+        ServerStatus.Health health = node.call(ServerEndpoints.READINESS);
+        Graph.Page graphs = node.graphs().whole(Optional.empty());
+        graphs.offline().map(GraphCommands::offline).ifPresent(session.terminal().err()::println);
+        Optional<Operation.Page> inFlight = inFlight(node);
+        Map<String, Object> all = new LinkedHashMap<>();
+        all.put("url", node.address().url().toString());
+        all.put("version", version);
+        all.put("health", health);
+        all.put("graphs", graphs.graphs());
+        graphs.offline().ifPresent(offline -> all.put("offline", offline));
+        inFlight.ifPresent(page -> all.put("inFlight", page.operations()));
+        int code =
+                session.answer(
+                        all,
+                        _ -> {
+                            session.print(
+                                    "%s is %s: hedgerow %s, up since %s"
+                                            .formatted(
+                                                    node.address().url(),
+                                                    health.status(),
+                                                    version.version(),
+                                                    TextFormat.moment(version.startedAt())));
+                            session.print("");
+                            session.table(
+                                    GraphCommands.table(graphs.graphs()), "There are no graphs.");
+                            session.print("");
+                            inFlight.ifPresent(this::print);
+                        });
+        return inFlight.isPresent() ? code : Failure.Kind.UNAVAILABLE.exitCode();
+    }
+
+    /** Empty while a cell does not answer. */
+    private Optional<Operation.Page> inFlight(HedgerowClient node) {
+        try {
+            return Optional.of(
+                    node.operations()
+                            .list(
+                                    Optional.empty(),
+                                    Optional.of("in-flight"),
+                                    Optional.of(IN_FLIGHT),
+                                    Optional.empty()));
+        } catch (ClientException e) {
+            if (e.kind() != Failure.Kind.UNAVAILABLE) {
+                throw e;
+            }
+            session.terminal().err().println("The running operations are unknown. " + e.detail());
+            return Optional.empty();
+        }
+    }
+
+    private void print(Operation.Page inFlight) {
+        session.table(OperationCommands.table(inFlight.operations()), "No operations are running.");
+        if (inFlight.next().isPresent()) {
+            session.print(
+                    "and more; %s lists them"
+                            .formatted(session.quotedCommand("operation list --in-flight")));
+        }
+    }
+
+    @Command(name = "version", description = "Show the version of this command and of the server")
+    int version() {
+        Map<String, String> versions = new LinkedHashMap<>();
+        versions.put("command", Versions.own());
+        try {
+            ServerStatus.Version version = session.node().call(ServerEndpoints.VERSION);
+            versions.put("node", version.version());
+            versions.put("java", version.java());
+            versions.put("storage", version.storage());
+        } catch (ClientException e) {
+            versions.put("node", "not reached");
+        }
+        return session.answer(
+                versions,
+                v -> v.forEach((name, value) -> session.print("%-8s %s".formatted(name, value))));
+    }
+}

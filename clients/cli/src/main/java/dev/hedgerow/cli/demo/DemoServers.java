@@ -1,0 +1,40 @@
+package dev.hedgerow.cli.demo;
+
+import dev.hedgerow.client.HedgerowClient;
+import dev.hedgerow.client.ServerProcess;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.stream.Collectors;
+
+/** The nodes of the demo, and the steps that end one of them. */
+interface DemoServers {
+    /** How long clients of the demo retry a lost request. */
+    Duration PATIENCE = Duration.ofSeconds(30);
+
+    /** Starts the nodes, and prints where they are. */
+    HedgerowClient start();
+
+    /** Plays the steps after the first queries, if there are any. */
+    void playHalfway(String graph);
+
+    /** Plays the last step. */
+    void playLast(String graph);
+
+    void stop();
+
+    /** Prints how to go on with nodes that keep running. */
+    void printSummary();
+
+    static void printSummary(
+            DemoOutput out, Path folder, String command, List<ServerProcess> nodes) {
+        out.line("The servers keep running; their data is in %s.".formatted(folder));
+        out.line("Try:   hedgerow " + command);
+        out.line(
+                "Stop:  kill "
+                        + nodes.stream()
+                                .map(node -> Long.toString(node.pid()))
+                                .collect(Collectors.joining(" ")));
+        out.console(nodes.getFirst());
+    }
+}

@@ -1,5 +1,0 @@
-/** Tests of a node's start, files, metrics and traces on a whole node. */
-@NullMarked
-package dev.hedgerow.server.live.node;
-
-import org.jspecify.annotations.NullMarked;

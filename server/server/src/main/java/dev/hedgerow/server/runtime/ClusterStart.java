@@ -1,0 +1,145 @@
+package dev.hedgerow.server.runtime;
+
+import dev.hedgerow.cluster.Cluster;
+import dev.hedgerow.cluster.ClusterSetup;
+import dev.hedgerow.core.access.Quotas;
+import dev.hedgerow.database.host.Identity;
+import dev.hedgerow.kernel.DurableFiles;
+import dev.hedgerow.kernel.Environment;
+import dev.hedgerow.kernel.Failure;
+import dev.hedgerow.kernel.HedgerowException;
+import dev.hedgerow.store.Store;
+import dev.hedgerow.store.StoreOptions;
+import dev.hedgerow.store.Stores;
+import java.lang.System.Logger.Level;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.Map;
+import java.util.Optional;
+
+/** Makes a data folder the one of a cluster's node, before the node starts. */
+public final class ClusterStart {
+    private static final System.Logger LOG = System.getLogger(ClusterStart.class.getName());
+
+    private ClusterStart() {}
+
+    /**
+     * Makes a stopped node the first member of a new cluster. The caller holds the lock of the data
+     * folder.
+     *
+     * @return the address at which other nodes reach it
+     */
+    public static String found(ServerConfiguration configuration, Environment environment) {
+        Path data = configuration.data();
+        ClusterSetup.requireNoMember(data);
+        try (Store store = Stores.open(data.resolve("store"), environment, StoreOptions.DEFAULT)) {
+            Identity identity = ServerRuntime.identity(data, store, environment);
+            var setup =
+                    new ClusterSetup(
+                            data,
+                            identity.instance(),
+                            configuration.cluster().firstAddress(),
+                            environment);
+            setup.found(store, configuration.store().retention());
+            return setup.address();
+        }
+    }
+
+    /**
+     * The cluster of a node, if it is a member of one.
+     *
+     * @throws HedgerowException WRONG_STATE if files of two nodes were mixed, INVALID_CONFIGURATION
+     *     if a setting contradicts the stored one
+     */
+    static Optional<Cluster> member(ServerConfiguration configuration, Environment environment) {
+        Path data = configuration.data();
+        Optional<Cluster> cluster =
+                Cluster.of(data, environment, configuration.cluster().logBytes());
+        cluster.ifPresent(member ->
+                Identity.read(data)
+                        .filter(own -> !own.instance().equals(member.self()))
+                        .ifPresent(own -> {
+                            throw HedgerowException.of(
+                                    Failure.WRONG_STATE,
+                                    "The data directory %s is that of %s, but its directory 'cluster' is that of %s; restore the files of one node"
+                                            .formatted(data, own.instance(), member.self()));
+                        }));
+        Optional<String> address = configuration.cluster().address();
+        cluster.ifPresent(member ->
+                member.checkToken(
+                        configuration.cluster().join().map(ServerConfiguration.Join::token)));
+        if (cluster.isEmpty() && address.filter(given -> !given.endsWith(":0")).isPresent()) {
+            LOG.log(
+                    Level.WARNING,
+                    "cluster-address has no effect: this node runs alone. See ''hedgerow cluster init'' and --join");
+        }
+        if (cluster.isEmpty() || address.isEmpty()) {
+            return cluster;
+        }
+        ClusterSetup.move(data, address.get(), environment);
+        return Cluster.of(data, environment, configuration.cluster().logBytes());
+    }
+
+    /**
+     * Warns about settings that differ from the cluster's. That is no error, because those can
+     * change while the member is stopped.
+     */
+    static void compareSettings(ServerConfiguration configuration, Cluster cluster) {
+        Quotas quotas = configuration.quotas();
+        Map<String, String> shared =
+                Map.of(
+                        ServerOption.TENANT_GRAPHS.key(),
+                                Integer.toString(quotas.tenant().graphs()),
+                        ServerOption.TENANT_BRANCHES.key(),
+                                Integer.toString(quotas.tenant().branches()),
+                        ServerOption.TOKEN_GRAPHS.key(), Integer.toString(quotas.token().graphs()),
+                        ServerOption.TOKEN_BRANCHES.key(),
+                                Integer.toString(quotas.token().branches()),
+                        ServerOption.CLUSTER_LOG.key(),
+                                Long.toString(configuration.cluster().logBytes() >> 20));
+        for (String difference : cluster.compareSettings(shared)) {
+            LOG.log(Level.WARNING, "{0}; give all members the same value", difference);
+        }
+        Duration actual = cluster.retention();
+        configuration
+                .store()
+                .retention()
+                .filter(own -> !own.equals(actual))
+                .ifPresent(own ->
+                        LOG.log(
+                                Level.WARNING,
+                                "retention-days is {0} here, but the cluster keeps {1} days, and that applies to all members. Change it with ''hedgerow cluster retention {0}''",
+                                Long.toString(own.toDays()),
+                                Long.toString(actual.toDays())));
+    }
+
+    /** Joins a cluster, if the configuration says so and this node is no member yet. */
+    public static void join(ServerConfiguration configuration, Environment environment) {
+        Path data = configuration.data();
+        var join = configuration.cluster().join();
+        var peers = configuration.cluster().peers();
+        if (peers.isPresent() && !ClusterSetup.isMember(data)) {
+            ServerFiles.presetToken(data, peers.get().token());
+            join = new PeerDiscovery(configuration, peers.get(), environment).await();
+            if (join.isEmpty()) {
+                var _ = found(configuration, environment);
+            }
+        }
+        if (join.isEmpty() || ClusterSetup.isMember(data)) {
+            return;
+        }
+        if (!DurableFiles.names(data.resolve("store")).isEmpty()) {
+            throw HedgerowException.of(
+                    Failure.WRONG_STATE,
+                    "The node in %s has own data, which it would lose; choose a new directory with --data"
+                            .formatted(data));
+        }
+        Identity identity = Identity.create(data, environment);
+        new ClusterSetup(
+                        data,
+                        identity.instance(),
+                        configuration.cluster().firstAddress(),
+                        environment)
+                .join(join.get().member(), join.get().token());
+    }
+}

@@ -1,0 +1,56 @@
+package dev.hedgerow.server.runtime;
+
+/** Generates the reference of the configuration from the settings. */
+public final class ConfigurationPage {
+    private ConfigurationPage() {}
+
+    /** The content of {@code docs/reference/configuration.md}. */
+    public static String markdown() {
+        var page =
+                new StringBuilder(
+                        """
+                        # Configuration of a server
+
+                        `hedgerow config reference` generates this page.
+
+                        A setting is a flag of `hedgerow up` (`--port 7420`), an environment variable (`HEDGEROW_PORT=7420`), or a line in
+                        the file that `--config FILE` names (`port = 7420`).
+                        Flags override the environment, and the environment overrides the file. With an invalid setting the server does not
+                        start, and reports all problems. `hedgerow config show` prints the effective values and their sources.
+
+                        | setting | default | values | description |
+                        |---|---|---|---|
+                        """);
+        for (ServerOption nodeOption : ServerOption.values()) {
+            page.append(
+                    "| `%s` | `%s` | %s | %s |%n"
+                            .formatted(
+                                    nodeOption.key(),
+                                    nodeOption.fallback(),
+                                    nodeOption.accepts(),
+                                    nodeOption.meaning()));
+        }
+        return page.append(
+                        """
+
+                        The launcher reads these variables:
+
+                        | variable | default | description |
+                        |---|---|---|
+                        | `JAVA_HOME` | found | The Java 25 installation. |
+                        | `HEDGEROW_HEAP` | `1g` | The Java heap of the server, such as `4g`, at least `64m`. The store (`store-memory`) and the JVM (about 90 MiB) use more memory. It is also the heap of `import` and `load`, which have at least `256m`. |
+                        | `HEDGEROW_JAVA_OPTS` | | More options for Java. |
+
+                        Commands read these variables:
+
+                        | variable | description |
+                        |---|---|
+                        | `HEDGEROW_URL` | The address of the server. Default: a server on this machine. |
+                        | `HEDGEROW_TOKEN` | The access token. Default: the token in the data directory of that server. |
+                        | `HEDGEROW_CA` | A PEM file with the CA certificates that the command trusts for TLS. Default: those of Java. Servers on this machine need none. |
+                        | `HEDGEROW_GRAPH` | The graph that `.` refers to. Default: the graph of `hedgerow use`. |
+                        | `NO_COLOR` | Disables bold and faint text. |
+                        """)
+                .toString();
+    }
+}

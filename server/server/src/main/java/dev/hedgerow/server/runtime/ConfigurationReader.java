@@ -1,0 +1,545 @@
+package dev.hedgerow.server.runtime;
+
+import dev.hedgerow.access.AccessControl;
+import dev.hedgerow.core.access.Quotas;
+import dev.hedgerow.egress.AllowedHosts;
+import dev.hedgerow.embeddings.ModelSettings;
+import dev.hedgerow.graph.LoadRequest;
+import dev.hedgerow.kernel.Failure;
+import dev.hedgerow.kernel.HedgerowException;
+import dev.hedgerow.kernel.LocalPaths;
+import dev.hedgerow.kernel.Platform;
+import dev.hedgerow.kernel.PrivateFolders;
+import dev.hedgerow.kernel.SpellingSuggester;
+import dev.hedgerow.kernel.Violation;
+import dev.hedgerow.placement.GraphPlacement;
+import dev.hedgerow.server.runtime.ServerConfiguration.CertificateFiles;
+import dev.hedgerow.server.runtime.ServerConfiguration.ClusterOptions;
+import dev.hedgerow.server.runtime.ServerConfiguration.DynamoDb;
+import dev.hedgerow.server.runtime.ServerConfiguration.Join;
+import dev.hedgerow.server.runtime.ServerConfiguration.ListenAddress;
+import dev.hedgerow.server.runtime.ServerConfiguration.TlsOptions;
+import java.io.IOException;
+import java.io.Reader;
+import java.io.StringReader;
+import java.net.InetAddress;
+import java.net.URI;
+import java.net.UnknownHostException;
+import java.nio.file.Files;
+import java.nio.file.InvalidPathException;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Properties;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.function.Function;
+import java.util.stream.Stream;
+
+/**
+ * Reads the configuration: flags override the environment, which overrides the file. Every key is a
+ * {@link ServerOption}. An unknown key is refused, and all problems are reported together.
+ */
+public final class ConfigurationReader {
+
+    private final List<Violation> violations = new ArrayList<>();
+    private final Map<ServerOption, Value> values = new LinkedHashMap<>();
+
+    private ConfigurationReader() {}
+
+    /** A value and its source. */
+    private record Value(String text, String place) {}
+
+    /**
+     * Reads the configuration for a start.
+     *
+     * @param flags as on the command line, {@code --port 0}
+     * @throws HedgerowException INVALID_CONFIGURATION, with every problem
+     */
+    public static ServerConfiguration read(List<String> flags, Map<String, String> environment) {
+        var reader = new ConfigurationReader();
+        reader.collect(flags, environment);
+        return reader.build();
+    }
+
+    /** The same without a file and without variables. */
+    public static ServerConfiguration ofFlags(List<String> flags) {
+        var reader = new ConfigurationReader();
+        var given = new TreeMap<String, Value>();
+        reader.flags(flags, given);
+        given.forEach(reader::put);
+        return reader.build();
+    }
+
+    private void collect(List<String> flags, Map<String, String> environment) {
+        var given = new TreeMap<String, Value>();
+        flags(flags, given);
+        Value file = given.remove("config");
+        if (file != null) {
+            file(Path.of(file.text()));
+        }
+        environment(environment);
+        given.forEach(this::put);
+        Stream.of(
+                        ServerOption.CLUSTER_ADDRESS,
+                        ServerOption.JOIN,
+                        ServerOption.PEERS,
+                        ServerOption.CELL_TOKEN,
+                        ServerOption.PROVIDER,
+                        ServerOption.ON_VOLUME)
+                .filter(values::containsKey)
+                .forEach(each -> Platform.requireClusters(value(each).place()));
+    }
+
+    /**
+     * The value of every setting for a start with these flags.
+     *
+     * @throws HedgerowException INVALID_CONFIGURATION, with every problem
+     */
+    public static List<Effective> effective(List<String> flags, Map<String, String> environment) {
+        var reader = new ConfigurationReader();
+        reader.collect(flags, environment);
+        var _ = reader.build();
+        var all = new ArrayList<Effective>();
+        for (ServerOption nodeOption : ServerOption.values()) {
+            boolean isSet = reader.values.containsKey(nodeOption);
+            Value value = reader.value(nodeOption);
+            boolean isSecret = isSet && nodeOption.isSecret();
+            all.add(
+                    new Effective(
+                            nodeOption,
+                            isSecret ? "set" : value.text(),
+                            isSet ? value.place() : "default"));
+        }
+        return all;
+    }
+
+    /**
+     * The value of a setting.
+     *
+     * @param place its source
+     */
+    public record Effective(ServerOption setting, String value, String place) {}
+
+    private void flags(List<String> flags, Map<String, Value> given) {
+        for (int i = 0; i < flags.size(); i++) {
+            String flag = flags.get(i);
+            if (!flag.startsWith("--")) {
+                violations.add(new Violation(flag, "not a flag", "flags begin with --"));
+                continue;
+            }
+            int equals = flag.indexOf('=');
+            String key = flag.substring(2, equals < 0 ? flag.length() : equals);
+            if (equals >= 0) {
+                given.put(key, new Value(flag.substring(equals + 1), "--" + key));
+            } else if (ServerOption.of(key).filter(ServerOption::isFlag).isPresent()) {
+                given.put(key, new Value("true", "--" + key));
+            } else if (i + 1 < flags.size()) {
+                given.put(key, new Value(flags.get(++i), "--" + key));
+            } else {
+                violations.add(new Violation(flag, "has no value"));
+            }
+        }
+    }
+
+    private void file(Path file) {
+        var properties = new Properties();
+        try (Reader in = new StringReader(Files.readString(file))) {
+            properties.load(in);
+        } catch (IOException | IllegalArgumentException e) {
+            violations.add(new Violation(file.toString(), "cannot be read: " + e.getMessage()));
+        }
+        for (String key : properties.stringPropertyNames().stream().sorted().toList()) {
+            put(key, new Value(properties.getProperty(key), file + ": " + key));
+        }
+    }
+
+    private void environment(Map<String, String> environment) {
+        for (ServerOption nodeOption : ServerOption.values()) {
+            String value = environment.get(nodeOption.variable());
+            if (value != null) {
+                values.put(nodeOption, new Value(value, nodeOption.variable()));
+            }
+        }
+    }
+
+    private void put(String key, Value value) {
+        Optional<ServerOption> setting = ServerOption.of(key);
+        setting.ifPresentOrElse(
+                known -> values.put(known, value),
+                () ->
+                        violations.add(
+                                new Violation(
+                                        value.place(),
+                                        "there is no setting '%s'".formatted(key),
+                                        fix(key))));
+    }
+
+    private static String fix(String key) {
+        String all = "settings are " + String.join(", ", ServerOption.keys());
+        return SpellingSuggester.word(key, ServerOption.keys())
+                .map(word -> "did you mean `%s`? %s".formatted(word, all))
+                .orElse(all);
+    }
+
+    private ServerConfiguration build() {
+        Path data = path(ServerOption.DATA);
+        if (!values.containsKey(ServerOption.DATA)) {
+            checkDefaultData(data);
+        }
+        String bind = value(ServerOption.BIND).text();
+        int port = number(ServerOption.PORT, 0, 65_535);
+        int workers = number(ServerOption.WORKERS, 1, 64);
+        ServerConfiguration.QuerySettings queries = queries(data);
+        Optional<Duration> retention =
+                given(ServerOption.RETENTION_DAYS)
+                        .map(_ ->
+                                Duration.ofDays(
+                                        number(
+                                                ServerOption.RETENTION_DAYS,
+                                                1,
+                                                GraphPlacement.RETENTION_DAYS_MAX)));
+        long storeMemory = (long) number(ServerOption.STORE_MEMORY, 16, 65_536) << 20;
+        Quotas quotas = quotas();
+        var access =
+                new AccessControl.Settings(
+                        new EgressReader(this, data).hosts(ServerOption.OIDC_HOSTS),
+                        Duration.ofDays(number(ServerOption.AUDIT_RETENTION, 1, 36_500)),
+                        word(ServerOption.AUDIT_READS, List.of("true", "false")).equals("true"));
+        boolean insecure = word(ServerOption.INSECURE, List.of("true", "false")).equals("true");
+        Optional<TlsOptions> tls = tls();
+        checkBind(bind, insecure || tls.isPresent());
+        var listening =
+                new ListenAddress(bind, port, dynamodb(bind), bolt(bind), tls, shutdownDelay(bind));
+        var logs = ServerConfiguration.LogOptions.read(this);
+        var cluster =
+                new ClusterOptions(
+                        given(ServerOption.CLUSTER_ADDRESS),
+                        (long) number(ServerOption.CLUSTER_LOG, 8, 65_536) << 20,
+                        join(),
+                        PeerDiscovery.read(this));
+        CellOptions cell = CellOptions.read(this);
+        ServerConfiguration.EgressSettings egress = new EgressReader(this, data).read();
+        if (!violations.isEmpty()) {
+            throw HedgerowException.refused(
+                    Failure.INVALID_CONFIGURATION,
+                    "The node was not started: " + violations.getFirst(),
+                    violations);
+        }
+        return new ServerConfiguration(
+                data,
+                listening,
+                workers,
+                queries,
+                new ServerConfiguration.StoreSettings(retention, storeMemory),
+                quotas,
+                logs,
+                cluster,
+                cell,
+                egress,
+                access);
+    }
+
+    private Duration shutdownDelay(String bind) {
+        String text = text(ServerOption.SHUTDOWN_DELAY);
+        if (text.matches("\\d{1,2}s")) {
+            return Duration.parse("PT" + text);
+        }
+        if (isSet(ServerOption.SHUTDOWN_DELAY)) {
+            reject(
+                    ServerOption.SHUTDOWN_DELAY,
+                    "must be 0s to 99s or auto, got '%s'".formatted(text),
+                    "write it as 5s");
+        }
+        return Duration.ofSeconds(isLoopback(bind) ? 0 : 5);
+    }
+
+    private ServerConfiguration.QuerySettings queries(Path data) {
+        return new ServerConfiguration.QuerySettings(
+                number(ServerOption.QUERY_MEMORY, 1, 50),
+                Duration.ofMillis(number(ServerOption.SLOW_QUERY_MS, 0, 3_600_000)),
+                new EgressReader(this, data)
+                        .folders(ServerOption.CSV_FOLDERS, list(ServerOption.CSV_FOLDERS)),
+                csvHosts(),
+                parsed(
+                                ServerOption.EMBEDDING_MODELS,
+                                _ -> ModelSettings.parse(list(ServerOption.EMBEDDING_MODELS)))
+                        .orElse(List.of()),
+                parsed(ServerOption.EMBEDDING_HUB, ModelSettings::baseUrl)
+                        .orElse(URI.create(ServerOption.EMBEDDING_HUB.fallback())),
+                LoadRequest.Limits.BULK_ROWS);
+    }
+
+    /** Empty if the parser rejects the value, which is then reported. */
+    <T> Optional<T> parsed(ServerOption nodeOption, Function<String, T> parser) {
+        try {
+            return Optional.of(parser.apply(value(nodeOption).text()));
+        } catch (IllegalArgumentException | HedgerowException e) {
+            violations.add(
+                    new Violation(value(nodeOption).place(), String.valueOf(e.getMessage())));
+            return Optional.empty();
+        }
+    }
+
+    private Optional<Join> join() {
+        String member = value(ServerOption.JOIN).text();
+        String token = value(ServerOption.JOIN_TOKEN).text();
+        boolean joins = isSet(ServerOption.JOIN);
+        if (joins != isSet(ServerOption.JOIN_TOKEN)) {
+            violations.add(
+                    new Violation(
+                            value(joins ? ServerOption.JOIN : ServerOption.JOIN_TOKEN).place(),
+                            joins ? "needs a join token" : "is only for --join",
+                            "'hedgerow cluster token' on a member prints the whole command"));
+        }
+        if (!joins) {
+            return Optional.empty();
+        }
+        String url = member.contains("://") ? member : "http://" + member;
+        try {
+            return Optional.of(new Join(URI.create(url), token));
+        } catch (IllegalArgumentException _) {
+            violations.add(
+                    new Violation(
+                            value(ServerOption.JOIN).place(),
+                            "'%s' is not an address: expected HOST:PORT".formatted(member)));
+            return Optional.empty();
+        }
+    }
+
+    private Quotas quotas() {
+        return new Quotas(
+                new Quotas.Quota(
+                        number(ServerOption.TENANT_GRAPHS, 1, 50_000),
+                        number(ServerOption.TENANT_BRANCHES, 1, 50_000),
+                        number(ServerOption.TENANT_REQUESTS, 1, 1_024),
+                        number(ServerOption.TENANT_BODY_MEMORY, 1, 100)),
+                new Quotas.Quota(
+                        number(ServerOption.TOKEN_GRAPHS, 1, 50_000),
+                        number(ServerOption.TOKEN_BRANCHES, 1, 50_000),
+                        number(ServerOption.TOKEN_REQUESTS, 1, 1_024),
+                        number(ServerOption.TOKEN_BODY_MEMORY, 1, 100)),
+                (long) number(ServerOption.TENANT_STORAGE, 0, 1_000_000_000) << 20);
+    }
+
+    private Optional<TlsOptions> tls() {
+        boolean isOn = word(ServerOption.TLS, List.of("true", "false")).equals("true");
+        boolean hasCertificate = isSet(ServerOption.TLS_CERTIFICATE);
+        if (hasCertificate != isSet(ServerOption.TLS_KEY)) {
+            ServerOption named =
+                    hasCertificate ? ServerOption.TLS_CERTIFICATE : ServerOption.TLS_KEY;
+            ServerOption missing =
+                    hasCertificate ? ServerOption.TLS_KEY : ServerOption.TLS_CERTIFICATE;
+            violations.add(
+                    new Violation(value(named).place(), "needs --%s too".formatted(missing.key())));
+            return Optional.empty();
+        }
+        Optional<CertificateFiles> files =
+                hasCertificate
+                        ? Optional.of(
+                                new CertificateFiles(
+                                        path(ServerOption.TLS_CERTIFICATE),
+                                        path(ServerOption.TLS_KEY)))
+                        : Optional.empty();
+        return isOn || hasCertificate
+                ? Optional.of(new TlsOptions(files, list(ServerOption.TLS_NAMES)))
+                : Optional.empty();
+    }
+
+    List<String> list(ServerOption nodeOption) {
+        return isSet(nodeOption)
+                ? Arrays.stream(value(nodeOption).text().split(",", -1))
+                        .map(String::strip)
+                        .filter(name -> !name.isEmpty())
+                        .toList()
+                : List.of();
+    }
+
+    /** Reports a problem of a setting. */
+    void reject(ServerOption nodeOption, String problem, String fix) {
+        violations.add(new Violation(value(nodeOption).place(), problem, fix));
+    }
+
+    /** One entry of a setting as an absolute path. */
+    Path directory(ServerOption nodeOption, String entry) {
+        return path(new Value(entry, value(nodeOption).place()));
+    }
+
+    String text(ServerOption nodeOption) {
+        return value(nodeOption).text();
+    }
+
+    private List<String> csvHosts() {
+        List<String> hosts = list(ServerOption.CSV_HOSTS);
+        var _ =
+                parsed(
+                        ServerOption.CSV_HOSTS,
+                        _ -> new AllowedHosts(ServerOption.CSV_HOSTS.key(), hosts));
+        return hosts;
+    }
+
+    private Optional<String> given(ServerOption nodeOption) {
+        return Optional.ofNullable(values.get(nodeOption)).map(Value::text);
+    }
+
+    boolean isSet(ServerOption nodeOption) {
+        return !value(nodeOption).text().equals(nodeOption.fallback());
+    }
+
+    private void checkBind(String bind, boolean isProtected) {
+        try {
+            if (!InetAddress.getByName(bind).isLoopbackAddress() && !isProtected) {
+                violations.add(
+                        new Violation(
+                                value(ServerOption.BIND).place(),
+                                "%s can be reached from other machines, and tokens would travel in plaintext"
+                                        .formatted(bind),
+                                "add --tls in a cluster, or --tls-certificate and --tls-key, or --insecure if something in front of it does TLS"));
+            }
+        } catch (UnknownHostException e) {
+            violations.add(
+                    new Violation(
+                            value(ServerOption.BIND).place(),
+                            "'%s' is not a valid address".formatted(bind)));
+        }
+    }
+
+    private Optional<ServerConfiguration.Bolt> bolt(String bind) {
+        boolean isOff = value(ServerOption.BOLT_PORT).text().equals("off");
+        boolean isAnonymous =
+                word(ServerOption.BOLT_ANONYMOUS, List.of("true", "false")).equals("true");
+        List<String> origins = list(ServerOption.BOLT_ORIGINS);
+        if (!origins.stream().allMatch(each -> each.matches("[a-z]+://[-a-z0-9.\\[\\]:]+"))) {
+            reject(
+                    ServerOption.BOLT_ORIGINS,
+                    "is not a list of origins",
+                    "write each as the browser does, such as http://localhost:8080, without a path");
+        }
+        if (isAnonymous && !isLoopback(bind)) {
+            reject(
+                    ServerOption.BOLT_ANONYMOUS,
+                    "would give all rights to everybody who reaches " + bind,
+                    "leave it out, or bind 127.0.0.1");
+        }
+        if (isOff && (isAnonymous || !origins.isEmpty())) {
+            reject(
+                    ServerOption.BOLT_PORT,
+                    "is off, and other settings of Bolt are given",
+                    "leave them out");
+        }
+        return isOff
+                ? Optional.empty()
+                : Optional.of(
+                        new ServerConfiguration.Bolt(
+                                number(ServerOption.BOLT_PORT, 0, 65_535),
+                                given(ServerOption.BOLT_PORT).isPresent(),
+                                Set.copyOf(origins),
+                                isAnonymous));
+    }
+
+    private Optional<DynamoDb> dynamodb(String bind) {
+        boolean unsigned = word(ServerOption.UNSIGNED, List.of("true", "false")).equals("true");
+        boolean off = value(ServerOption.DYNAMODB_PORT).text().equals("off");
+        if (unsigned && off) {
+            violations.add(
+                    new Violation(
+                            value(ServerOption.UNSIGNED).place(),
+                            "needs the port of the DynamoDB API, which is off",
+                            "add --dynamodb-port 8000, or leave it out"));
+        }
+        if (unsigned && !isLoopback(bind)) {
+            violations.add(
+                    new Violation(
+                            value(ServerOption.UNSIGNED).place(),
+                            "%s can be reached from other machines, and every caller would have all permissions"
+                                    .formatted(bind),
+                            "leave it out and make keys with 'hedgerow table key create', or bind"
+                                    + " 127.0.0.1"));
+        }
+        return off
+                ? Optional.empty()
+                : Optional.of(
+                        new DynamoDb(number(ServerOption.DYNAMODB_PORT, 0, 65_535), unsigned));
+    }
+
+    private static boolean isLoopback(String bind) {
+        try {
+            return InetAddress.getByName(bind).isLoopbackAddress();
+        } catch (UnknownHostException _) {
+            // checkBind reports it
+            return true;
+        }
+    }
+
+    private Value value(ServerOption nodeOption) {
+        return values.getOrDefault(nodeOption, new Value(nodeOption.fallback(), nodeOption.key()));
+    }
+
+    /**
+     * A data directory has native libraries and the administrator's token, and the default one can
+     * come with a cloned repository. Git stores no directory modes, so that one is not private.
+     */
+    private void checkDefaultData(Path data) {
+        if (Files.isSymbolicLink(data)
+                || (!PrivateFolders.isUnused(data) && PrivateFolders.isOpen(data))) {
+            violations.add(
+                    new Violation(
+                            data.toString(),
+                            "the default data directory must be private and not a link",
+                            "if you trust its content, name it with --data"));
+        }
+    }
+
+    private Path path(ServerOption nodeOption) {
+        return path(value(nodeOption));
+    }
+
+    private Path path(Value value) {
+        try {
+            return LocalPaths.requireLocal(Path.of(value.text())).toAbsolutePath().normalize();
+        } catch (HedgerowException e) {
+            violations.add(new Violation(value.place(), String.valueOf(e.getMessage())));
+            return Path.of("");
+        } catch (InvalidPathException e) {
+            violations.add(new Violation(value.place(), "is not a valid path: " + e.getReason()));
+            return Path.of("");
+        }
+    }
+
+    String word(ServerOption nodeOption, List<String> words) {
+        Value value = value(nodeOption);
+        if (!words.contains(value.text())) {
+            violations.add(
+                    new Violation(
+                            value.place(),
+                            "'%s' is not one of %s"
+                                    .formatted(value.text(), String.join(", ", words)),
+                            SpellingSuggester.word(value.text(), words)
+                                    .map("did you mean `%s`?"::formatted)
+                                    .orElse("")));
+        }
+        return value.text();
+    }
+
+    int number(ServerOption nodeOption, int min, int max) {
+        Value value = value(nodeOption);
+        try {
+            int number = Integer.parseInt(value.text());
+            if (number >= min && number <= max) {
+                return number;
+            }
+        } catch (NumberFormatException e) {
+            // reported below, like a number that is out of range
+        }
+        violations.add(
+                new Violation(
+                        value.place(),
+                        "'%s' is not a number from %d to %d".formatted(value.text(), min, max)));
+        return min;
+    }
+}

@@ -1,0 +1,160 @@
+package dev.hedgerow.server.runtime;
+
+import dev.hedgerow.cluster.ClusterRecovery;
+import dev.hedgerow.cluster.ClusterSetup;
+import dev.hedgerow.core.access.AccessTokens;
+import dev.hedgerow.core.access.Sessions;
+import dev.hedgerow.database.host.Identity;
+import dev.hedgerow.kernel.CommitTimestamp;
+import dev.hedgerow.kernel.DurableFiles;
+import dev.hedgerow.kernel.Environment;
+import dev.hedgerow.kernel.Failure;
+import dev.hedgerow.kernel.FolderLock;
+import dev.hedgerow.kernel.HedgerowException;
+import dev.hedgerow.kernel.LocalPaths;
+import dev.hedgerow.kernel.PrivateFolders;
+import dev.hedgerow.store.Backups;
+import dev.hedgerow.store.Backups.Backup;
+import dev.hedgerow.store.LostCommits;
+import dev.hedgerow.store.Store;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+
+/**
+ * A data folder that was restored from a backup. It contains only the store. At the first start,
+ * the node creates its volume, records the lost commits, and revokes tokens if that was asked for.
+ * The file {@code restored} marks that this is not done yet.
+ */
+public final class RestoredDataFolder {
+    private static final String MARK = "restored";
+
+    private static final String REVOKE = "revoke tokens";
+
+    private final Path mark;
+
+    RestoredDataFolder(Path data) {
+        this.mark = data.resolve(MARK);
+    }
+
+    /**
+     * Creates a data folder from a backup.
+     *
+     * @param data an empty or new folder
+     * @param revokesTokens whether the first start revokes all tokens and access keys of the backup
+     * @throws HedgerowException NOT_FOUND if there is no complete backup, CORRUPT if a file has
+     *     changed, ALREADY_EXISTS if the data folder is not empty
+     */
+    public static Backup restore(Path backup, Path data, boolean revokesTokens) {
+        prepare(backup, data);
+        return install(backup, data, revokesTokens);
+    }
+
+    /**
+     * Creates the data folder of a single node from that of a stopped cluster member, which does
+     * not change.
+     *
+     * @throws HedgerowException LOCKED if the member runs, or as {@link ClusterRecovery#backUp} and
+     *     {@link #restore}
+     */
+    public static ClusterRecovery.Result recover(
+            Path member, Path data, boolean revokesTokens, Environment environment) {
+        if (!ClusterSetup.isMember(member)) {
+            throw HedgerowException.of(
+                    Failure.NOT_FOUND,
+                    "%s is not the data directory of a cluster member".formatted(member));
+        }
+        try (var _ = FolderLock.take(member)) {
+            prepare(member, data);
+            Path scratch = data.resolve("scratch");
+            try {
+                var result =
+                        ClusterRecovery.backUp(
+                                member,
+                                scratch.resolve("store"),
+                                scratch.resolve("backup"),
+                                environment);
+                DurableFiles.delete(scratch.resolve("store"));
+                // The fleet knows this member as a running instance, unlike a founder that was
+                // removed. A recovered store may be older than the member's directory.
+                Identity.read(member).ifPresent(identity -> identity.withEpoch(0).write(data));
+                ClusterSetup.copySecret(member, data);
+                var _ = install(scratch.resolve("backup"), data, revokesTokens);
+                return result;
+            } finally {
+                DurableFiles.delete(scratch);
+            }
+        }
+    }
+
+    private static void prepare(Path source, Path data) {
+        if (!PrivateFolders.isEmpty(LocalPaths.requireLocal(data))) {
+            throw HedgerowException.of(
+                    Failure.ALREADY_EXISTS,
+                    "%s is not empty: name a new or empty directory with --data".formatted(data));
+        }
+        if (LocalPaths.real(data).startsWith(LocalPaths.real(source))) {
+            throw HedgerowException.of(
+                    Failure.INVALID_REQUEST,
+                    "%s is inside %s; name a directory outside with --data"
+                            .formatted(data, source));
+        }
+        var _ = PrivateFolders.make(data);
+    }
+
+    private static Backup install(Path backup, Path data, boolean revokesTokens) {
+        Backup found = Backups.verify(backup);
+        // The mark comes first, so that no crash leaves a store that starts without it.
+        String text = found.stamp() + "\n" + (revokesTokens ? REVOKE + "\n" : "");
+        DurableFiles.write(data.resolve(MARK), text.getBytes(StandardCharsets.US_ASCII));
+        return Backups.restore(backup, data.resolve("store"));
+    }
+
+    /**
+     * Makes the store reject what the restore has ended. It comes before any other commit of the
+     * layers.
+     */
+    void fence(Store store) {
+        List<String> lines;
+        try {
+            lines = Files.readAllLines(mark);
+        } catch (IOException e) {
+            throw HedgerowException.ofFile(e, "%s could not be read".formatted(mark));
+        }
+        CommitTimestamp backup =
+                lines.stream()
+                        .findFirst()
+                        .flatMap(CommitTimestamp::parse)
+                        .orElseThrow(() ->
+                                HedgerowException.of(
+                                        Failure.CORRUPT,
+                                        "%s is not as it was written; restore again"
+                                                .formatted(mark)));
+        var _ =
+                store.transact(tx -> {
+                    LostCommits.record(tx, backup);
+                    AccessTokens.invalidateCaches(tx);
+                    return backup;
+                });
+        if (lines.contains(REVOKE)) {
+            Sessions.revokeAll(store);
+        }
+    }
+
+    /** Whether the registry still has the volumes of the original node. */
+    boolean isDue() {
+        return Files.exists(mark);
+    }
+
+    /** Removes the mark after the volume was created. The next start is an ordinary one. */
+    void complete() {
+        try {
+            Files.delete(mark);
+        } catch (IOException e) {
+            throw HedgerowException.causedBy(
+                    e, Failure.INPUT_OUTPUT, "%s cannot be deleted".formatted(mark));
+        }
+    }
+}

@@ -1,0 +1,186 @@
+package dev.hedgerow.server.live.http;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import dev.hedgerow.client.Address;
+import dev.hedgerow.client.ClientException;
+import dev.hedgerow.client.HedgerowClient;
+import dev.hedgerow.client.TrustedCertificates;
+import dev.hedgerow.harness.SystemTier;
+import dev.hedgerow.server.dynamodb.DynamoDbEndpoint;
+import dev.hedgerow.server.live.LiveServer;
+import dev.hedgerow.server.runtime.ServerConfiguration;
+import dev.hedgerow.server.runtime.ServerConfiguration.CertificateFiles;
+import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
+import java.io.IOException;
+import java.net.URI;
+import java.net.http.HttpClient;
+import java.net.http.HttpRequest;
+import java.net.http.HttpRequest.BodyPublishers;
+import java.net.http.HttpResponse;
+import java.net.http.HttpResponse.BodyHandlers;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.security.KeyStore;
+import java.security.cert.CertificateFactory;
+import java.time.Duration;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Optional;
+import javax.net.ssl.SSLContext;
+import javax.net.ssl.SSLSocket;
+import javax.net.ssl.TrustManagerFactory;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** REST and the DynamoDB API over TLS, as clients with different knowledge see them. */
+@SystemTier
+final class TlsTest {
+    private static final List<Path> NONE = List.of();
+
+    @TempDir private Path folder;
+    private LiveServer server;
+
+    @BeforeEach
+    void start() throws IOException {
+        server = LiveServer.withTls(folder);
+    }
+
+    @AfterEach
+    void stop() {
+        server.close();
+    }
+
+    private Optional<Path> authority() {
+        return Optional.of(server.data().resolve("cluster/authority.pem"));
+    }
+
+    private HedgerowClient client(URI url, Optional<Path> authorities, List<Path> nodes) {
+        var trust = new TrustedCertificates(authorities, nodes);
+        return HedgerowClient.connect(
+                new Address(List.of(url), Optional.of(server.token()), trust),
+                server.environment(),
+                Duration.ofSeconds(5));
+    }
+
+    private static void assertWorks(HedgerowClient client) {
+        assertThat(client.graphs().all()).isEmpty();
+    }
+
+    @Test
+    void clientsTrustTheAuthorityOfTheClusterOrTheFilesOfTheNode() {
+        URI url = server.url("");
+        assertWorks(client(url, authority(), NONE));
+        assertWorks(client(URI.create("https://localhost:" + server.port()), authority(), NONE));
+        List<Path> files = List.of(server.tls().certificate());
+        assertWorks(client(url, Optional.empty(), files));
+        HedgerowClient stranger = client(url, Optional.empty(), NONE);
+        assertThatThrownBy(() -> stranger.graphs().all())
+                .isInstanceOf(ClientException.class)
+                .hasMessageContaining("not trusted")
+                .hasMessageContaining("HEDGEROW_CA");
+    }
+
+    @Test
+    void requestWithoutTlsIsToldToUseIt() throws Exception {
+        URI plain = URI.create("http://127.0.0.1:" + server.port());
+        assertThatThrownBy(() -> client(plain, Optional.empty(), NONE).graphs().all())
+                .hasMessageContaining("This port uses TLS");
+        try (var http = HttpClient.newHttpClient()) {
+            HttpResponse<String> probe =
+                    http.send(
+                            HttpRequest.newBuilder(plain.resolve("/healthz")).build(),
+                            BodyHandlers.ofString());
+            assertThat(probe.statusCode()).isEqualTo(400);
+        }
+    }
+
+    @Test
+    void clientIsToldThatAPortHasNoTls() throws IOException {
+        try (var other = new LiveServer(folder.resolve("plain"))) {
+            URI url = URI.create("https://127.0.0.1:" + other.port());
+            assertThatThrownBy(() -> client(url, authority(), NONE).graphs().all())
+                    .hasMessageContaining("does not use TLS");
+        }
+    }
+
+    @Test
+    void oldProtocolsAreRefused() throws Exception {
+        SSLContext any = SSLContext.getDefault();
+        try (var socket =
+                (SSLSocket) any.getSocketFactory().createSocket("127.0.0.1", server.port())) {
+            assertThat(Arrays.asList(socket.getSupportedProtocols())).contains("TLSv1.1");
+            socket.setEnabledProtocols(new String[] {"TLSv1.1"});
+            assertThatThrownBy(socket::startHandshake).isInstanceOf(IOException.class);
+        }
+    }
+
+    @Test
+    void dynamodbPortUsesTheSameCertificate() throws Exception {
+        var settings =
+                new DynamoDbEndpoint.Settings(
+                        "127.0.0.1",
+                        new ServerConfiguration.DynamoDb(0, true),
+                        Optional.of(server.tls()));
+        try (var port =
+                        DynamoDbEndpoint.open(
+                                settings,
+                                server.node().features().tables().tables(),
+                                server.node().features().tables().keys(),
+                                server.environment(),
+                                new SimpleMeterRegistry());
+                var http = HttpClient.newBuilder().sslContext(trusting()).build()) {
+            String large = "x".repeat(300_000);
+            assertThat(ask(http, "https", port.port(), "{}")).contains("TableNames");
+            assertThat(
+                            ask(
+                                    http,
+                                    "https",
+                                    port.port(),
+                                    "{\"ExclusiveStartTableName\":\"%s\"}".formatted(large)))
+                    .contains("ValidationException");
+            assertThat(ask(http, "http", port.port(), "{}")).contains("This port uses TLS");
+        }
+    }
+
+    private SSLContext trusting() throws Exception {
+        KeyStore store = KeyStore.getInstance("JKS");
+        store.load(null, null);
+        try (var file = Files.newInputStream(authority().orElseThrow())) {
+            store.setCertificateEntry(
+                    "authority", CertificateFactory.getInstance("X.509").generateCertificate(file));
+        }
+        var factory = TrustManagerFactory.getInstance(TrustManagerFactory.getDefaultAlgorithm());
+        factory.init(store);
+        SSLContext context = SSLContext.getInstance("TLS");
+        context.init(null, factory.getTrustManagers(), null);
+        return context;
+    }
+
+    private static String ask(HttpClient http, String scheme, int port, String body)
+            throws IOException, InterruptedException {
+        HttpRequest request =
+                HttpRequest.newBuilder(URI.create("%s://127.0.0.1:%d/".formatted(scheme, port)))
+                        .header("X-Amz-Target", "DynamoDB_20120810.ListTables")
+                        .header("Content-Type", "application/x-amz-json-1.0")
+                        .POST(BodyPublishers.ofString(body))
+                        .build();
+        return http.send(request, BodyHandlers.ofString()).body();
+    }
+
+    @Test
+    void certificateInFilesIsUsed() throws IOException {
+        Path own = Files.copy(server.tls().certificate(), folder.resolve("own.pem"));
+        var files = new CertificateFiles(own, own);
+        try (var other = LiveServer.withTls(folder.resolve("other"), Optional.of(files))) {
+            URI url = other.url("");
+            String token = other.token();
+            var trust = new TrustedCertificates(authority(), NONE);
+            var address = new Address(List.of(url), Optional.of(token), trust);
+            assertWorks(HedgerowClient.connect(address));
+        }
+    }
+}

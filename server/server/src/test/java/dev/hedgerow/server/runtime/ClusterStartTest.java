@@ -1,0 +1,72 @@
+package dev.hedgerow.server.runtime;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import dev.hedgerow.kernel.DurableFiles;
+import dev.hedgerow.kernel.Environment;
+import dev.hedgerow.store.StoreOptions;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Data folders that do not fit to the start of a node. */
+final class ClusterStartTest {
+    private final Environment environment = Environment.system();
+    @TempDir private Path folder;
+
+    private ServerConfiguration configuration(String data, String... flags) {
+        var all = new ArrayList<>(List.of("--data", folder.resolve(data).toString()));
+        all.addAll(List.of("--cluster-address", "127.0.0.1:0"));
+        all.addAll(List.of(flags));
+        return ConfigurationReader.read(all, Map.of());
+    }
+
+    @Test
+    void filesOfTwoNodesAreRefused() throws IOException {
+        ServerConfiguration one = configuration("one");
+        ServerConfiguration other = configuration("other");
+        var _ = ClusterStart.found(one, environment);
+        var _ = ClusterStart.found(other, environment);
+        assertThat(ClusterStart.member(one, environment)).isPresent();
+        Path identity = one.data().resolve("identity");
+        Files.delete(identity);
+        Files.copy(other.data().resolve("identity"), identity);
+        assertThatThrownBy(() -> ClusterStart.member(one, environment))
+                .hasMessageContaining("restore the files of one node");
+    }
+
+    @Test
+    void nodeWithDataDoesNotLoseItByJoining() throws IOException {
+        ServerConfiguration node = configuration("one", "--join", "127.0.0.1:1", "--token", "hj_");
+        Files.createDirectories(node.data().resolve("store"));
+        Files.createFile(node.data().resolve("store/CURRENT"));
+        assertThatThrownBy(() -> ClusterStart.join(node, environment))
+                .hasMessageContaining("has own data, which it would lose");
+    }
+
+    @Test
+    void memberDoesNotStartAloneWithoutItsClusterDirectory() {
+        ServerConfiguration node = configuration("one");
+        var _ = ClusterStart.found(node, environment);
+        ClusterStart.member(node, environment).orElseThrow().open(StoreOptions.DEFAULT).close();
+        DurableFiles.delete(node.data().resolve("cluster"));
+
+        assertThatThrownBy(() -> ServerRuntime.start(node, "127.0.0.1:1", false, environment))
+                .hasMessageContaining("hedgerow cluster recover");
+    }
+
+    @Test
+    void addressOfAnotherMachineIsRefused() {
+        var _ = ClusterStart.found(configuration("one"), environment);
+        ServerConfiguration moved = configuration("one", "--cluster-address", "192.0.2.1:9");
+
+        assertThatThrownBy(() -> ClusterStart.member(moved, environment))
+                .hasMessageContaining("cannot reach this one at 192.0.2.1:9");
+    }
+}

@@ -1,0 +1,87 @@
+package dev.hedgerow.acceptance;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.hedgerow.harness.LongTier;
+import dev.hedgerow.harness.SystemTier;
+import dev.hedgerow.packagedserver.PackagedCommand;
+import dev.hedgerow.packagedserver.PackagedServer;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+
+@SystemTier
+@Timeout(300)
+final class SingleServerDemoTest {
+    @TempDir Path folder;
+
+    private PackagedCommand.Result demo(Path temporary, String javaOptions) {
+        return new PackagedCommand(PackagedServer.distribution(), folder)
+                .run(
+                        Map.of("HEDGEROW_JAVA_OPTS", "-Djava.io.tmpdir=" + temporary + javaOptions),
+                        "demo");
+    }
+
+    /** The processes of a demo, which all have its temporary directory among their arguments. */
+    private static List<ProcessHandle> processes(Path temporary) {
+        return ProcessHandle.allProcesses()
+                .filter(each -> each.info().commandLine().orElse("").contains(temporary.toString()))
+                .toList();
+    }
+
+    @Test
+    void demoWithoutATerminalEndsByItselfAndLeavesNothing() throws IOException {
+        Path temporary = Files.createDirectory(folder.resolve("tmp"));
+
+        PackagedCommand.Result demo = demo(temporary, "");
+
+        assertThat(demo.code()).as(demo.out() + demo.err()).isZero();
+        assertThat(demo.out()).contains("ABE → ", "; 0 failed", "The server was stopped");
+        assertThat(processes(temporary)).isEmpty();
+        assertThat(temporary).isEmptyDirectory();
+    }
+
+    @Test
+    @LongTier
+    void secondAgentRecallsWhatAPersonHasAccepted() {
+        PackagedCommand.Result demo =
+                new PackagedCommand(PackagedServer.distribution(), folder)
+                        .run(Map.of(), "demo", "--agent");
+
+        assertThat(demo.code()).as(demo.out() + demo.err()).isZero();
+        assertThat(demo.out())
+                .containsSubsequence(
+                        "Wren's first conversation",
+                        "→ nothing",
+                        "merged without the card number",
+                        "by robin: Grace is allergic to walnuts.",
+                        "left out",
+                        "\"Never store card numbers",
+                        "as PDF by e-mail. (replaces ");
+    }
+
+    @Test
+    @LongTier
+    void demoInATerminalEndsAtTheConsoleOfARunningServer() throws IOException {
+        Path temporary = Files.createDirectory(folder.resolve("tmp"));
+        try {
+            // the launcher sets this property if the output is a terminal
+            PackagedCommand.Result demo = demo(temporary, " -Dhedgerow.out=100");
+
+            assertThat(demo.code()).as(demo.out() + demo.err()).isZero();
+            assertThat(demo.out().lines().toList().getLast())
+                    .containsPattern("Open the console: http://\\S+/#code=");
+            assertThat(processes(temporary)).hasSize(1);
+        } finally {
+            for (ProcessHandle server : processes(temporary)) {
+                server.destroyForcibly();
+                var _ = server.onExit().join();
+            }
+        }
+    }
+}

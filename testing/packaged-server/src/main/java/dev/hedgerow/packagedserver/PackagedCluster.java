@@ -1,0 +1,250 @@
+package dev.hedgerow.packagedserver;
+
+import dev.hedgerow.api.Cluster;
+import dev.hedgerow.api.ClusterEndpoints;
+import dev.hedgerow.api.ClusterEndpoints.OfMember;
+import dev.hedgerow.api.FleetEndpoints;
+import dev.hedgerow.api.Instance;
+import dev.hedgerow.client.Address;
+import dev.hedgerow.client.HedgerowClient;
+import dev.hedgerow.kernel.Environment;
+import dev.hedgerow.kernel.Failure;
+import dev.hedgerow.kernel.HedgerowException;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/** Three packaged nodes that form a cluster. Not thread-safe. */
+public final class PackagedCluster implements AutoCloseable {
+    private static final List<String> NAMES = List.of("one", "two", "three");
+    private static final Duration PATIENCE = Duration.ofMinutes(1);
+
+    private final Path distribution;
+    private final Path folder;
+    private final Environment environment;
+    private final Optional<NetworkNamespaces> network;
+    private final List<String> flags;
+    private final List<PackagedServer> nodes = new ArrayList<>();
+    private final Map<String, String> variables = new HashMap<>();
+    private boolean usesSessions;
+
+    /**
+     * @param distribution the folder that holds {@code bin/hedgerow}
+     * @param folder for the data folders, which must exist
+     */
+    public PackagedCluster(Path distribution, Path folder, Environment environment) {
+        this(distribution, folder, environment, Optional.empty(), List.of());
+    }
+
+    /**
+     * @param flags of {@code hedgerow up} for each node
+     */
+    public PackagedCluster(
+            Path distribution, Path folder, Environment environment, List<String> flags) {
+        this(distribution, folder, environment, Optional.empty(), flags);
+    }
+
+    /**
+     * @param network has a host for each node; without it, all nodes use the loopback address
+     * @param flags of {@code hedgerow up} for each node
+     */
+    public PackagedCluster(
+            Path distribution,
+            Path folder,
+            Environment environment,
+            Optional<NetworkNamespaces> network,
+            List<String> flags) {
+        this.distribution = distribution;
+        this.folder = folder;
+        this.environment = environment;
+        this.network = network;
+        this.flags = List.copyOf(flags);
+    }
+
+    /** Sets a variable of the environment for the nodes that start from now on. */
+    public void set(String name, String value) {
+        variables.put(name, value);
+    }
+
+    /** The number of nodes. */
+    public static int size() {
+        return NAMES.size();
+    }
+
+    /** The data folder of a node in the folder of a cluster. */
+    public static Path data(Path folder, int number) {
+        return folder.resolve(NAMES.get(number));
+    }
+
+    private Path data(int number) {
+        return data(folder, number);
+    }
+
+    /** Makes the first node a cluster, and lets the others join. */
+    public void start() {
+        var words = new ArrayList<>(List.of("cluster", "init", "--data", data(0).toString()));
+        words.addAll(address(0));
+        PackagedCommand.Result made =
+                new PackagedCommand(distribution, folder)
+                        .run(Map.of(), words.toArray(String[]::new));
+        if (made.code() != 0) {
+            throw HedgerowException.of(
+                    Failure.UNAVAILABLE, "The cluster could not be made: %s".formatted(made.err()));
+        }
+        nodes.add(node(0, List.of()));
+        nodes.getFirst().start();
+        for (int number = 1; number < NAMES.size(); number++) {
+            nodes.add(joining(number, nodes.getFirst()));
+            nodes.get(number).start();
+        }
+    }
+
+    /** The nodes choose free ports for each other. */
+    private List<String> address(int number) {
+        String host = network.map(hosts -> hosts.address(number)).orElse("127.0.0.1");
+        return List.of("--cluster-address", host + ":0");
+    }
+
+    private PackagedServer joining(int number, PackagedServer member) {
+        String token = member.client(PATIENCE).call(ClusterEndpoints.CREATE_JOIN_TOKEN).token();
+        var join = new ArrayList<>(List.of("--join", member.url(), "--token", token));
+        join.addAll(address(number));
+        return node(number, join);
+    }
+
+    private PackagedServer node(int number, List<String> more) {
+        var all = new ArrayList<>(flags);
+        all.addAll(more);
+        network.ifPresent(hosts -> all.addAll(List.of("--bind", hosts.address(number))));
+        network.ifPresent(_ -> all.add("--insecure"));
+        var node = new PackagedServer(distribution, data(number), environment, all);
+        variables.forEach(node::set);
+        node.startWith(launcher(number));
+        return node;
+    }
+
+    /**
+     * Starts each node that has its own network in its own session, for which Linux reserves an
+     * equal share of the processors. Otherwise a node that starts gets the share of one thread
+     * among all busy ones. Ctrl-C does not reach such nodes.
+     */
+    public void useSessions() {
+        usesSessions = true;
+    }
+
+    private List<String> launcher(int number) {
+        var words = new ArrayList<>(network.map(hosts -> hosts.launcher(number)).orElse(List.of()));
+        if (usesSessions && network.isPresent()) {
+            words.add("setsid");
+        }
+        return words;
+    }
+
+    /**
+     * Kills a node. At its next start, its monotonic clocks show another time, as after a restart
+     * of its machine. It needs root on Linux.
+     *
+     * @param ahead of the clocks of this machine
+     */
+    public void killAndShiftClocks(int number, Duration ahead) {
+        nodes.get(number).kill();
+        String seconds = Long.toString(ahead.toSeconds());
+        var words = new ArrayList<>(launcher(number));
+        words.addAll(
+                List.of("unshare", "--time", "--monotonic", seconds, "--boottime", seconds, "--"));
+        nodes.get(number).startWith(words);
+    }
+
+    /** Removes a node from the cluster permanently. Its process goes on. */
+    public void remove(int number) {
+        int other = (number + 1) % nodes.size();
+        var _ =
+                client(other, PATIENCE)
+                        .call(ClusterEndpoints.REMOVE_MEMBER, new OfMember(id(number)));
+    }
+
+    /** Kills a node, deletes its data, and lets a new one join in its place. */
+    public void replace(int number) {
+        nodes.get(number).kill();
+        try (Stream<Path> files = Files.walk(data(number))) {
+            for (Path file : files.sorted(Comparator.reverseOrder()).toList()) {
+                if (!file.equals(data(number))) {
+                    Files.delete(file);
+                }
+            }
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+        nodes.set(number, joining(number, nodes.get((number + 1) % nodes.size())));
+        nodes.get(number).start();
+    }
+
+    public List<PackagedServer> nodes() {
+        return List.copyOf(nodes);
+    }
+
+    /**
+     * A client that goes on with the next node if one does not answer.
+     *
+     * @param first the node that it asks first
+     */
+    public HedgerowClient client(int first, Duration patience) {
+        var urls = new ArrayList<>(nodes.stream().map(node -> Address.url(node.url())).toList());
+        urls.addFirst(urls.remove(first));
+        var address = new Address(urls, nodes.getFirst().token(), nodes.getFirst().trust());
+        return HedgerowClient.connect(address, environment, patience);
+    }
+
+    /** The id of a running node, as the cluster shows it. */
+    public String id(int node) {
+        return client(node, PATIENCE).pages(FleetEndpoints.LIST_INSTANCES, page -> page).stream()
+                .flatMap(page -> page.instances().stream())
+                .toList()
+                .stream()
+                .filter(instance -> nodes.get(node).url().endsWith(instance.address()))
+                .map(Instance::id)
+                .findFirst()
+                .orElseThrow();
+    }
+
+    /** The number of the node that leads, as a node says. */
+    public int leader(int asked) {
+        HedgerowClient client = client(asked, PATIENCE);
+        String leader =
+                client.call(ClusterEndpoints.SHOW_CLUSTER).members().stream()
+                        .filter(member -> member.role().equals("leader"))
+                        .map(Cluster.Member::node)
+                        .findFirst()
+                        .orElse("");
+        String address =
+                client.pages(FleetEndpoints.LIST_INSTANCES, page -> page).stream()
+                        .flatMap(page -> page.instances().stream())
+                        .toList()
+                        .stream()
+                        .filter(instance -> instance.id().equals(leader))
+                        .map(Instance::address)
+                        .findFirst()
+                        .orElse("none");
+        for (int i = 0; i < nodes.size(); i++) {
+            if (nodes.get(i).url().endsWith(address)) {
+                return i;
+            }
+        }
+        throw HedgerowException.of(Failure.NOT_READY, "No node leads the cluster now");
+    }
+
+    @Override
+    public void close() {
+        nodes.forEach(PackagedServer::terminate);
+        nodes.forEach(PackagedServer::close);
+    }
+}
