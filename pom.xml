@@ -6,6 +6,10 @@
   <artifactId>hedgerow</artifactId>
   <version>0.1.0</version>
   <name>Hedgerow</name>
+  <description>A graph database with branches, merges, reviews and Cypher</description>
+  <licenses>
+    <license><name>Apache-2.0</name><url>https://www.apache.org/licenses/LICENSE-2.0.txt</url></license>
+  </licenses>
   <packaging>pom</packaging>
   <modules>
     <module>kernel</module>
@@ -72,6 +76,9 @@
     <project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>
     <project.build.outputTimestamp>2026-01-01T00:00:00Z</project.build.outputTimestamp>
     <format>check</format>
+    <!-- The default tier. -DexcludedGroups=long adds the system tests. -->
+    <excludedGroups>system,long</excludedGroups>
+    <module.jvm.options/>
     <harness>${maven.multiModuleProjectDirectory}/testing/harness</harness>
     <dep.awssdk>2.54.15</dep.awssdk>
     <dep.elytron>2.6.4.Final</dep.elytron>
@@ -270,7 +277,13 @@
       <plugins>
         <plugin><artifactId>maven-clean-plugin</artifactId><version>3.5.0</version></plugin>
         <plugin><artifactId>maven-resources-plugin</artifactId><version>3.5.0</version></plugin>
-        <plugin><artifactId>maven-jar-plugin</artifactId><version>3.5.1</version></plugin>
+        <plugin>
+          <artifactId>maven-jar-plugin</artifactId>
+          <version>3.5.1</version>
+          <configuration>
+            <archive><manifestEntries><Automatic-Module-Name>${module.name}</Automatic-Module-Name></manifestEntries></archive>
+          </configuration>
+        </plugin>
         <plugin><artifactId>maven-install-plugin</artifactId><version>3.2.0</version></plugin>
         <plugin><artifactId>maven-dependency-plugin</artifactId><version>3.11.0</version></plugin>
       </plugins>
@@ -314,11 +327,13 @@
         </configuration>
       </plugin>
       <plugin>
-        <!-- For IDEs, which take the options from here. ./hedgerow test has its own runner (testing/harness). -->
+        <!-- For ./mvnw and IDEs. ./hedgerow test runs the same tests with a faster runner (testing/harness). -->
         <artifactId>maven-surefire-plugin</artifactId>
         <version>3.6.1</version>
         <configuration>
-          <argLine>"@${harness}/jvm.options" "-Djava.util.logging.config.file=${harness}/logging.properties"</argLine>
+          <argLine>"@${harness}/jvm.options" "-Djava.util.logging.config.file=${harness}/logging.properties" ${module.jvm.options}</argLine>
+          <redirectTestOutputToFile>true</redirectTestOutputToFile>
+          <environmentVariables><HEDGEROW_JAVA_OPTS>-XX:TieredStopAtLevel=1</HEDGEROW_JAVA_OPTS></environmentVariables>
         </configuration>
       </plugin>
       <plugin>
@@ -388,6 +403,11 @@
   </build>
 
   <profiles>
+    <profile>
+      <id>module-jvm-options</id>
+      <activation><file><exists>${basedir}/src/test/jvm.options</exists></file></activation>
+      <properties><module.jvm.options>@src/test/jvm.options</module.jvm.options></properties>
+    </profile>
     <!-- Error Prone and NullAway, over modules that are built; ./hedgerow lint -->
     <profile>
       <id>lint</id>
@@ -440,7 +460,7 @@
             <version>3.12.0</version>
             <configuration>
               <!-- a module is used only through its root package -->
-              <excludePackageNames>dev.hedgerow.${project.artifactId}.*</excludePackageNames>
+              <excludePackageNames>${module.name}.*</excludePackageNames>
               <doclint>all,-missing</doclint>
               <detectOfflineLinks>false</detectOfflineLinks>
               <quiet>true</quiet>

@@ -8,6 +8,8 @@
     <version>0.1.0</version>
   </parent>
   <artifactId>hedgerow-dynamodb</artifactId>
+  <name>${project.artifactId}</name>
+  <properties><module.name>dev.hedgerow.dynamodb</module.name></properties>
   <dependencies>
     <dependency><groupId>com.github.ben-manes.caffeine</groupId><artifactId>caffeine</artifactId></dependency>
     <dependency><groupId>dev.hedgerow</groupId><artifactId>hedgerow-kernel</artifactId></dependency>

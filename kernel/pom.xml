@@ -8,6 +8,8 @@
     <version>0.1.0</version>
   </parent>
   <artifactId>hedgerow-kernel</artifactId>
+  <name>${project.artifactId}</name>
+  <properties><module.name>dev.hedgerow.kernel</module.name></properties>
   <dependencies>
     <dependency><groupId>com.google.re2j</groupId><artifactId>re2j</artifactId></dependency>
     <dependency><groupId>dev.hedgerow</groupId><artifactId>hedgerow-harness</artifactId><scope>test</scope></dependency>

@@ -9,6 +9,8 @@
     <relativePath>../../pom.xml</relativePath>
   </parent>
   <artifactId>hedgerow-cypher</artifactId>
+  <name>${project.artifactId}</name>
+  <properties><module.name>dev.hedgerow.cypher</module.name></properties>
   <dependencies>
     <dependency><groupId>org.neo4j</groupId><artifactId>cypher-v25-antlr-parser</artifactId></dependency>
     <dependency><groupId>org.antlr</groupId><artifactId>antlr4-runtime</artifactId></dependency>

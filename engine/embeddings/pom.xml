@@ -9,6 +9,8 @@
     <relativePath>../../pom.xml</relativePath>
   </parent>
   <artifactId>hedgerow-embeddings</artifactId>
+  <name>${project.artifactId}</name>
+  <properties><module.name>dev.hedgerow.embeddings</module.name></properties>
   <dependencies>
     <dependency><groupId>dev.hedgerow</groupId><artifactId>hedgerow-kernel</artifactId></dependency>
     <dependency><groupId>tools.jackson.core</groupId><artifactId>jackson-core</artifactId></dependency>

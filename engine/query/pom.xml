@@ -9,6 +9,8 @@
     <relativePath>../../pom.xml</relativePath>
   </parent>
   <artifactId>hedgerow-query</artifactId>
+  <name>${project.artifactId}</name>
+  <properties><module.name>dev.hedgerow.query</module.name></properties>
   <dependencies>
     <dependency><groupId>dev.hedgerow</groupId><artifactId>hedgerow-kernel</artifactId></dependency>
     <dependency><groupId>dev.hedgerow</groupId><artifactId>hedgerow-search</artifactId></dependency>

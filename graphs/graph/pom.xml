@@ -9,6 +9,8 @@
     <relativePath>../../pom.xml</relativePath>
   </parent>
   <artifactId>hedgerow-graph</artifactId>
+  <name>${project.artifactId}</name>
+  <properties><module.name>dev.hedgerow.graph</module.name></properties>
   <dependencies>
     <dependency><groupId>com.github.ben-manes.caffeine</groupId><artifactId>caffeine</artifactId></dependency>
     <dependency><groupId>dev.hedgerow</groupId><artifactId>hedgerow-kernel</artifactId></dependency>

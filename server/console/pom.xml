@@ -9,6 +9,8 @@
     <relativePath>../../pom.xml</relativePath>
   </parent>
   <artifactId>hedgerow-console</artifactId>
+  <name>${project.artifactId}</name>
+  <properties><module.name>dev.hedgerow.console</module.name></properties>
   <build>
     <resources>
       <resource><directory>src/main/resources</directory></resource>

@@ -9,6 +9,8 @@
     <relativePath>../../pom.xml</relativePath>
   </parent>
   <artifactId>hedgerow-consensus</artifactId>
+  <name>${project.artifactId}</name>
+  <properties><module.name>dev.hedgerow.consensus</module.name></properties>
   <dependencies>
     <dependency><groupId>dev.hedgerow</groupId><artifactId>hedgerow-kernel</artifactId></dependency>
     <!-- tests only: their world is simulated; simulation-runtime itself needs nothing but kernel -->

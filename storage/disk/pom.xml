@@ -9,4 +9,6 @@
     <relativePath>../../pom.xml</relativePath>
   </parent>
   <artifactId>hedgerow-disk</artifactId>
+  <name>${project.artifactId}</name>
+  <properties><module.name>dev.hedgerow.disk</module.name></properties>
 </project>

@@ -9,6 +9,8 @@
     <relativePath>../../pom.xml</relativePath>
   </parent>
   <artifactId>hedgerow-search</artifactId>
+  <name>${project.artifactId}</name>
+  <properties><module.name>dev.hedgerow.search</module.name></properties>
   <dependencies>
     <dependency><groupId>dev.hedgerow</groupId><artifactId>hedgerow-kernel</artifactId></dependency>
     <dependency><groupId>org.apache.lucene</groupId><artifactId>lucene-core</artifactId></dependency>

@@ -9,6 +9,7 @@
     <relativePath>../../pom.xml</relativePath>
   </parent>
   <artifactId>hedgerow-architecture</artifactId>
+  <properties><module.name>dev.hedgerow.architecture</module.name></properties>
   <dependencies>
     <dependency><groupId>dev.hedgerow</groupId><artifactId>hedgerow-server</artifactId><scope>test</scope></dependency>
     <dependency><groupId>dev.hedgerow</groupId><artifactId>hedgerow-cli</artifactId><scope>test</scope></dependency>

@@ -11,6 +11,7 @@
   <artifactId>hedgerow-compatibility</artifactId>
   <!-- Real clients of DynamoDB, and the Python client, against the packaged node: tests only. Their libraries stay here. -->
   <properties>
+    <module.name>dev.hedgerow.compatibility</module.name>
     <dep.kinesis>2.32.0</dep.kinesis>
     <dep.iceberg>1.10.0</dep.iceberg>
     <!-- what the SDK's asynchronous client brings; the node's own is another -->

@@ -11,6 +11,7 @@
   <artifactId>hedgerow-neo4j-compatibility</artifactId>
   <!-- Neo4j's drivers and frameworks against the packaged node: tests only. Those of DynamoDB need another Netty. -->
   <properties>
+    <module.name>dev.hedgerow.neo4jcompatibility</module.name>
     <dep.keycloak>26.7.3</dep.keycloak>
     <dep.spring>7.1.1</dep.spring>
   </properties>

@@ -9,6 +9,7 @@
     <relativePath>../../pom.xml</relativePath>
   </parent>
   <artifactId>hedgerow-packaged-server</artifactId>
+  <properties><module.name>dev.hedgerow.packagedserver</module.name></properties>
   <dependencies>
     <dependency><groupId>dev.hedgerow</groupId><artifactId>hedgerow-kernel</artifactId></dependency>
     <dependency><groupId>dev.hedgerow</groupId><artifactId>hedgerow-harness</artifactId></dependency>

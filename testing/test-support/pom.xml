@@ -9,6 +9,7 @@
     <relativePath>../../pom.xml</relativePath>
   </parent>
   <artifactId>hedgerow-test-support</artifactId>
+  <properties><module.name>dev.hedgerow.testsupport</module.name></properties>
 
   <dependencies>
     <dependency><groupId>dev.hedgerow</groupId><artifactId>hedgerow-kernel</artifactId></dependency>
