@@ -57,7 +57,7 @@ final class DataDirectory {
             var _ = PrivateFolders.make(data);
         } else if (Stream.of("lock", "store").map(data::resolve).noneMatch(Files::exists)) {
             throw refused(
-                    data, "has other files, and no database: choose a new or empty directory");
+                    data, "is not empty and contains no database: choose a new or empty directory");
         }
         FolderLock lock = FolderLock.take(data);
         Store store = null;
@@ -156,7 +156,7 @@ final class DataDirectory {
                     if (store.transfers().isHidden(Graphs.keys(graph))) {
                         throw HedgerowException.of(
                                 Failure.WRONG_STATE,
-                                "The graph %s is hibernated: wake it with a server, by 'hedgerow graph wake'"
+                                "The graph %s is hibernated: start a server on this directory and run 'hedgerow graph wake'"
                                         .formatted(graph));
                     }
                 });

@@ -248,7 +248,8 @@ public final class Database implements AutoCloseable {
             if (report.removed().getOrDefault("row versions", 0L) == 0) {
                 throw HedgerowException.of(
                         Failure.ENTITY_NOT_FOUND,
-                        "No commit of '%s' had this node, so no row was erased. In an open graph, its key is its elementId()."
+                        ("Nothing was erased: no commit of '%s' contains this node."
+                                        + " In an open graph, use the node's elementId() as its key.")
                                 .formatted(graph));
             }
             return report;
@@ -281,7 +282,7 @@ public final class Database implements AutoCloseable {
         if (!started.await(CLOSE_MAX)) {
             throw HedgerowException.of(
                     Failure.WRONG_STATE,
-                    "The database still closes. Close every GraphView that is open: the directory is released then.");
+                    "The database is still closing. Close every open GraphView to release the directory.");
         }
         var _ = started.result();
     }

@@ -40,7 +40,7 @@ final class JavaValues {
             try {
                 all.put(name, of(name, value, 0));
             } catch (DateTimeException | ArithmeticException _) {
-                throw invalid(name, "has a value that is out of range");
+                throw invalid(name, "contains a value that is out of range");
             }
         });
         return all;
@@ -48,7 +48,7 @@ final class JavaValues {
 
     private static @Nullable Object of(String name, @Nullable Object value, int depth) {
         if (depth > DEPTH_MAX) {
-            throw invalid(name, "is nested more than %d deep".formatted(DEPTH_MAX));
+            throw invalid(name, "is nested more than %d levels deep".formatted(DEPTH_MAX));
         }
         return switch (value) {
             case null -> null;
@@ -91,7 +91,7 @@ final class JavaValues {
         var map = new LinkedHashMap<String, @Nullable Object>();
         entries.forEach((key, each) -> {
             if (!(key instanceof String text)) {
-                throw invalid(name, "has a map with a key that is no string");
+                throw invalid(name, "contains a map with a non-string key");
             }
             map.put(text, of(name, each, depth + 1));
         });
@@ -102,7 +102,8 @@ final class JavaValues {
         if (!value.getClass().isArray()) {
             throw invalid(
                     name,
-                    "has a %s, for which Cypher has no type".formatted(value.getClass().getName()));
+                    "contains a %s, which cannot be converted to a Cypher type"
+                            .formatted(value.getClass().getName()));
         }
         var list = new ArrayList<@Nullable Object>(Array.getLength(value));
         for (int i = 0; i < Array.getLength(value); i++) {

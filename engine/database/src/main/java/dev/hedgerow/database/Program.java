@@ -73,7 +73,7 @@ final class Program implements Access, Dbms.Catalog {
             requireOpen();
             if (Thread.currentThread().isInterrupted()) {
                 throw HedgerowException.of(
-                        Failure.CANCELLED, "The thread is interrupted; nothing was done");
+                        Failure.CANCELLED, "The thread was interrupted; nothing was done");
             }
             return work.get();
         } finally {
@@ -130,7 +130,7 @@ final class Program implements Access, Dbms.Catalog {
             throw HedgerowException.causedBy(
                     e,
                     e.failure(),
-                    "The wait for the operation %s has ended: %s. The operation continues, if necessary at the next start."
+                    "Stopped waiting for operation %s: %s. The operation continues, if necessary at the next start."
                             .formatted(id, e.failure().sentence()));
         }
         if (operation.state() != State.SUCCEEDED) {

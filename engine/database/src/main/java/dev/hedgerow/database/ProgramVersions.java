@@ -66,6 +66,6 @@ record ProgramVersions(Program program, Graph graph) implements VersionControl {
     private static HedgerowException onlyInNodes(String feature) {
         return HedgerowException.of(
                 Failure.INVALID_REQUEST,
-                "Only a node has %s, not an embedded database.".formatted(feature));
+                "Cannot use %s in an embedded database: a server is required.".formatted(feature));
     }
 }

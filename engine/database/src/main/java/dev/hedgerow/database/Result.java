@@ -43,7 +43,7 @@ public record Result(
         if (rows.size() != 1) {
             throw HedgerowException.of(
                     Failure.INVALID_REQUEST,
-                    "The result has %,d rows, not one: use rows()".formatted(rows.size()));
+                    "Expected exactly one row, got %,d: use rows()".formatted(rows.size()));
         }
         return rows.getFirst();
     }

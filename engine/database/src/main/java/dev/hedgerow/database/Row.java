@@ -41,7 +41,7 @@ public record Row(List<String> columns, List<@Nullable Object> values) {
         if (value == null || !type.isInstance(value)) {
             throw HedgerowException.of(
                     Failure.INVALID_REQUEST,
-                    "The column '%s' has %s, and no %s"
+                    "The column '%s' contains %s, expected %s"
                             .formatted(
                                     column,
                                     value == null

@@ -100,7 +100,7 @@ public final class RowSearch {
             if (limit < 1) {
                 throw HedgerowException.of(
                         Failure.INVALID_REQUEST,
-                        "The limit of a search is at least 1, not " + limit);
+                        "The search limit must be at least 1, got " + limit);
             }
         }
     }
@@ -172,7 +172,8 @@ public final class RowSearch {
                 && !Set.of(OpenRow.NODE, OpenRow.RELATIONSHIP).contains(requested.type())) {
             throw HedgerowException.of(
                     Failure.INVALID_REQUEST,
-                    "The graph %s is open: find its entities by label and property with a Cypher query"
+                    ("Cannot search rows by type in the open graph %s: use a Cypher query to match by"
+                                    + " label and property")
                             .formatted(graph));
         }
         var nodes = new ArrayList<Node>();
@@ -224,7 +225,7 @@ public final class RowSearch {
         if (left.isEmpty()) {
             throw HedgerowException.of(
                     Failure.INVALID_REQUEST,
-                    "The page cannot come after a row of %s: that is no %s"
+                    "Invalid page cursor: it points to a row of %s, but the search is for %s"
                             .formatted(from.get(), requested.type()));
         }
         return left;
@@ -269,7 +270,7 @@ public final class RowSearch {
         if (schema.node(name).isPresent() || schema.interfaceType(name).isPresent()) {
             throw HedgerowException.of(
                     Failure.INVALID_REQUEST,
-                    "'%s' is not an edge type: name it as \"type\"".formatted(name));
+                    "'%s' is not a relationship type: pass it as \"type\"".formatted(name));
         }
         List<String> names =
                 Stream.of(

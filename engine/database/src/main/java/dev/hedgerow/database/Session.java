@@ -165,7 +165,7 @@ public final class Session {
     public RowSearch.RankedHits search(String text, float[] vector, int limit) {
         if (text.isBlank() && vector.length == 0) {
             throw HedgerowException.of(
-                    Failure.INVALID_REQUEST, "A search needs a text or a vector");
+                    Failure.INVALID_REQUEST, "A search requires text or a vector");
         }
         List<Double> coordinates =
                 IntStream.range(0, vector.length).mapToObj(i -> (double) vector[i]).toList();

@@ -129,7 +129,7 @@ public final class SessionTransaction implements AutoCloseable {
         if (hasEnded) {
             throw HedgerowException.of(
                     Failure.WRONG_STATE,
-                    "The transaction has ended, by a commit, a failure or close(). Begin another one.");
+                    "The transaction has already committed, failed or been closed. Begin a new one.");
         }
         isRunning = true;
         try {
@@ -149,7 +149,7 @@ public final class SessionTransaction implements AutoCloseable {
         if (isRunning) {
             throw HedgerowException.of(
                     Failure.WRONG_STATE,
-                    "A statement of this transaction is sending its rows. Use it again afterwards.");
+                    "The transaction is still streaming the rows of a statement. Wait until that statement finishes.");
         }
     }
 

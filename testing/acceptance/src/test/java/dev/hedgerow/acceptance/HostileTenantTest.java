@@ -61,7 +61,7 @@ class HostileTenantTest {
             List.of(
                     "working memory of this tenant",
                     "imports of this tenant",
-                    "open transactions of this tenant",
+                    "open transactions for this tenant",
                     "old version",
                     "expanded schema",
                     "of memory that the tenant",
@@ -234,7 +234,7 @@ class HostileTenantTest {
                             1,
                             "UNWIND range(1, %d) AS i CREATE (:X {text: apoc.text.lpad(toString(i), 30000, 'x')})"
                                     .formatted(each % 2 == 0 ? 32 : 4));
-                    return !met.contains("open transactions of this tenant");
+                    return !met.contains("open transactions for this tenant");
                 });
         repeat(
                 2,
@@ -242,7 +242,7 @@ class HostileTenantTest {
                     begin(token.apply(each), "main");
                     return !met.containsAll(
                             List.of(
-                                    "open transactions of this tenant",
+                                    "open transactions for this tenant",
                                     "working memory of this tenant"));
                 });
         repeat(

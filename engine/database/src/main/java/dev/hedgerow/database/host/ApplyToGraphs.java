@@ -299,7 +299,7 @@ public final class ApplyToGraphs implements OperationType<ApplyToGraphs.Request>
     public static String reason(HedgerowException e) {
         // a report has a limited size, and rows differ from graph to graph
         if (e.context().containsKey("rows")) {
-            return "Rows prevent the change: 'schema plan' names them for one graph";
+            return "Existing rows prevent the change: run 'schema plan' on one graph to list them";
         }
         return e.violations().isEmpty()
                 ? String.valueOf(e.getMessage())

@@ -64,9 +64,8 @@ public final class ChangeRule implements OperationType<ChangeRule.Request> {
             throw HedgerowException.of(
                     Failure.INVALID_REQUEST,
                     mayWrite
-                            ? "The command changes the schema, but '%s' is not a branch"
-                                    .formatted(at)
-                            : "The command changes the schema, and this request only reads",
+                            ? "Cannot change the schema: '%s' is not a branch".formatted(at)
+                            : "Cannot change the schema in a read-only request",
                     Map.of("readOnly", true));
         }
         access.checkSchemaChange(
@@ -119,7 +118,8 @@ public final class ChangeRule implements OperationType<ChangeRule.Request> {
         if (!operation.state().ended()) {
             throw HedgerowException.of(
                     Failure.DEADLINE_EXCEEDED,
-                    "The rule does not hold yet. Follow it with 'hedgerow operation watch %s'"
+                    ("Timed out waiting for the index or constraint change, which continues."
+                                    + " Follow it with 'hedgerow operation watch %s'")
                             .formatted(id));
         }
         throw operation

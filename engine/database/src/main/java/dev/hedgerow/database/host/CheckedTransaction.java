@@ -62,9 +62,10 @@ public final class CheckedTransaction implements AutoCloseable {
     private static final Duration ERASURE_DURATION_MIN = Duration.ofMillis(1);
 
     private static final String ROWS_OR_SCHEMA =
-            "A transaction changes either rows, or indexes and constraints.";
+            "Cannot change both data and indexes or constraints in one transaction.";
     private static final String ONLY_STATEMENT =
-            "A command for databases, or a procedure that changes branches, must be the only statement of its transaction.";
+            "A database command, or a procedure that changes branches, must be the only statement in"
+                    + " its transaction.";
 
     private final Engine engine;
     private final Access access;
@@ -345,7 +346,8 @@ public final class CheckedTransaction implements AutoCloseable {
                 && settings.request().filter(OfRequest::staysOnBranch).isPresent()) {
             throw HedgerowException.of(
                     Failure.INVALID_REQUEST,
-                    "This request changes only the rows, indexes and constraints of its branch, so it cannot use %s. Use the route or tool for that, such as start_branch, merge or revert"
+                    ("Cannot use %s: this request may change only the rows, indexes and constraints of its"
+                                    + " branch. Use the dedicated route or tool, such as start_branch, merge or revert")
                             .formatted(command.title()));
         }
         access.checkCall(command.title());
@@ -385,7 +387,8 @@ public final class CheckedTransaction implements AutoCloseable {
         if (edits.size() >= COMMANDS_MAX) {
             throw HedgerowException.of(
                     Failure.LIMIT_EXCEEDED,
-                    "A transaction has at most %,d commands. Use several.".formatted(COMMANDS_MAX));
+                    "The transaction exceeds the limit of %,d commands. Split it into several transactions."
+                            .formatted(COMMANDS_MAX));
         }
         List<RuleEdit> added = all.stream().map(RuleEdit::of).toList();
         Optional<Schema> edited = commands.check(commandContext(), added, pendingSchema);
@@ -451,7 +454,7 @@ public final class CheckedTransaction implements AutoCloseable {
                         "The statement is committed, but the rest of its result cannot be read: %s. Do not repeat it."
                                 .formatted(
                                         failure.failure() == Failure.TRANSACTION_CONFLICT
-                                                ? "The node needed the memory of its version"
+                                                ? "The server evicted its graph version to free memory"
                                                 : failure.failure().sentence()));
     }
 
@@ -480,7 +483,7 @@ public final class CheckedTransaction implements AutoCloseable {
                                             Failure.CANCELLED,
                                             settings.isAutoCommit()
                                                     ? "The statement was terminated."
-                                                    : "The transaction was terminated, and is rolled back."));
+                                                    : "The transaction was terminated and rolled back."));
         }
     }
 

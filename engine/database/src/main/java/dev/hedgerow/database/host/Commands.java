@@ -92,7 +92,7 @@ public final class Commands {
                 && !catalog.resolve(name).equals(name)) {
             throw HedgerowException.of(
                     Failure.INVALID_REQUEST,
-                    "On this connection, '%s' stands for '%s'. Drop a database by its own name."
+                    "Cannot drop '%s': on this connection it is an alias for '%s'. Use the database's real name."
                             .formatted(name, catalog.resolve(name)));
         }
         boolean changes =
@@ -139,7 +139,7 @@ public final class Commands {
     public static HedgerowException readOnly() {
         return HedgerowException.of(
                 Failure.INVALID_REQUEST,
-                "The query changes the graph, and this request only reads",
+                "Cannot change the graph in a read-only request",
                 Map.of("readOnly", true));
     }
 
@@ -166,7 +166,7 @@ public final class Commands {
     private static HedgerowException existing(String address) {
         return HedgerowException.of(
                 Failure.ALREADY_EXISTS,
-                "The database '%s' exists already. Add IF NOT EXISTS, or choose another name."
+                "The database '%s' already exists. Add IF NOT EXISTS, or choose another name."
                         .formatted(address),
                 Map.of("detail", "ExistingDatabaseFound"));
     }
@@ -178,7 +178,7 @@ public final class Commands {
         }
         throw HedgerowException.of(
                 Failure.INVALID_REQUEST,
-                "'%s' is a state of the past: a database that can be created or dropped is GRAPH or GRAPH@BRANCH"
+                "Cannot create or drop '%s': it names a past version. Use GRAPH or GRAPH@BRANCH"
                         .formatted(address));
     }
 }

@@ -79,8 +79,7 @@ public final class Copies {
         sources.put(
                 "logs",
                 (_, _) ->
-                        Stream.of(
-                                "slow requests and errors in the log files of the nodes can quote values"));
+                        Stream.of("slow requests and errors in server log files can quote values"));
         sources.put(
                 "texts",
                 (_, _) ->

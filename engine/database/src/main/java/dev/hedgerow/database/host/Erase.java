@@ -149,7 +149,7 @@ public final class Erase implements OperationType<Erase.Request> {
         if (ClonedGraphs.isClone(tx, graph.id())) {
             throw HedgerowException.of(
                     Failure.WRONG_STATE,
-                    "'%s' is a clone: erase in the origin and pull, or remove its source first"
+                    "Cannot erase in the clone '%s': erase in the origin and pull, or remove the clone's source first"
                             .formatted(graph.name()));
         }
         String subject = plan.apply(graphs.erasure(graph.id(), id));
@@ -373,7 +373,7 @@ public final class Erase implements OperationType<Erase.Request> {
                             case LOCKED ->
                                     HedgerowException.of(
                                             Failure.LOCKED,
-                                            "A bulk load, a large merge or a long read holds the erasure up; it continues later");
+                                            "The erasure is blocked by a bulk load, a large merge or a long read; it continues later");
                             case TRANSACTION_CONFLICT ->
                                     HedgerowException.of(
                                             Failure.TRANSACTION_CONFLICT,

@@ -73,7 +73,7 @@ public final class GraphDeletion implements OperationType<GraphDeletion.Request>
         if (engine.operations().inFlight(tx, Erase.of(graph.id()))) {
             throw HedgerowException.of(
                     Failure.LOCKED,
-                    "An erasure of the graph '%s' has not ended: wait for it, or purge the graph"
+                    "An erasure is still running on the graph '%s': wait for it, or purge the graph"
                             .formatted(graph.name()));
         }
         deleteNow(tx, graph, origin.actor());

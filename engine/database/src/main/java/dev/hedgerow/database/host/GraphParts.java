@@ -135,7 +135,8 @@ public final class GraphParts {
         if (!areComplete()) {
             throw HedgerowException.of(
                     Failure.WRONG_STATE,
-                    "Only a server can %s in this directory, because one has run on it, and can have rows about the graph (%s): use 'hedgerow up'"
+                    ("Cannot %s in embedded mode: a server has used this directory and may have stored data"
+                                    + " about the graph (%s). Start a server with 'hedgerow up'")
                             .formatted(action, String.join(", ", absent)));
         }
     }

@@ -23,7 +23,7 @@ public record GraphPattern(String text) {
         if (text.isEmpty() || text.length() > CHARS_MAX) {
             throw HedgerowException.of(
                     Failure.INVALID_REQUEST,
-                    "A pattern for graphs has 1 to %d characters, this one %d"
+                    "A graph pattern must be 1 to %d characters long, got %d"
                             .formatted(CHARS_MAX, text.length()));
         }
     }

@@ -155,7 +155,7 @@ public record Identity(InstanceId instance, VolumeId volume, long incarnation, l
                             words.length > 3 ? Long.parseLong(words[3]) : 0));
         } catch (IOException | RuntimeException e) {
             throw HedgerowException.causedBy(
-                    e, Failure.CORRUPT, "%s is not as it was written".formatted(file));
+                    e, Failure.CORRUPT, "The file %s is corrupt".formatted(file));
         }
     }
 

@@ -105,7 +105,8 @@ public final class LeasedTransactions {
                     lease.transaction.close();
                     throw HedgerowException.of(
                             Failure.OVERLOADED,
-                            "Too many of the %,d open transactions of %s are in use. End some, or try again."
+                            ("Cannot begin a transaction: the limit of %,d open transactions for %s is reached."
+                                            + " Commit or roll back some, or try again.")
                                     .formatted(refusal.limit(), refusal.whose()));
                 });
         if (!admission.tryAcquire()) {
@@ -173,7 +174,7 @@ public final class LeasedTransactions {
 
     /** The failure for a transaction that no process has any more. */
     public static HedgerowException lost() {
-        return again("its node has restarted or cannot be reached, or its lease ended long ago")
+        return again("its server has restarted or is unreachable, or its lease expired long ago")
                 .exception();
     }
 
@@ -270,7 +271,7 @@ public final class LeasedTransactions {
                             () -> {
                                 if (number != ++statements) {
                                     throw again(
-                                                    "the statement %d came in place of the statement %d"
+                                                    "received statement %d, expected statement %d"
                                                             .formatted(number, statements))
                                             .exception();
                                 }
@@ -313,7 +314,7 @@ public final class LeasedTransactions {
                         after(
                                 HedgerowException.of(
                                         isCommitting ? Failure.OUTCOME_UNKNOWN : Failure.INTERNAL,
-                                        "The transaction met an unexpected error")));
+                                        "The transaction failed with an unexpected error")));
                 throw e;
             } finally {
                 renew();
@@ -350,7 +351,7 @@ public final class LeasedTransactions {
             } else if (stopped.get() != null || deadline.passed(environment.clock())) {
                 stop(
                         again(
-                                "its client was silent for its lease of %,d ms"
+                                "its lease expired after %,d ms without a request"
                                         .formatted(length.toMillis())),
                         false);
             }

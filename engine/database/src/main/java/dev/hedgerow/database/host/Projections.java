@@ -135,7 +135,7 @@ final class Projections {
                     remove(
                             victim(all, Scope::tenant, scope, bytes)
                                     .or(() -> victim(ofTenant, Scope::account, scope, bytes))
-                                    .orElseThrow(() -> full(name, bytes, "this node", bytesMax)));
+                                    .orElseThrow(() -> full(name, bytes, "this server", bytesMax)));
         }
     }
 
@@ -165,7 +165,9 @@ final class Projections {
     private static HedgerowException full(String name, long bytes, String whose, long max) {
         return HedgerowException.of(
                 Failure.LIMIT_EXCEEDED,
-                "The projection '%s' needs %,d KiB, which the %,d MiB for the projections of %s do not leave. Drop others with gds.graph.drop, also on other branches, project less, or raise HEDGEROW_HEAP."
+                ("The projection '%s' needs %,d KiB, more than is left of the %,d MiB for the projections"
+                                + " of %s. Drop others with gds.graph.drop (including on other branches), project less, or"
+                                + " raise HEDGEROW_HEAP.")
                         .formatted(name, bytes >> 10, max >> 20, whose),
                 Map.of("bytes", max));
     }

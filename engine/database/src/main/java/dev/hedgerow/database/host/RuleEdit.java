@@ -56,7 +56,8 @@ record RuleEdit(@Nullable LabelRule added, String name, boolean isIndex, boolean
         if (!schema.isOpen()) {
             throw HedgerowException.of(
                     Failure.SCHEMA_INVALID,
-                    "The graph has types, and Cypher cannot change their rules. Use 'hedgerow schema apply'");
+                    "Cannot change the indexes or constraints of a typed graph with Cypher."
+                            + " Use 'hedgerow schema apply'");
         }
         return Optional.of(Schemas.open(rules, schema));
     }
@@ -108,7 +109,7 @@ record RuleEdit(@Nullable LabelRule added, String name, boolean isIndex, boolean
                 .anyMatch(each -> each.contains("\n"))) {
             throw HedgerowException.of(
                     Failure.SCHEMA_INVALID,
-                    "A rule cannot name a label or property with a line break");
+                    "A label or property in an index or constraint must not contain a line break");
         }
         Optional<LabelRule> rival =
                 rules.stream()

@@ -171,7 +171,7 @@ final class SearchPlan {
                 spaces.computeIfAbsent(Optional.empty(), _ -> new ArrayList<>()).add(target(index));
             } else {
                 warnings.add(
-                        "%s was not searched: it has %s dimensions, and the vector %d."
+                        "%s was not searched: it has %s dimensions, but the vector has %d."
                                 .formatted(name, dimensions, given));
             }
         } else if (embedding.isEmpty() && model.isEmpty()) {
@@ -180,7 +180,7 @@ final class SearchPlan {
                             + " was not searched: it has no @embed, so give a vector, or name its model.");
         } else if (embedding.isPresent() && !hasModel.test(model)) {
             warnings.add(
-                    "%s was not searched: the node has no embedding model%s."
+                    "%s was not searched: the server has no embedding model%s."
                             .formatted(name, model.map(each -> " '" + each + "'").orElse("")));
         } else {
             usesRequestedModel |= embedding.isEmpty();
@@ -230,7 +230,7 @@ final class SearchPlan {
                     throw e;
                 }
                 spaces.remove(model);
-                warnings.add("The text was not searched by meaning. " + e.getMessage());
+                warnings.add("Semantic search was skipped. " + e.getMessage());
             }
         }
     }
@@ -255,11 +255,12 @@ final class SearchPlan {
         }
         if (request.meaning().model().isPresent() && !usesRequestedModel) {
             throw invalid(
-                    "'model' is for vector indexes without @embed, when no vector is given. None is searched.");
+                    "Cannot use 'model' in this search: it applies only to vector indexes without @embed,"
+                            + " and only if no vector is given.");
         }
         if (needsScan() && request.weights().text() == 0) {
             throw invalid(
-                    "There is no index to search.%s With a text weight of 0, it needs a vector index."
+                    "There is no index to search.%s A text weight of 0 requires a vector index."
                             .formatted(reasons));
         }
     }

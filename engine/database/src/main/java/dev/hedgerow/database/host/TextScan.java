@@ -166,7 +166,7 @@ final class TextScan {
     private String omission() {
         return String.format(
                 Locale.ROOT,
-                "A scan reads at most %,d rows, and %d labels and properties, so it left out %s. %s",
+                "A scan is limited to %,d rows and %d labels and properties, so it left out %s. %s",
                 ROWS_MAX,
                 NAMES_MAX,
                 mentioned(skipped.stream().map(Source::label)),
@@ -191,7 +191,7 @@ final class TextScan {
                         .filter(each -> each.isOfNodes() == isOfNodes)
                         .limit(NAMES_MAX)
                         .toList();
-        return "This declares an index: CREATE FULLTEXT INDEX FOR %s ON EACH [%s]"
+        return "To create an index, run: CREATE FULLTEXT INDEX FOR %s ON EACH [%s]"
                 .formatted(
                         (isOfNodes ? "(e:%s)" : "()-[e:%s]-()")
                                 .formatted(

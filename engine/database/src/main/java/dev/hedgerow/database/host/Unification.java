@@ -117,7 +117,7 @@ final class Unification {
         if (!graph.schema(merge.from()).isOpen()) {
             throw HedgerowException.of(
                     Failure.INVALID_REQUEST,
-                    "The graph %s has a schema, so keys identify its nodes and it has no duplicates"
+                    "Cannot unify duplicates in the typed graph %s: keys identify its nodes, so it has no duplicates"
                             .formatted(graph.entry().name()));
         }
         Optional<String> after = Optional.empty();
@@ -218,7 +218,8 @@ final class Unification {
         if (isUnique) {
             refused =
                     Optional.of(
-                            "%s is another entity on each branch, and a uniqueness constraint allows only one: resolve its id collision by name, or change the unique values of one"
+                            ("%s is a different entity on each branch, but a uniqueness constraint allows only one:"
+                                            + " resolve its id collision by name, or change the unique values of one of them")
                                     .formatted(our.caption()));
         }
         return !isUnique;

@@ -42,7 +42,9 @@ final class VersionCommand {
         this.versions = call.access().versionControl(graph);
         this.actor = call.access().origin().actor();
         if (!(call.at() instanceof ViewAddress.Head(String name))) {
-            throw invalid("It needs a session on a branch, and '%s' is none.".formatted(call.at()));
+            throw invalid(
+                    "The session must be on a branch, but '%s' is not a branch."
+                            .formatted(call.at()));
         }
         this.branch = name;
     }
@@ -94,7 +96,7 @@ final class VersionCommand {
     /** JavaScript sends every number as a float. */
     private int seconds(Number ttl) {
         if (ttl.doubleValue() != ttl.intValue()) {
-            throw invalid("'ttl' is a whole number of seconds.");
+            throw invalid("'ttl' must be a whole number of seconds.");
         }
         return ttl.intValue();
     }
@@ -131,7 +133,7 @@ final class VersionCommand {
                         .map(id ->
                                 CommitTimestamp.parse(id)
                                         .orElseThrow(
-                                                () -> invalid("'ifFrom' is the id of a commit.")));
+                                                () -> invalid("'ifFrom' must be a commit id.")));
         MergeRequest request =
                 MergeRequest.of(command.subject(), into, actor)
                         .message(text("message").orElse(""))
@@ -226,7 +228,7 @@ final class VersionCommand {
     private <T> Optional<T> option(Class<T> type, String name, String expected) {
         Object value = command.options().get(name);
         if (value != null && !type.isInstance(value)) {
-            throw invalid("'%s' is %s.".formatted(name, expected));
+            throw invalid("'%s' must be %s.".formatted(name, expected));
         }
         return Optional.ofNullable(value).map(type::cast);
     }
@@ -235,7 +237,7 @@ final class VersionCommand {
         for (String name : command.options().keySet()) {
             if (!List.of(known).contains(name)) {
                 throw invalid(
-                        "The option '%.60s' is not supported here, only %s."
+                        "Unsupported option '%.60s', expected one of %s."
                                 .formatted(name, List.of(known)));
             }
         }

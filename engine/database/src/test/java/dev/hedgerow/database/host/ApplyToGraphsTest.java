@@ -185,7 +185,7 @@ class ApplyToGraphsTest {
                 assertThat(ended.output().orElseThrow())
                         .as("killed at %d", write)
                         .startsWith("{\"changed\":4,\"unchanged\":0,\"failed\":1,")
-                        .contains("Rows prevent", "\"count\":1,\"graphs\":[\"cust/3\"]");
+                        .contains("Existing rows prevent", "\"count\":1,\"graphs\":[\"cust/3\"]");
                 assertThat(site.migrations()).containsExactly(1, 1, 0, 1, 1, 0);
             }
         }

@@ -142,7 +142,7 @@ final class Neo4jToolsTest {
         assertThat(code(() -> rows(as(graph, "write"), "DROP DATABASE " + graph)))
                 .isEqualTo(FORBIDDEN);
         assertThatThrownBy(() -> rows(admin, "DROP DATABASE neo4j IF EXISTS"))
-                .hasMessageContaining("by its own name");
+                .hasMessageContaining("Use the database's real name");
         rows(admin, "DROP DATABASE `%s@b`".formatted(graph));
         rows(admin, "DROP DATABASE `%s@b` IF EXISTS".formatted(graph));
         try (Session session = admin.session();

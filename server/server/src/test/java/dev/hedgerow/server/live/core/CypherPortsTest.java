@@ -200,9 +200,9 @@ final class CypherPortsTest {
         assertThat(indexed).isEqualTo("ann: schema version 2: add index 'born' on Person(born)");
 
         assertThat(ann.run("CREATE (:Person)", true).orElseThrow())
-                .contains("The query changes the graph, and this request only reads");
+                .contains("Cannot change the graph in a read-only request");
         assertThat(ann.run("DROP INDEX born", true).orElseThrow())
-                .contains("The command changes the schema, and this request only reads");
+                .contains("Cannot change the schema in a read-only request");
 
         String load = ann.revocation() + " CREATE (:Person {name: row[0]})";
         assertThat(ann.run(load, false).orElseThrow()).contains(ann.revoked());

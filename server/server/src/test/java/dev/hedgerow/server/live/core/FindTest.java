@@ -175,7 +175,7 @@ class FindTest {
         assertThat(type.text("detail")).contains("no type 'Twon'", "did you mean `Town`?");
         assertThat(property.text("detail")).contains("Town: there is no property `nam`");
         assertThat(value.text("detail")).contains("people");
-        assertThat(after.text("detail")).contains("that is no Town");
+        assertThat(after.text("detail")).contains("but the search is for Town");
         assertThat(List.of(type, property, value, after))
                 .allSatisfy(answer -> assertThat(answer.status()).isEqualTo(400));
     }

@@ -116,9 +116,10 @@ final class GraphPartsTest {
             assertThat(db.session("shop").run("MATCH ()-[r]->() RETURN r").rows()).hasSize(1);
 
             assertThatThrownBy(() -> db.deleteGraph("shop")).hasMessageContaining("reviews");
-            assertThatThrownBy(() -> db.eraseGraph("shop")).hasMessageContaining("Only a server");
+            assertThatThrownBy(() -> db.eraseGraph("shop"))
+                    .hasMessageContaining("in embedded mode: a server has used");
             assertThatThrownBy(() -> db.eraseNode("shop", EntityKey.NodeKey.of("Node", "x")))
-                    .hasMessageContaining("Only a server");
+                    .hasMessageContaining("in embedded mode: a server has used");
         }
         try (var server = new LiveServer(folder)) {
             done(server, server.delete(GraphTour.SHOP + "?purge=true"));

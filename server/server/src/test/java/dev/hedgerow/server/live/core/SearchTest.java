@@ -271,9 +271,9 @@ edge Near: Town -> Lake { why: String }
         assertThat(search("typed", "text", "a", "types", List.of("Nate")).body())
                 .contains("no type 'Nate'", "Note");
         assertThat(search("typed", "text", "a", "vector", List.of(1, 2)).body())
-                .contains("Note.v was not searched: it has 6 dimensions, and the vector 2");
+                .contains("Note.v was not searched: it has 6 dimensions, but the vector has 2");
         assertThat(search("typed", "text", "a", "model", "m").body())
-                .contains("'model' is for vector indexes without @embed");
+                .contains("applies only to vector indexes without @embed");
         assertThat(search("open", "text", "a", "model", "x").body())
                 .contains("no embedding model 'x'");
         assertThat(search("open", "vector", List.of(0, 0, 0, 0, 0, 0)).body())
@@ -385,7 +385,7 @@ edge Near: Town -> Lake { why: String }
             JsonNode failed = ok(search("unlucky", "text", "kiwi fails", "waitForVectors", false));
             assertThat(failed.get("hits")).hasSize(1);
             assertThat(failed.get("warnings").toString())
-                    .contains("not searched by meaning", "503");
+                    .contains("Semantic search was skipped", "503");
             JsonNode silent =
                     ok(
                             search(

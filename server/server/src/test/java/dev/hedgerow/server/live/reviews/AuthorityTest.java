@@ -468,7 +468,7 @@ final class AuthorityTest {
                                                     "graph", name, "branch", "agent/a", "cypher",
                                                     cypher))
                                     .body())
-                    .contains("changes only the rows, indexes and constraints");
+                    .contains("may change only the rows, indexes and constraints");
         }
         assertThat(ok(server.get(graph + "/branches")).json().get("branches")).hasSize(2);
     }

@@ -297,7 +297,8 @@ class StoredQueryTest {
         String token = limited("write", "lies", "index", "self");
         var own = Map.of("at", "agent/one");
 
-        assertThat(run(token, "lies", own).text("detail")).contains("only reads");
+        assertThat(run(token, "lies", own).text("detail"))
+                .contains("Cannot change the graph in a read-only request");
         assertThat(run(token, "index", own).code()).isEqualTo("forbidden");
         assertThat(run(token, "self", own).code()).isEqualTo("cypher_invalid");
     }

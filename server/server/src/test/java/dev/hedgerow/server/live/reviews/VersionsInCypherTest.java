@@ -374,7 +374,7 @@ final class VersionsInCypherTest {
                                         "write",
                                         Map.of("graph", name, "branch", "main", "cypher", merge))
                                 .body())
-                .contains("Use the route or tool");
+                .contains("Use the dedicated route or tool");
         assertThat(server.cypher(reader, name, "main", merge).code()).isEqualTo("forbidden");
         assertThat(server.post(graph + "/query", Map.of("cypher", merge, "readOnly", true)).code())
                 .isEqualTo("invalid_request");
