@@ -4,6 +4,7 @@ import json
 import stat
 import threading
 from datetime import timedelta
+from functools import partial
 from http.server import BaseHTTPRequestHandler, HTTPServer
 from pathlib import Path
 from urllib.parse import parse_qs
@@ -83,3 +84,13 @@ def test_device_flow_waits_and_its_token_is_renewed(tmp_path: Path) -> None:
         assert [_login.current_token(file, "node") for _ in range(2)] == ["second", "second"]
         server.shutdown()
     assert forms[-1]["refresh_token"] == ["r"]
+
+@pytest.mark.parametrize(("context", "is_kept"), [({"credential": "jwt"}, True), ({}, False)])
+def test_context_decides_whether_a_rejection_keeps_its_message(
+    tmp_path: Path, context: dict[str, str], is_kept: bool
+) -> None:
+    error = hedgerow.AccessError("Bad JWT", code="unauthenticated", status=401, context=context)
+
+    explained = _login.explained(error, partial(_login.current_token, tmp_path, "http://server"))
+
+    assert (explained.message == error.message) == is_kept

@@ -68,8 +68,8 @@ def explained(error: HedgerowError, tokens: Callable[[], str] | None) -> Hedgero
     is_saved = isinstance(tokens, partial) and tokens.func is current_token
     if not is_saved or error.status != 401 or error.context.get("credential") == "password":
         return error
-    # the node says why a JWT is not valid
-    message = error.message if "JWT" in error.message else _ENDED
+    # the server says why it rejects a JWT
+    message = error.message if error.context.get("credential") == "jwt" else _ENDED
     fix = _AGAIN.format(cast("partial[str]", tokens).args[1])
     return AccessError(message, code=error.code, fix=fix, key=error.key, status=error.status)
 

@@ -93,7 +93,8 @@ class InvalidDataError(HedgerowError):
     def __str__(self) -> str:
         if len(self.violations) < 2 and all(v.problem in self.message for v in self.violations):
             return super().__str__()
-        head = self.message.split(f": {self.violations[0].place}")[0]
+        total = self.context.get("problems")
+        head = f"{total} problems in the rows, nothing was written" if total else self.message
         lines = [plain(head), *(f"  {each}" for each in self.violations[:20])]
         if len(self.violations) > 20:
             lines.append(f"  and {len(self.violations) - 20:,} more, see .violations")

@@ -209,7 +209,8 @@ function marked(schema: Schema, edits: Edit[], refused: Problem): Edit[] {
         const type = typeOf(schema, edit.type)!;
         const problems: Record<string, string> = {};
         for (const { problem, fix } of own) {
-            const [, name = ""] = /^`?(\w+)`?(?::| is missing)/.exec(problem) ?? [];
+            // a violation has no field for its property, which leads the text or is the first quoted name
+            const [name = ""] = /^\w+(?=:)|(?<=[`'])\w+(?=[`'])/.exec(problem) ?? [];
             const place = columns(schema, type).some((each) => each.name === name) ? name : "";
             problems[place] = fix ? `${problem} (${fix})` : problem;
         }

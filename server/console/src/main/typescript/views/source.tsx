@@ -81,7 +81,7 @@ export function SourceCard({ graph }: { graph: string }) {
                 {operation && <Link to={{ view: "operations", id: operation }}>Last operation</Link>}
                 {source.mode !== "clone" && button(state === "paused" ? "Resume" : "Pause")}
                 {!isClone && button("Rebuild")}
-                {state === "paused" && failure?.detail.includes("source migrate") && button("Migrate")}
+                {state === "paused" && failure?.code === "migration_required" && button("Migrate")}
             </header>
             {behind && (
                 <p>

@@ -29,6 +29,7 @@ public enum Failure {
     TOKEN_EXPIRED(Kind.CONFLICT, "The idempotency key is too old or from the future"),
     WRONG_STATE(Kind.CONFLICT, "The object is not in a state that allows this"),
     SCHEMA_INVALID(Kind.REFUSED, "The schema is not valid"),
+    MIGRATION_REQUIRED(Kind.REFUSED, "The source requires a schema migration"),
     ROWS_INVALID(Kind.REFUSED, "Some rows are not valid"),
     CYPHER_INVALID(Kind.REFUSED, "The query is not valid Cypher"),
     LIMIT_EXCEEDED(Kind.REFUSED, "A limit would be exceeded"),

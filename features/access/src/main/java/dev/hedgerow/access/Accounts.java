@@ -21,6 +21,7 @@ import dev.hedgerow.store.Tuple;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Arrays;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -155,9 +156,7 @@ final class Accounts {
                             "sign in",
                             "",
                             AuditLog.Outcome.REFUSED);
-            throw e.failure() == Failure.UNAUTHENTICATED
-                    ? refusal(String.valueOf(e.getMessage()))
-                    : e;
+            throw e.failure() == Failure.UNAUTHENTICATED ? withCredential(e) : e;
         }
 
         return stored.orElseThrow();
@@ -176,13 +175,19 @@ final class Accounts {
     }
 
     private static HedgerowException wrong() {
-        return refusal("The user name or the password is wrong");
+        return withCredential(
+                HedgerowException.of(
+                        Failure.UNAUTHENTICATED,
+                        "The user name or the password is wrong",
+                        Map.of("reason", "mismatch")));
     }
 
-    /** By its context, clients tell it from the end of their session. */
-    private static HedgerowException refusal(String sentence) {
+    /** Marks a failed password check, so that clients can tell it from an expired session. */
+    private static HedgerowException withCredential(HedgerowException failure) {
+        var context = new LinkedHashMap<>(failure.context());
+        context.put("credential", "password");
         return HedgerowException.of(
-                Failure.UNAUTHENTICATED, sentence, Map.of("credential", "password"));
+                failure.failure(), String.valueOf(failure.getMessage()), context);
     }
 
     /**

@@ -58,6 +58,7 @@ import java.util.Collections;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
@@ -112,8 +113,7 @@ record OidcSignIn(Core core, Providers providers, Accounts accounts) {
     }
 
     private static HedgerowException invalid(String reason) {
-        return HedgerowException.of(
-                Failure.UNAUTHENTICATED, "The JWT is not valid here: %.300s".formatted(reason));
+        return AccessTokens.rejectedJwt("The JWT is not valid here: %.300s".formatted(reason));
     }
 
     private JWSKeySelector<SecurityContext> keys(Providers.Provider provider) {
@@ -180,8 +180,10 @@ record OidcSignIn(Core core, Providers providers, Accounts accounts) {
         JWTClaimsSet claims = jwt.getJWTClaimsSet();
         if (claims.getExpirationTime() != null
                 && !claims.getExpirationTime().toInstant().isAfter(accounts.now())) {
-            throw AccessTokens.expired(
-                    "The JWT has expired; get another one from the identity provider", true);
+            throw HedgerowException.of(
+                    Failure.UNAUTHENTICATED,
+                    "The JWT has expired; get another one from the identity provider",
+                    Map.of("detail", "TokenExpired", "credential", "jwt"));
         }
         if ("ID".equals(claims.getClaim("typ"))
                 || claims.getSubject() == null
@@ -261,8 +263,7 @@ record OidcSignIn(Core core, Providers providers, Accounts accounts) {
                                     || claims.getIssueTime()
                                             .toInstant()
                                             .isBefore(found.notBefore())) {
-                                throw HedgerowException.of(
-                                        Failure.UNAUTHENTICATED,
+                                throw AccessTokens.rejectedJwt(
                                         "The user is disabled, or the sessions of the user were ended after the provider issued this JWT");
                             }
                             // a client's first requests arrive together

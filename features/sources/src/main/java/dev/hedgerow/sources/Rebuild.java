@@ -220,7 +220,7 @@ final class Rebuild {
     private void requireConsent(List<String> drift) {
         if (!drift.isEmpty() && !definition.mayMigrate()) {
             throw HedgerowException.of(
-                    Failure.SCHEMA_INVALID,
+                    Failure.MIGRATION_REQUIRED,
                     "The source needs a migration: %s. 'hedgerow source migrate %s' makes it; earlier commits keep the values."
                             .formatted(
                                     drift.stream().limit(20).collect(Collectors.joining("; ")),

@@ -41,7 +41,11 @@ final class SourceContext {
 
     /** Another attempt would fail in the same way. */
     private static final Set<Failure> NEED_A_USER =
-            Set.of(Failure.ROWS_INVALID, Failure.SCHEMA_INVALID, Failure.FORBIDDEN);
+            Set.of(
+                    Failure.ROWS_INVALID,
+                    Failure.SCHEMA_INVALID,
+                    Failure.MIGRATION_REQUIRED,
+                    Failure.FORBIDDEN);
 
     private final Core core;
     private final Authorizer authorizer;

@@ -5,6 +5,7 @@ import dev.hedgerow.kernel.Failure;
 import dev.hedgerow.kernel.HedgerowException;
 import dev.hedgerow.kernel.Violation;
 import java.util.List;
+import java.util.Map;
 
 /** The outcome of a write: a commit, or the reason why nothing was written. */
 public sealed interface WriteOutcome {
@@ -64,13 +65,14 @@ public sealed interface WriteOutcome {
                                                     ? "1 problem"
                                                     : rejected.total() + " problems",
                                             rejected.violations().getFirst()),
+                            Map.of("problems", rejected.total()),
                             rejected.violations());
             case Conflict conflict ->
                     throw HedgerowException.of(
                             Failure.PRECONDITION_FAILED,
                             "The head of the branch is now %s: read it again and repeat the write"
                                     .formatted(conflict.head()),
-                            java.util.Map.of("keys", conflict.keys()));
+                            Map.of("keys", conflict.keys()));
         };
     }
 }

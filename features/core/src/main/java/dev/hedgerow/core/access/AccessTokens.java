@@ -173,7 +173,7 @@ public final class AccessTokens {
     }
 
     public static HedgerowException onlyForMcp() {
-        return unauthenticated("This JWT has the audience of MCP, and is valid only there");
+        return rejectedJwt("This JWT has the audience of MCP, and is valid only there");
     }
 
     /**
@@ -193,10 +193,11 @@ public final class AccessTokens {
                                             : Optional.empty())
                             .map(AccessToken::decode)
                             .orElseThrow(() ->
-                                    unauthenticated(
-                                            isJwt(secret)
-                                                    ? "The session of this JWT has ended; sign in again"
-                                                    : "The access token is not known here. Sign in again, ask for a token, or as the administrator send the one in the node's data directory"));
+                                    isJwt(secret)
+                                            ? rejectedJwt(
+                                                    "The session of this JWT has ended; sign in again")
+                                            : unauthenticated(
+                                                    "The access token is not known here. Sign in again, ask for a token, or as the administrator send the one in the node's data directory"));
             if (hasExpired(token)) {
                 throw expired(
                         "The access token %s expired at %s; ask for another one"
@@ -239,11 +240,16 @@ public final class AccessTokens {
     /**
      * @param canRefresh whether drivers should get another one from their provider, and try again
      */
-    public static HedgerowException expired(String sentence, boolean canRefresh) {
+    static HedgerowException expired(String sentence, boolean canRefresh) {
         return HedgerowException.of(
                 Failure.UNAUTHENTICATED,
                 sentence,
                 canRefresh ? Map.of("detail", "TokenExpired") : Map.of());
+    }
+
+    /** The context tells clients that the message explains why the JWT was rejected. */
+    public static HedgerowException rejectedJwt(String sentence) {
+        return HedgerowException.of(Failure.UNAUTHENTICATED, sentence, Map.of("credential", "jwt"));
     }
 
     static HedgerowException unauthenticated(String sentence) {

@@ -67,7 +67,7 @@ public record Login(
             secret = signIns.shared(password().orElseThrow());
         } catch (HedgerowException e) {
             // only here does one field take both
-            throw String.valueOf(e.getMessage()).endsWith("password is wrong")
+            throw "mismatch".equals(e.context().get("reason"))
                     ? HedgerowException.of(
                             e.failure(), e.getMessage() + ". An access token begins with hg_")
                     : e;

@@ -105,6 +105,7 @@ final class Status {
                     TOKEN_REUSED,
                     TOKEN_EXPIRED,
                     WRONG_STATE,
+                    MIGRATION_REQUIRED,
                     SCHEMA_INVALID ->
                     "ClientError.Statement.SemanticError";
         };

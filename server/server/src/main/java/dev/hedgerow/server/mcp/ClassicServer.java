@@ -224,6 +224,7 @@ final class ClassicServer {
         return validation.valid()
                 ? call(tool, caller, request)
                 : failed(
+                        caller,
                         HedgerowException.of(
                                 Failure.INVALID_REQUEST,
                                 String.valueOf(validation.errorMessage())));
@@ -237,13 +238,13 @@ final class ClassicServer {
                 case ToolAnswer.Conflicts(_, var error) -> throw error;
             };
         } catch (HedgerowException e) {
-            return failed(e);
+            return failed(caller, e);
         }
     }
 
-    private CallToolResult failed(HedgerowException e) {
+    private CallToolResult failed(ToolSet.Caller caller, HedgerowException e) {
         // clients compare structured content with the schema, also that of an error
-        Map<String, Object> failure = tools.failure(e);
+        Map<String, Object> failure = tools.failure(e, caller);
         return CallToolResult.builder()
                 .addTextContent(tools.text(failure))
                 .meta(Map.of(ToolSet.FAILURE, failure))

@@ -280,7 +280,8 @@ final class CurrentServer {
                                 : throwing(error);
             };
         } catch (HedgerowException e) {
-            Map<String, Object> failure = tools.failure(e);
+            Map<String, Object> failure =
+                    tools.failure(e, ToolSet.caller(context.transportContext()));
             return CallToolResult.builder()
                     .addContent(TextContent.builder(tools.text(failure)).build())
                     .meta(Map.of(ToolSet.FAILURE, failure))

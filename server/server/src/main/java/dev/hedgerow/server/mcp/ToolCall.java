@@ -2,7 +2,6 @@ package dev.hedgerow.server.mcp;
 
 import dev.hedgerow.api.Endpoint;
 import dev.hedgerow.http.LocalRequests;
-import dev.hedgerow.kernel.HedgerowException;
 import dev.hedgerow.kernel.ShellWords;
 import dev.hedgerow.server.rest.RestContext;
 import java.net.URLEncoder;
@@ -12,8 +11,6 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -28,8 +25,6 @@ record ToolCall(
         ToolSet.Caller caller,
         LocalRequests requests) {
     private static final String KEY = "idempotency_key";
-    private static final Pattern QUOTED_COMMAND =
-            Pattern.compile("'hedgerow (?!(?:help|login|up)\\b|[^']*--open)([a-z][\\w ./@-]*)'");
 
     String text(String name) {
         return String.valueOf(arguments.get(name));
@@ -64,19 +59,6 @@ record ToolCall(
      */
     String command(String arguments) {
         return ShellWords.command(arguments, caller.directory().map(Path::toString));
-    }
-
-    /** Completes the commands that a failure quotes, because its origin knows no directory. */
-    HedgerowException withCommands(HedgerowException failure) {
-        Matcher quoted = QUOTED_COMMAND.matcher(String.valueOf(failure.getMessage()));
-        if (caller.directory().isEmpty() || !quoted.find()) {
-            return failure;
-        }
-        String message =
-                quoted.replaceAll(
-                        found -> Matcher.quoteReplacement("`" + command(found.group(1)) + "`"));
-        return HedgerowException.refused(
-                failure.failure(), message, failure.context(), failure.violations());
     }
 
     /** The address of a review in the console. */

@@ -6,6 +6,7 @@ import dev.hedgerow.kernel.Clock;
 import dev.hedgerow.kernel.ControlCharacters;
 import dev.hedgerow.kernel.Failure;
 import dev.hedgerow.kernel.HedgerowException;
+import dev.hedgerow.kernel.ShellWords;
 import io.modelcontextprotocol.common.McpTransportContext;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -165,7 +166,7 @@ final class ToolSet {
                             && tool.description().effect() == ToolDescription.Effect.READ
                     ? HedgerowException.causedBy(
                             e, Failure.UNAVAILABLE, "The node with the graph did not answer")
-                    : call.withCommands(e);
+                    : e;
         }
     }
 
@@ -184,7 +185,7 @@ final class ToolSet {
     }
 
     /** A failure for a model: what is wrong, whether anything changed, and what to do. */
-    Map<String, Object> failure(HedgerowException e) {
+    Map<String, Object> failure(HedgerowException e, Caller caller) {
         Map<String, Object> problem = requests.problem(e);
         var content = new LinkedHashMap<String, Object>();
         content.put("code", e.failure().code());
@@ -199,6 +200,13 @@ final class ToolSet {
                 MemoryTools.nextStep(e.failure())
                         .filter(_ -> isMemory)
                         .orElse(nextStep(e.failure())));
+        // a message can suggest a command, but its origin does not know the directory
+        caller.directory()
+                .map(path -> ShellWords.quoted(path.toString()))
+                .ifPresent(path ->
+                        content.put(
+                                "command_line",
+                                "Add --open %s to any hedgerow command.".formatted(path)));
         for (String list : List.of("violations", "conflicts")) {
             if (problem.get(list) instanceof List<?> all) {
                 content.put(list, AnswerSize.fitting(AnswerValues.list(all)));

@@ -1,7 +1,6 @@
 package dev.hedgerow.server.mcp;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.catchThrowableOfType;
 
 import dev.hedgerow.core.access.Principal;
@@ -14,6 +13,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -31,26 +31,14 @@ class ToolSetTest {
                     Optional.empty(),
                     Optional.empty());
 
-    @ParameterizedTest
-    @CsvSource(
-            delimiter = '|',
-            quoteCharacter = '"',
-            textBlock =
-                    """
-                    See 'hedgerow operation watch op_1'.   | See `hedgerow operation watch op_1 --open '/ann'\\''s notes'`.
-                    See 'hedgerow help gq'.                | See 'hedgerow help gq'.
-                    See 'hedgerow status --open '/other''. | See 'hedgerow status --open '/other''.
-                    """)
-    void commandInAFailureNamesTheDirectory(String message, String expected) {
-        var failing =
-                new ToolSet.Tool(
-                        tools.find("query", caller).orElseThrow().description(),
-                        _ -> {
-                            throw HedgerowException.of(Failure.WRONG_STATE, message);
-                        });
+    @Test
+    void failureNamesTheDirectoryForCommands() {
+        String message = "See 'hedgerow operation watch op_1'.";
 
-        assertThatThrownBy(() -> tools.call(failing, Map.of(), Map.of(), caller))
-                .hasMessage(expected);
+        assertThat(tools.failure(HedgerowException.of(Failure.WRONG_STATE, message), caller))
+                .containsEntry("message", message)
+                .containsEntry(
+                        "command_line", "Add --open '/ann'\\''s notes' to any hedgerow command.");
     }
 
     @ParameterizedTest

@@ -135,6 +135,7 @@ final class SignInTest {
         String old =
                 ForgedProvider.signed(
                         provider.claims("mia").expirationTime(Date.from(now.minusSeconds(2))));
+        assertThat(self(old).json().at("/context/credential").asString()).isEqualTo("jwt");
         assertThat(
                         code(() ->
                                 rows(

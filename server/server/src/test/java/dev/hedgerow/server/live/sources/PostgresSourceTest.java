@@ -329,6 +329,8 @@ class PostgresSourceTest {
         sql("ALTER TABLE items DROP note, ALTER n TYPE text USING 'n' || n");
         assertThat(graph.failure())
                 .contains("public.items.note is gone", "from I64 to String", "source migrate g");
+        assertThat(graph.await("paused").at("/failure/code").asString())
+                .isEqualTo("migration_required");
         assertThat(graph.rows(ALL)).containsExactly("1|1", "2|2");
         graph.act("migrate").awaitRows(ALL, "1|n1", "2|n2");
         assertThat(server.get(graph.path("/schema")).body()).doesNotContain("note");
