@@ -24,8 +24,8 @@ VOLUME /var/lib/hedgerow /tmp
 # A node that listens beyond loopback needs TLS or HEDGEROW_INSECURE=true; the operator has to choose.
 ENV PATH=/opt/hedgerow/bin:$PATH HEDGEROW_DATA=/var/lib/hedgerow HEDGEROW_BIND=0.0.0.0
 EXPOSE 7420 7421 7687
-# node.json has the scheme and the port, however they were set. The check sends no token, so it need not verify the certificate.
+# server.json has the scheme and the port, however they were set. The check sends no token, so it need not verify the certificate.
 HEALTHCHECK --interval=10s --timeout=5s --start-period=2m \
-    CMD curl --fail --silent --show-error --insecure --noproxy '*' "$(grep -Eo 'https?://[^"]+' "$HEDGEROW_DATA/node.json")/readyz"
+    CMD curl --fail --silent --show-error --insecure --noproxy '*' "$(grep -Eo 'https?://[^"]+' "$HEDGEROW_DATA/server.json")/readyz"
 ENTRYPOINT ["hedgerow"]
 CMD ["up"]

@@ -111,7 +111,7 @@ groups:
         expr: hedgerow_registry_contact_age_seconds > 120 and hedgerow_cells > 1
         for: 1m
         labels: {severity: critical}
-        annotations: {summary: "After registry-grace this node refuses all tokens. Start the control cell."}
+        annotations: {summary: "After token-cache-grace this node refuses all tokens. Start the control cell."}
       - alert: HedgerowCellSilent
         expr: hedgerow_cells_silent > 0
         for: 2m

@@ -115,24 +115,24 @@ def main(home: Path, scratch: Path) -> None:
     # Later servers compile these methods at tier 2. At tier 1, a large load would never reach C2.
     node = start("-XX:AOTMode=record -XX:TieredStopAtLevel=3")
     try:
-        while not (data / "node.json").exists():
+        while not (data / "server.json").exists():
             if node.poll() is not None:
                 sys.exit("hedgerow: the node for the training did not start")
             time.sleep(0.05)
-        (data / "logs/node.out").touch()  # a holder expects the output of the node there
+        (data / "logs/server.out").touch()  # a holder expects the output of the node there
         work(data)
         node.wait(600)
     finally:
         node.kill()
-    if node.returncode or start("-XX:AOTMode=create -XX:AOTCache=node.aot").wait():
+    if node.returncode or start("-XX:AOTMode=create -XX:AOTCache=server.aot").wait():
         sys.exit("hedgerow: the JVM did not write the AOT cache")
 
     (home / "cache").mkdir(exist_ok=True)
-    (scratch / "node.aot").rename(home / "cache/node.aot")
+    (scratch / "server.aot").rename(home / "cache/server.aot")
     checksum = 0
-    for file in [*jars, "cache/node.aot"]:
+    for file in [*jars, "cache/server.aot"]:
         checksum = zlib.crc32((home / file).read_bytes(), checksum)
-    (home / "cache/node.aot.sum").write_text(str(checksum))
+    (home / "cache/server.aot.sum").write_text(str(checksum))
 
 
 with tempfile.TemporaryDirectory(dir=Path(sys.argv[1]).parent) as folder:

@@ -80,7 +80,7 @@ class Windows(unittest.TestCase):
         return output
 
     def pid(self) -> int:
-        return json.loads((self.data / "node.json").read_bytes())["pid"]
+        return json.loads((self.data / "server.json").read_bytes())["pid"]
 
     def assert_ends(self, pid: int) -> None:
         self.assertFalse(_platform._runs_after(pid, 60_000))
@@ -147,7 +147,7 @@ class Windows(unittest.TestCase):
                 hedgerow.open(self.data)
             subprocess.run([sys.executable, "-c", CTRL_C, str(up.pid)], check=True)
             self.assertEqual(up.wait(60), 0)
-        self.assertFalse((self.data / "node.json").exists())
+        self.assertFalse((self.data / "server.json").exists())
 
     def test_ctrl_c_of_a_client_spares_the_node_which_ends_with_the_last_one(self) -> None:
         with running(COMMAND, "mcp", "--memory", "--open", self.data, "--as", "robin") as agent:
@@ -193,7 +193,7 @@ class Windows(unittest.TestCase):
         allowed.mkdir()
         for folder in [allowed, self.folder]:
             (folder / "a.csv").write_text("x\n")
-        with hedgerow.open(self.data, csv_folders=allowed) as db:
+        with hedgerow.open(self.data, csv_directories=allowed) as db:
             graph = db.create_graph("g")
             cypher = "LOAD CSV FROM '{}' AS line RETURN line[0]".format
             for url in ["file:///a.csv", (allowed / "a.csv").as_uri()]:

@@ -30,7 +30,7 @@ def test_local_node_is_found(node: Node, monkeypatch: pytest.MonkeyPatch, tmp_pa
 def test_several_local_nodes_are_not_guessed(
     node: Node, monkeypatch: pytest.MonkeyPatch, tmp_path: Path
 ) -> None:
-    files = tmp_path / ".hedgerow" / "nodes"
+    files = tmp_path / ".hedgerow" / "servers"
     files.mkdir(parents=True)
     running = {"url": node.url, "data": str(node.data), "pid": node.process.pid}
     (files / "1.json").write_text(json.dumps(running))
@@ -54,7 +54,7 @@ def test_cloned_repository_cannot_choose_the_server(
     planted = {"url": "http://127.0.0.1:1", "data": "hedgerow-data", "pid": pid or node.process.pid}
     monkeypatch.chdir(tmp_path)
     Path("hedgerow-data").mkdir()
-    for file in Path("hedgerow-data/node.json"), node.home / "planted.json":
+    for file in Path("hedgerow-data/server.json"), node.home / "planted.json":
         file.write_text(json.dumps(planted))
 
     with hedgerow.connect() as db:

@@ -63,7 +63,7 @@ def line(process: subprocess.Popen[str]) -> str:
 
 
 def pid(directory: Path) -> int:
-    return int(json.loads((directory / "node.json").read_text())["pid"])
+    return int(json.loads((directory / "server.json").read_text())["pid"])
 
 
 def is_running(process: int) -> bool:
@@ -98,7 +98,7 @@ sys.stdin.read()
 
         assert urls == set(db.urls)
         assert db.graph("g").query(COUNT).scalar() == 8
-    assert not (tmp_path / "data/node.json").exists()
+    assert not (tmp_path / "data/server.json").exists()
     eventually(lambda: not is_running(node))
 
 
@@ -174,8 +174,8 @@ def test_stranger_on_a_stale_port_never_gets_the_token(tmp_path: Path) -> None:
         thread = threading.Thread(target=pretend)
         thread.start()
         stale = {"url": url, "holds": port, "pid": os.getpid(), "data": str(tmp_path)}
-        (Path.home() / f".hedgerow/nodes/{os.getpid()}.json").write_text(json.dumps(stale))
-        (tmp_path / "node.json").write_text(json.dumps(stale))
+        (Path.home() / f".hedgerow/servers/{os.getpid()}.json").write_text(json.dumps(stale))
+        (tmp_path / "server.json").write_text(json.dumps(stale))
 
         with hedgerow.open(tmp_path) as db:
             assert db.urls != (url,)
@@ -188,7 +188,7 @@ def test_directory_cannot_name_an_unregistered_server(
     tmp_path: Path, shared: hedgerow.LocalClient, node: Node
 ) -> None:
     (tmp_path / "logs").mkdir()
-    for name in "token", "node.json", "logs/node.out":
+    for name in "token", "server.json", "logs/server.out":
         (tmp_path / name).write_bytes((shared.directory / name).read_bytes())
 
     with hedgerow.open(tmp_path) as db, hedgerow.connect() as found:
@@ -348,8 +348,8 @@ def test_bad_input_is_refused_and_nothing_is_lost(
         hedgerow.open(shared.directory, heap="2g")
     with pytest.raises(hedgerow.ConflictError, match="hedgerow up"):
         hedgerow.open(node.data)
-    with pytest.raises(hedgerow.ServerError, match="did you mean `workers`"):
-        hedgerow.open(tmp_path / "new", wrokers=2)
+    with pytest.raises(hedgerow.ServerError, match="did you mean `operation-workers`"):
+        hedgerow.open(tmp_path / "new", operation_wrokers=2)
 
 
 @pytest.mark.long

@@ -300,7 +300,7 @@ def test_money_is_kept_while_the_node_is_killed(
             transfers, [(tmp_path, range(first + i, first + 48, 4)) for i in range(4)]
         )
         until(lambda: work.ready() or bank.query(made)[0][0] >= 12)
-        os.kill(json.loads((tmp_path / "node.json").read_text())["pid"], signal.SIGKILL)
+        os.kill(json.loads((tmp_path / "server.json").read_text())["pid"], signal.SIGKILL)
         # This holds the new node, which would else end with the workers and start a third time.
         bank.query(made)
         work.get(240)

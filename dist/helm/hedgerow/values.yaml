@@ -14,7 +14,7 @@ clusterDomain: cluster.local
 # A Secret with `token`, `tls.crt` and `tls.key`. Without it the chart generates one at the first
 # installation. Tools that only render templates, such as Argo CD, need it.
 existingSecret: ""
-# Further variables of the container, such as {name: HEDGEROW_WORKERS, value: "8"}.
+# Further variables of the container, such as {name: HEDGEROW_OPERATION_WORKERS, value: "8"}.
 env: []
 nodeSelector: {}
 tolerations: []

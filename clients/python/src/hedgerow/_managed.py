@@ -36,7 +36,7 @@ _UNREGISTERED_POLLS = 1000
 _ANSWER_MAX = 10.0
 _RESTARTS_A_MINUTE = 3
 #: Of a database, of a restored one, and of one whose first start has not got that far.
-_MARKS = ("store/FORMAT", "restored", "logs/node.out")
+_MARKS = ("store/FORMAT", "restored", "logs/server.out")
 #: What a new directory can contain.
 _HARMLESS = {"logs", "lost+found", ".gitkeep", ".gitignore", ".DS_Store"}
 _OUTPUT_MAX = 1 << 20
@@ -49,7 +49,7 @@ class _Hold:
 
     def __init__(self, directory: Path) -> None:
         """Raises OSError, ValueError or KeyError unless such a node listens."""
-        self._announcement = directory / "node.json"
+        self._announcement = directory / "server.json"
         announced = _registry.entry_of(_platform.home(os.environ), directory)
         port, self._pid = announced["holds"], announced["pid"]
         from ._address import Address
@@ -65,7 +65,7 @@ class _Hold:
             own = secrets.token_hex(16)
             self.socket.sendall(b"%s %s\n" % (own.encode(), proof("holder", self.line())))
             given, _, welcome = self.line().partition(" ")
-            if not hmac.compare_digest(given.encode(), proof("node", own)):
+            if not hmac.compare_digest(given.encode(), proof("server", own)):
                 raise ValueError("the listener does not know the token")
             self.welcome: dict[str, Any] = json.loads(welcome)
             self.address = Address((self.welcome["url"],), self.token)
@@ -110,7 +110,7 @@ class ManagedServer:
 
     def __init__(self, directory: Path, settings: Mapping[str, str]) -> None:
         self.directory = directory
-        self._output = directory / "logs" / "node.out"
+        self._output = directory / "logs" / "server.out"
         self._settings = dict(settings)
         self._lock = threading.Lock()
         self._hold: _Hold | None = None
@@ -239,7 +239,7 @@ class ManagedServer:
             raise self._ended(f"did not start within {_START_MAX:g} s")
 
     def _require_managed(self, waited: float) -> None:
-        was_announced = (self.directory / "node.json").exists()
+        was_announced = (self.directory / "server.json").exists()
         entry = _registry.entry_of(_platform.home(os.environ), self.directory)
         # A server that starts or stops has an unregistered file only for a moment.
         self._unregistered = self._unregistered + 1 if was_announced and not entry else 0

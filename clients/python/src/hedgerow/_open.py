@@ -26,7 +26,7 @@ def open(
     Args:
         directory: Without it, a temporary one, which :meth:`LocalClient.close` deletes.
         settings: ``heap="4g"``, and the settings of a server with ``_`` for ``-``, such as
-            ``csv_folders=["data"]``. ``HEDGEROW_*`` variables do not apply.
+            ``csv_directories=["data"]``. ``HEDGEROW_*`` variables do not apply.
 
     Raises:
         InvalidRequestError: It is a file, or a directory of something else.

@@ -10,13 +10,13 @@ from contextlib import suppress
 from pathlib import Path
 from typing import Any
 
-_FOLDER = ".hedgerow/nodes"
+_FOLDER = ".hedgerow/servers"
 
 
 def entry_of(home: Path, data: Path) -> dict[str, Any]:
     """The entry that a data directory names by its process id; empty unless it names that too."""
     with suppress(OSError, KeyError):
-        entry = _read(home / _FOLDER / f"{_read(data / 'node.json')['pid']}.json")
+        entry = _read(home / _FOLDER / f"{_read(data / 'server.json')['pid']}.json")
         if data.samefile(entry["data"]):
             return entry
     return {}

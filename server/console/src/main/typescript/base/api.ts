@@ -23,7 +23,7 @@ export interface AccessPolicy {
     text: string;
     /** Of an application or its preview: the rules and groups that differ */
     changes?: string[];
-    /** Servers that did not confirm it. It holds for them after `registry-grace` at the latest. */
+    /** Servers that did not confirm it. It holds for them after `token-cache-grace` at the latest. */
     unconfirmed?: string[];
 }
 
@@ -496,7 +496,7 @@ export interface ChangedUser {
     name: string;
     /** By which the audit log finds its entries, also after its deletion */
     id: string;
-    /** Servers that did not confirm the change. It holds for them after `registry-grace` at the latest. */
+    /** Servers that did not confirm the change. It holds for them after `token-cache-grace` at the latest. */
     unconfirmed?: string[];
 }
 
@@ -2792,7 +2792,7 @@ export interface RevokedKey {
 export interface RevokedToken {
     id: string;
     name: string;
-    /** Servers that did not confirm the revocation. They refuse the token after `registry-grace` at the latest. */
+    /** Servers that did not confirm the revocation. They refuse the token after `token-cache-grace` at the latest. */
     unconfirmed?: string[];
 }
 

@@ -44,7 +44,7 @@ public final class DynamoDbServer implements AutoCloseable {
                 throw HedgerowException.of(
                         Failure.INVALID_CONFIGURATION,
                         ("Unsigned requests are taken on a loopback address only, not on %s:"
-                                        + " leave --unsigned out, or bind 127.0.0.1")
+                                        + " leave --dynamodb-unsigned out, or bind 127.0.0.1")
                                 .formatted(address.getHostString()));
             }
         }

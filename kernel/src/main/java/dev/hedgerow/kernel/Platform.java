@@ -95,7 +95,7 @@ public final class Platform {
 
     /** The user's private directory in which each running server has a file {@code PID.json}. */
     public static Path serverRegistry(Path home) {
-        return home.resolve(".hedgerow/nodes");
+        return home.resolve(".hedgerow/servers");
     }
 
     /**

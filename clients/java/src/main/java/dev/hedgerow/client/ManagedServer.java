@@ -64,7 +64,7 @@ public final class ManagedServer implements AutoCloseable {
         this.launcher = launcher;
         this.version = version;
         this.directory = directory.toAbsolutePath();
-        this.output = this.directory.resolve("logs/node.out");
+        this.output = this.directory.resolve("logs/server.out");
         this.environment = environment;
         this.hold = take(settings);
     }

@@ -9,9 +9,9 @@
  * Responses are records with the names of the server's {@code openapi.yaml}. Optional values are
  * {@link java.util.Optional}. The client ignores unknown fields.
  *
- * <p>A running node writes {@code node.json} in its data directory and {@code
- * ~/.hedgerow/nodes/PID.json}, both {@code {"url", "data", "pid"}}. The client takes addresses only
- * from the second. The first can only choose among them.
+ * <p>A running node writes {@code server.json} in its data directory and {@code
+ * ~/.hedgerow/servers/PID.json}, both {@code {"url", "data", "pid"}}. The client takes addresses
+ * only from the second. The first can only choose among them.
  */
 @NullMarked
 package dev.hedgerow.client;

@@ -80,7 +80,7 @@ class AddressTest {
     @Test
     void dataDirectoryCannotChangeTheRegisteredAddress() throws IOException {
         Path data = running("1", "http://127.0.0.1:5", ProcessHandle.current().pid());
-        Path file = data.resolve("node.json");
+        Path file = data.resolve("server.json");
         Files.writeString(file, Files.readString(file).replace(":5", ":666"));
 
         assertThat(of(data).url()).hasToString("http://127.0.0.1:5");
@@ -91,8 +91,8 @@ class AddressTest {
         Path data = running("1", "http://127.0.0.1:5", ProcessHandle.current().pid());
         Path cloned = Files.createDirectory(home.resolve("cloned"));
         for (String text :
-                List.of(Files.readString(data.resolve("node.json")), "null", "{}", "[")) {
-            Files.writeString(cloned.resolve("node.json"), text);
+                List.of(Files.readString(data.resolve("server.json")), "null", "{}", "[")) {
+            Files.writeString(cloned.resolve("server.json"), text);
 
             assertThatThrownBy(() -> of(cloned)).hasMessageContaining("No server runs");
         }
@@ -119,9 +119,9 @@ class AddressTest {
         String text =
                 "{\"url\": \"%s\", \"data\": \"%s\", \"pid\": %d, \"startedAt\": \"x\"}"
                         .formatted(url, data, pid);
-        Path nodes = Files.createDirectories(home.resolve(".hedgerow/nodes"));
+        Path nodes = Files.createDirectories(home.resolve(".hedgerow/servers"));
         Files.writeString(nodes.resolve(pid + ".json"), text);
-        Files.writeString(data.resolve("node.json"), text);
+        Files.writeString(data.resolve("server.json"), text);
         return data;
     }
 }

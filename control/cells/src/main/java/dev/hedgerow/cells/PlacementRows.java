@@ -184,14 +184,14 @@ final class PlacementRows {
         if (all >= limits.tenant()) {
             throw HedgerowException.of(
                     Failure.LIMIT_EXCEEDED,
-                    "The tenant %s has %d graphs, which is its limit (tenant-graphs): delete some first"
+                    "The tenant %s has %d graphs, which is its limit (max-graphs-per-tenant): delete some first"
                             .formatted(intent.tenant(), all));
         }
         long own = Rows.counter(reader, created(intent.tenant(), intent.actor()));
         if (own >= limits.actor()) {
             throw HedgerowException.of(
                     Failure.LIMIT_EXCEEDED,
-                    "%s has created %d graphs, which is the limit (token-graphs): delete some first"
+                    "%s has created %d graphs, which is the limit (max-graphs-per-token): delete some first"
                             .formatted(Actors.person(intent.actor()), own));
         }
         if (intent.creation().isPresent()) {
@@ -205,7 +205,7 @@ final class PlacementRows {
         if (deleted > limits.tenant()) {
             throw HedgerowException.of(
                     Failure.LIMIT_EXCEEDED,
-                    "The tenant %s has %d deleted graphs, which is more than tenant-graphs: purge some first"
+                    "The tenant %s has %d deleted graphs, which is more than max-graphs-per-tenant: purge some first"
                             .formatted(tenant, deleted));
         }
     }

@@ -46,8 +46,8 @@
  *       later commit of that branch. Either way it sees every commit that was acknowledged before
  *       it asked.
  *   <li>Only versions of a graph's newest known erasure epoch are cached ({@link ErasureEpochs}).
- *   <li>One budget, {@code query-memory}, covers cached and held versions, those being built, and
- *       search indexes. A shared chunk counts once.
+ *   <li>One budget, {@code graph-cache-memory}, covers cached and held versions, those being built,
+ *       and search indexes. A shared chunk counts once.
  * </ul>
  *
  * <h2>Races and failures</h2>

@@ -252,7 +252,7 @@ class GraphVersionsTest {
                         HedgerowException.class,
                         e -> {
                             assertThat(e.failure()).isEqualTo(Failure.LIMIT_EXCEEDED);
-                            assertThat(e).hasMessageContaining("query-memory");
+                            assertThat(e).hasMessageContaining("graph-cache-memory");
                         });
     }
 

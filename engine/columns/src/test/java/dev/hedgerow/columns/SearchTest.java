@@ -330,7 +330,8 @@ class SearchTest {
             assertThat(node.run("main", KITES)).hasToString("[[3000]]");
             assertThat(indexes.bytes()).isBetween(100_000L, 300_000L);
             node.run("main", MANY);
-            assertThatThrownBy(() -> node.run("main", KITES)).hasMessageContaining("query-memory");
+            assertThatThrownBy(() -> node.run("main", KITES))
+                    .hasMessageContaining("graph-cache-memory");
         }
     }
 

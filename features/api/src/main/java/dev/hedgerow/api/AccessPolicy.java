@@ -10,7 +10,7 @@ import java.util.Optional;
  * @param text in YAML, as it was applied
  * @param changes of an application or its preview: the rules and groups that differ
  * @param unconfirmed servers that did not confirm it. It holds for them after {@code
- *     registry-grace} at the latest.
+ *     token-cache-grace} at the latest.
  */
 public record AccessPolicy(
         long version,

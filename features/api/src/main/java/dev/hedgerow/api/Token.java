@@ -41,7 +41,7 @@ public record Token(
      * A revoked token.
      *
      * @param unconfirmed servers that did not confirm the revocation. They refuse the token after
-     *     {@code registry-grace} at the latest.
+     *     {@code token-cache-grace} at the latest.
      */
     @SchemaName("RevokedToken")
     public record Revoked(String id, String name, Optional<List<String>> unconfirmed) {}

@@ -63,7 +63,7 @@ public record User(
      *
      * @param id by which the audit log finds its entries, also after its deletion
      * @param unconfirmed servers that did not confirm the change. It holds for them after {@code
-     *     registry-grace} at the latest.
+     *     token-cache-grace} at the latest.
      */
     @SchemaName("ChangedUser")
     public record Changed(String name, String id, Optional<List<String>> unconfirmed) {}

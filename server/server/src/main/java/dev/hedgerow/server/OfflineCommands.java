@@ -186,7 +186,7 @@ To make it the first member of a new cluster: hedgerow cluster init --data %s
             ConfigurationReader.effective(words.subList(1, words.size()), System.getenv())
                     .forEach(each ->
                             text.append(
-                                    "%-14s  %-20s  %s%n"
+                                    "%-26s  %-20s  %s%n"
                                             .formatted(
                                                     each.setting().key(),
                                                     each.value(),
@@ -201,10 +201,10 @@ To make it the first member of a new cluster: hedgerow cluster init --data %s
     static String help() {
         var text = new StringBuilder("hedgerow up [--SETTING VALUE …]   runs a server\n\n");
         for (ServerOption nodeOption : ServerOption.values()) {
-            String sentence = nodeOption.meaning();
+            String sentence = nodeOption.meaning().replaceAll("\\[(.*?)]\\(.*?\\)", "$1");
             int end = sentence.indexOf(". ");
             text.append(
-                    "  --%-15s %s (%s)%n"
+                    "  --%-26s %s (%s)%n"
                             .formatted(
                                     nodeOption.key(),
                                     end < 0 ? sentence : sentence.substring(0, end + 1),

@@ -11,8 +11,8 @@
  *
  * <p>The server accepts connections before the node has started, so that the registry can contain
  * its address. Until then it answers every call with {@code not_ready}, and {@code /readyz} shows
- * the end of this phase. While the node runs, {@code node.json} in the data directory and {@code
- * ~/.hedgerow/nodes/PID.json} contain {@code {"url", "data", "pid"}} for commands on the same
+ * the end of this phase. While the node runs, {@code server.json} in the data directory and {@code
+ * ~/.hedgerow/servers/PID.json} contain {@code {"url", "data", "pid"}} for commands on the same
  * machine.
  */
 @NullMarked

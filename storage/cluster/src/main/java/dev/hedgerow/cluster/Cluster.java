@@ -16,6 +16,7 @@ import dev.hedgerow.raft.MemberCertificate;
 import dev.hedgerow.raft.RatisLog;
 import dev.hedgerow.store.Store;
 import dev.hedgerow.store.StoreOptions;
+import dev.hedgerow.store.Stores;
 import java.nio.file.Path;
 import java.security.KeyPair;
 import java.security.PublicKey;
@@ -83,6 +84,7 @@ public final class Cluster {
      * @param logBytes how much of the log is kept for nodes that were stopped, approximately
      */
     public static Optional<Cluster> of(Path data, Environment environment, long logBytes) {
+        Stores.checkFormat(data.resolve("store"));
         var folder = new ClusterFolder(data);
         return folder.settings()
                 .map(settings -> new Cluster(data, folder, settings, environment, logBytes));

@@ -21,8 +21,8 @@ import tools.jackson.core.JacksonException;
  */
 final class ClusterFolder {
     private static final String SETTINGS = "cluster.json";
-    private static final String KEY = "node.key";
-    private static final String CERTIFICATE = "node.pem";
+    private static final String KEY = "member.key";
+    private static final String CERTIFICATE = "member.pem";
     private static final String AUTHORITY = "authority.pem";
     private static final String FOR_CLIENTS = "clients.pem";
     private static final String SECRET = "secret";

@@ -46,6 +46,7 @@ public final class ClusterRecovery {
      *     CORRUPT
      */
     public static Result backUp(Path data, Path work, Path backup, Environment environment) {
+        Stores.checkFormat(data.resolve("store"));
         var folder = new ClusterFolder(data);
         ClusterSettings settings =
                 folder.settings()

@@ -129,7 +129,7 @@ class UpkeepTest extends ClusterFixture {
         var files = new ClusterFolder(folder.resolve("first"));
         for (int days : List.of(29, 31)) {
             Files.setLastModifiedTime(
-                    files.path().resolve("node.pem"),
+                    files.path().resolve("member.pem"),
                     FileTime.from(first.store().time().minus(Duration.ofDays(days))));
             first.cluster().upkeep().keys().rotateIfDue();
             assertThat(CertificateAuthority.generation(files.certificate().certificate()))

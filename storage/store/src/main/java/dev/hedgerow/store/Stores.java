@@ -24,6 +24,14 @@ public final class Stores {
     }
 
     /**
+     * Rejects a store of another format without opening it. Call this before reading files whose
+     * layout depends on the format. A missing store passes.
+     */
+    public static void checkFormat(Path folder) {
+        StoreFolder.checkFormat(folder);
+    }
+
+    /**
      * Opens the embedded store in a directory, which is created if it does not exist.
      *
      * @throws dev.hedgerow.kernel.HedgerowException LOCKED if another process has opened it,

@@ -83,7 +83,7 @@ final class ArchiveTest {
                         (path, _) -> path.endsWith("hedgerow_server"))) {
             home = found.findFirst().orElseThrow();
         }
-        Path cache = home.resolve("cache/node.aot");
+        Path cache = home.resolve("cache/server.aot");
         assertThat(usesCache(home)).isTrue();
 
         for (Path file : List.of(home.resolve("lib/hedgerow-server.jar"), cache)) {

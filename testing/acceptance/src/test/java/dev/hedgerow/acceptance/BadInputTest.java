@@ -206,14 +206,19 @@ class BadInputTest {
 
     @Test
     void malformedSettingKeepsTheNodeFromStarting() throws IOException {
-        ended(command.run(Map.of(), "up", "--prot", "1"), 2, "--prot", "port", "workers");
-        ended(command.run(Map.of(), "up", "--workers", "0"), 2, "--workers", "'0'", "1 to 64");
+        ended(command.run(Map.of(), "up", "--prot", "1"), 2, "--prot", "port", "operation-workers");
+        ended(
+                command.run(Map.of(), "up", "--operation-workers", "0"),
+                2,
+                "--operation-workers",
+                "'0'",
+                "1 to 64");
         ended(command.run(Map.of(), "up", "--port"), 2, "--port");
         var environment = Map.of("HEDGEROW_PORT", "high");
         ended(command.run(environment, "up"), 2, "HEDGEROW_PORT", "'high'");
-        Files.writeString(folder.resolve("node.properties"), "port=0\nwokers=2\n");
-        var file = command.run(Map.of(), "up", "--config", "node.properties");
-        ended(file, 2, "node.properties", "wokers", "workers");
+        Files.writeString(folder.resolve("server.properties"), "port=0\noperation-wokers=2\n");
+        var file = command.run(Map.of(), "up", "--config", "server.properties");
+        ended(file, 2, "server.properties", "operation-wokers", "operation-workers");
         assertThat(folder.resolve("hedgerow-data")).doesNotExist();
     }
 }

@@ -53,7 +53,7 @@ class ConformanceTest {
         var wrong = new TreeMap<String, String>();
         var total = new TreeMap<String, Integer>();
         try (PackagedServer node =
-                AcceptanceFixture.node(folder, "--dynamodb-port", "0", "--unsigned")) {
+                AcceptanceFixture.node(folder, "--dynamodb-port", "0", "--dynamodb-unsigned")) {
             node.start();
             try (var calls = new TableCalls(node)) {
                 for (JsonNode fact : facts()) {

@@ -59,7 +59,7 @@ class CredentialLeaksTest {
     @Test
     void repositoryCannotChooseTheServer() throws IOException {
         plant(
-                "hedgerow-data/node.json",
+                "hedgerow-data/server.json",
                 "{\"url\": \"http://127.0.0.1:1\", \"data\": \"hedgerow-data\", \"pid\": 1}");
 
         assertThat(run(user, "console")).contains(server.url() + "/#code=");

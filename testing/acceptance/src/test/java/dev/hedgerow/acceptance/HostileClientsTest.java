@@ -53,7 +53,8 @@ class HostileClientsTest {
     @LongTier
     void bodiesOfManySmallValuesDoNotEndANode() throws Exception {
         try (PackagedServer node =
-                        AcceptanceFixture.node(folder, "--dynamodb-port", "0", "--unsigned");
+                        AcceptanceFixture.node(
+                                folder, "--dynamodb-port", "0", "--dynamodb-unsigned");
                 HttpClient http = HttpClient.newHttpClient()) {
             node.start();
             var client = node.client(Duration.ofMinutes(2));

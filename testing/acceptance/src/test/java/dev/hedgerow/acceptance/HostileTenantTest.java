@@ -51,7 +51,7 @@ class HostileTenantTest {
 
     /** The store is no pool: only this quota keeps a tenant's commits from filling the disk. */
     private static final List<String> FLAGS =
-            List.of("--tenant-storage", "150", "--store-memory", "24");
+            List.of("--max-storage-per-tenant", "150MiB", "--store-memory", "24MiB");
 
     private static final int TOKENS = 12;
     private static final int QUIET_ROUNDS = 100;

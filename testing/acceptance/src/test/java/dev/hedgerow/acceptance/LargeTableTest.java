@@ -47,7 +47,7 @@ final class LargeTableTest {
 
     @BeforeEach
     void start() throws IOException {
-        node = AcceptanceFixture.node(folder, "--dynamodb-port", "0", "--unsigned");
+        node = AcceptanceFixture.node(folder, "--dynamodb-port", "0", "--dynamodb-unsigned");
         node.set("HEDGEROW_HEAP", HEAP);
         node.start();
         try (var calls = new TableCalls(node)) {

@@ -42,7 +42,7 @@ class TablesKillTest {
 
     @BeforeEach
     void prepare() {
-        node = AcceptanceFixture.node(folder, "--dynamodb-port", "0", "--unsigned");
+        node = AcceptanceFixture.node(folder, "--dynamodb-port", "0", "--dynamodb-unsigned");
     }
 
     @AfterEach

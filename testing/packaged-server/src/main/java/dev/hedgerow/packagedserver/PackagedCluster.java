@@ -116,7 +116,7 @@ public final class PackagedCluster implements AutoCloseable {
 
     private PackagedServer joining(int number, PackagedServer member) {
         String token = member.client(PATIENCE).call(ClusterEndpoints.CREATE_JOIN_TOKEN).token();
-        var join = new ArrayList<>(List.of("--join", member.url(), "--token", token));
+        var join = new ArrayList<>(List.of("--join", member.url(), "--join-token", token));
         join.addAll(address(number));
         return node(number, join);
     }

@@ -37,7 +37,8 @@ final class Faults {
     static final int SMALL = PackagedCluster.size() - 1;
 
     /** The smallest log and write buffers. The log keeps what is only in a write buffer. */
-    static final List<String> SMALL_LOG = List.of("--cluster-log", "8", "--store-memory", "16");
+    static final List<String> SMALL_LOG =
+            List.of("--raft-log-size", "8MiB", "--store-memory", "16MiB");
 
     /** More than such a log keeps. */
     private static final long MISSED_BYTES = 48L << 20;

@@ -72,7 +72,7 @@ final class PackagedFleet implements AutoCloseable {
         joined(first);
         for (String member : List.of("ring2", "ring3")) {
             String token = first.client(PATIENCE).call(ClusterEndpoints.CREATE_JOIN_TOKEN).token();
-            joined(node(member, "--join", first.url(), "--token", token));
+            joined(node(member, "--join", first.url(), "--join-token", token));
         }
     }
 

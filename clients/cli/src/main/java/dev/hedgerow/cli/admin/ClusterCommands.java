@@ -157,7 +157,8 @@ public final class ClusterCommands implements PlainCommand.Group {
 
     private void printToken(Cluster.JoinToken token) {
         String url = session.node().address().url().toString();
-        session.print("hedgerow up --data DIR --join %s --token %s".formatted(url, token.token()));
+        session.print(
+                "hedgerow up --data DIR --join %s --join-token %s".formatted(url, token.token()));
         session.terminal()
                 .err()
                 .println(

@@ -70,7 +70,7 @@ final class DemoCluster implements DemoServers {
     }
 
     private ServerProcess node(int number) {
-        return new ServerProcess(launcher, folder.resolve("node-" + number), 0, environment);
+        return new ServerProcess(launcher, folder.resolve("server-" + number), 0, environment);
     }
 
     /** A client that continues with another node if one does not answer. */
@@ -78,7 +78,7 @@ final class DemoCluster implements DemoServers {
         var address =
                 new Address(
                         nodes.stream().map(node -> Address.url(node.url())).toList(),
-                        Address.tokenIn(folder.resolve("node-1")));
+                        Address.tokenIn(folder.resolve("server-1")));
         return HedgerowClient.connect(address, environment, PATIENCE);
     }
 

@@ -101,10 +101,10 @@ final class ClassArchives {
     }
 
     List<String> forNode(Command command) throws IOException {
-        var cache = new File(home, "cache/node.aot");
+        var cache = new File(home, "cache/server.aot");
         return isOfWheels && matches(cache)
                 ? List.of("-XX:AOTCache=" + cache)
-                : archive("node-", 26_000, command);
+                : archive("server-", 26_000, command);
     }
 
     List<String> forClient(Command command) throws IOException {

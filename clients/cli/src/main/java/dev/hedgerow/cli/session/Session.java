@@ -222,7 +222,7 @@ public final class Session {
                 terminal()
                         .err()
                         .printf(
-                                "Not confirmed by %s. It holds there after registry-grace at the latest.%n",
+                                "Not confirmed by %s. It holds there after token-cache-grace at the latest.%n",
                                 String.join(", ", names)));
     }
 

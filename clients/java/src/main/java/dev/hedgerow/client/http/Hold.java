@@ -64,7 +64,7 @@ public final class Hold implements AutoCloseable {
             String greeting = own + " " + proof(token, "holder", port, lines.readLine()) + "\n";
             channel.socket().getOutputStream().write(greeting.getBytes(UTF_8));
             String[] answer = Objects.requireNonNullElse(lines.readLine(), "").split(" ", 2);
-            byte[] expected = proof(token, "node", port, own).getBytes(UTF_8);
+            byte[] expected = proof(token, "server", port, own).getBytes(UTF_8);
             if (answer.length == 2 && MessageDigest.isEqual(answer[0].getBytes(UTF_8), expected)) {
                 return Optional.of(new Hold(channel, token, Json.MAPPER.readTree(answer[1])));
             }
@@ -82,7 +82,7 @@ public final class Hold implements AutoCloseable {
 
     /** Whether a server has announced itself in a directory, but not in this user's registry. */
     public static boolean isUnregistered(Path directory) {
-        return Files.exists(directory.resolve("node.json")) && registered(directory).isEmpty();
+        return Files.exists(directory.resolve("server.json")) && registered(directory).isEmpty();
     }
 
     private static Optional<RunningServer> registered(Path directory) {

@@ -54,7 +54,7 @@ public record RunningServer(
      * too.
      */
     static Optional<RunningServer> of(Path home, Path data) {
-        return read(data.resolve("node.json"))
+        return read(data.resolve("server.json"))
                 .flatMap(claimed ->
                         read(Platform.serverRegistry(home).resolve(claimed.pid() + ".json")))
                 .filter(registered -> registered.uses(data));

@@ -105,7 +105,7 @@ public final class ChunkFile {
         return HedgerowException.causedBy(
                 cause,
                 Failure.DISK_FULL,
-                "The graph does not fit into memory, and its snapshot file needs %s %,d MiB of disk besides the store's %d MiB. Free disk space, or raise the setting 'query-memory'."
+                "The graph does not fit into memory, and its snapshot file needs %s %,d MiB of disk besides the store's %d MiB. Free disk space, or raise the setting 'graph-cache-memory'."
                         .formatted(about, Math.ceilDiv(written, 1 << 20), DiskBudget.FLOOR >> 20));
     }
 

@@ -207,7 +207,7 @@ final class TokenCache {
         } catch (HedgerowException e) {
             throw HedgerowException.of(
                     Failure.UNAVAILABLE,
-                    "The token cannot be checked: this node has not used it, or has had no contact with the control cell for longer than registry-grace. "
+                    "The token cannot be checked: this node has not used it, or has had no contact with the control cell for longer than token-cache-grace. "
                             + e.getMessage());
         } finally {
             misses.release();

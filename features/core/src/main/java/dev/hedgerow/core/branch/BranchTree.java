@@ -43,7 +43,7 @@ public final class BranchTree {
         }
     }
 
-    /** Ordered by name. The setting {@code tenant-branches} bounds their number. */
+    /** Ordered by name. The setting {@code max-branches-per-graph} bounds their number. */
     public static List<Branch> all(Graph graph) {
         return graph.branches(Optional.empty(), Integer.MAX_VALUE);
     }

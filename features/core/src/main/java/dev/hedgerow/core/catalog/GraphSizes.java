@@ -101,7 +101,7 @@ public final class GraphSizes {
         if (bytes > quota) {
             throw HedgerowException.of(
                     Failure.LIMIT_EXCEEDED,
-                    "The graphs of the tenant %s use %,d MiB with their history, and its limit is %,d MiB (tenant-storage): shorten a retention and compact that graph, or purge a graph"
+                    "The graphs of the tenant %s use %,d MiB with their history, and its limit is %,d MiB (max-storage-per-tenant): shorten a retention and compact that graph, or purge a graph"
                             .formatted(tenant, bytes >> 20, quota >> 20));
         }
     }

@@ -106,7 +106,7 @@ class TokenCacheTest implements CellNetwork {
         clock.sleep(GRACE.minusSeconds(1));
         assertThat(cache.get(TOKEN)).isPresent();
         clock.sleep(Duration.ofSeconds(2));
-        assertThatThrownBy(() -> cache.get(TOKEN)).hasMessageContaining("registry-grace");
+        assertThatThrownBy(() -> cache.get(TOKEN)).hasMessageContaining("token-cache-grace");
         beforeAnswer = _ -> {};
         assertThat(cache.get(TOKEN)).isEmpty();
     }

@@ -115,7 +115,7 @@ public final class Branches {
         if (own >= quota.actor()) {
             throw HedgerowException.of(
                     Failure.LIMIT_EXCEEDED,
-                    "%s has created %d branches of the graph, which is the limit (token-branches): delete some first"
+                    "%s has created %d branches of the graph, which is the limit (max-branches-per-token): delete some first"
                             .formatted(actor, own));
         }
         long detached = counter(tx, GraphKeys.detachedCount(graphContext.id(), actor));
@@ -124,7 +124,7 @@ public final class Branches {
                 && detached >= Math.max(DETACHED_MAX, (long) DETACHED_FACTOR * quota.actor())) {
             throw HedgerowException.of(
                     Failure.LIMIT_EXCEEDED,
-                    "%s has %,d deleted branches that forks or merges still need, and so can fork only main: merge the tip of a long line and delete it, have the forks of others deleted, or raise token-branches"
+                    "%s has %,d deleted branches that forks or merges still need, and so can fork only main: merge the tip of a long line and delete it, have the forks of others deleted, or raise max-branches-per-token"
                             .formatted(actor, detached));
         }
         count(tx, actor, 1);

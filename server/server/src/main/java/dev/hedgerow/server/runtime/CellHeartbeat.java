@@ -127,7 +127,7 @@ final class CellHeartbeat implements AutoCloseable {
                         "hedgerow.registry.contact.age",
                         () -> (core.environment().clock().nanos() - contact) / 1e9)
                 .description(
-                        "Time since this node last heard of revoked tokens; at registry-grace it refuses all")
+                        "Time since this node last heard of revoked tokens; at token-cache-grace it refuses all")
                 .baseUnit("seconds")
                 .strongReference(true)
                 .register(meters);

@@ -26,8 +26,6 @@ public record CellOptions(
         Optional<Duration> replaceAfter,
         boolean isOnVolume,
         Optional<Role> role) {
-    private static final int GRACE_SECONDS_MIN = 10;
-    private static final int GRACE_SECONDS_MAX = 86_400;
 
     /** What a store becomes that was restored from the backup of a cell. */
     public enum Role {
@@ -69,11 +67,7 @@ public record CellOptions(
                 || reader.isSet(ServerOption.CELL_TOKEN)) {
             reader.reject(option, "is for the control cell, with --provider", "set it there");
         }
-        Optional<Duration> period = EgressReader.period(reader, option);
-        if (period.filter(each -> each.compareTo(CellRegistry.SILENCE) < 0).isPresent()) {
-            reader.reject(option, "is shorter than a cell needs to be silent", "give 30s or more");
-        }
-        return period;
+        return Optional.of(reader.duration(option, CellRegistry.SILENCE.toSeconds() + "s", "366d"));
     }
 
     static CellOptions read(ConfigurationReader reader) {
@@ -100,9 +94,7 @@ public record CellOptions(
                 given.apply(ServerOption.CELL_TOKEN),
                 reader.text(ServerOption.ZONE),
                 given.apply(ServerOption.ADVERTISE),
-                Duration.ofSeconds(
-                        reader.number(
-                                ServerOption.REGISTRY_GRACE, GRACE_SECONDS_MIN, GRACE_SECONDS_MAX)),
+                reader.duration(ServerOption.TOKEN_CACHE_GRACE, "10s", "1d"),
                 given.apply(ServerOption.TLS_AUTHORITY)
                         .map(file -> reader.directory(ServerOption.TLS_AUTHORITY, file)),
                 VolumeStart.provider(reader),

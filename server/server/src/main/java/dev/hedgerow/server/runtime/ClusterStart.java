@@ -88,15 +88,16 @@ public final class ClusterStart {
         Quotas quotas = configuration.quotas();
         Map<String, String> shared =
                 Map.of(
-                        ServerOption.TENANT_GRAPHS.key(),
+                        ServerOption.MAX_GRAPHS_PER_TENANT.key(),
                                 Integer.toString(quotas.tenant().graphs()),
-                        ServerOption.TENANT_BRANCHES.key(),
+                        ServerOption.MAX_BRANCHES_PER_GRAPH.key(),
                                 Integer.toString(quotas.tenant().branches()),
-                        ServerOption.TOKEN_GRAPHS.key(), Integer.toString(quotas.token().graphs()),
-                        ServerOption.TOKEN_BRANCHES.key(),
+                        ServerOption.MAX_GRAPHS_PER_TOKEN.key(),
+                                Integer.toString(quotas.token().graphs()),
+                        ServerOption.MAX_BRANCHES_PER_TOKEN.key(),
                                 Integer.toString(quotas.token().branches()),
-                        ServerOption.CLUSTER_LOG.key(),
-                                Long.toString(configuration.cluster().logBytes() >> 20));
+                        ServerOption.RAFT_LOG_SIZE.key(),
+                                (configuration.cluster().logBytes() >> 20) + "MiB");
         for (String difference : cluster.compareSettings(shared)) {
             LOG.log(Level.WARNING, "{0}; give all members the same value", difference);
         }
@@ -108,7 +109,7 @@ public final class ClusterStart {
                 .ifPresent(own ->
                         LOG.log(
                                 Level.WARNING,
-                                "retention-days is {0} here, but the cluster keeps {1} days, and that applies to all members. Change it with ''hedgerow cluster retention {0}''",
+                                "store-retention is {0}d here, but the cluster-wide value of {1}d applies. Change it with ''hedgerow cluster retention {0}''",
                                 Long.toString(own.toDays()),
                                 Long.toString(actual.toDays())));
     }

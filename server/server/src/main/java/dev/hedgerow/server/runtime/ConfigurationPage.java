@@ -15,8 +15,10 @@ public final class ConfigurationPage {
 
                         A setting is a flag of `hedgerow up` (`--port 7420`), an environment variable (`HEDGEROW_PORT=7420`), or a line in
                         the file that `--config FILE` names (`port = 7420`).
-                        Flags override the environment, and the environment overrides the file. With an invalid setting the server does not
-                        start, and reports all problems. `hedgerow config show` prints the effective values and their sources.
+                        Flags override the environment, and the environment overrides the file. If any setting is invalid, the server reports
+                        all problems and does not start. `hedgerow config show` prints the effective values and their sources.
+
+                        Durations (`ms`, `s`, `m`, `h`, `d`), sizes (`B`, `KiB`, `MiB`, `GiB`, `TiB`) and percentages (`%`) require their unit.
 
                         | setting | default | values | description |
                         |---|---|---|---|
@@ -37,9 +39,9 @@ public final class ConfigurationPage {
 
                         | variable | default | description |
                         |---|---|---|
-                        | `JAVA_HOME` | found | The Java 25 installation. |
-                        | `HEDGEROW_HEAP` | `1g` | The Java heap of the server, such as `4g`, at least `64m`. The store (`store-memory`) and the JVM (about 90 MiB) use more memory. It is also the heap of `import` and `load`, which have at least `256m`. |
-                        | `HEDGEROW_JAVA_OPTS` | | More options for Java. |
+                        | `JAVA_HOME` | detected | The Java 25 installation. |
+                        | `HEDGEROW_HEAP` | `1g` | The Java heap of the server, such as `4g`, at least `64m`. The store (`store-memory`) and the JVM (about 90 MiB) need additional memory. Also applies to `import` and `load`, which use at least `256m`. |
+                        | `HEDGEROW_JAVA_OPTS` | | Additional JVM options. |
 
                         Commands read these variables:
 
@@ -47,7 +49,7 @@ public final class ConfigurationPage {
                         |---|---|
                         | `HEDGEROW_URL` | The address of the server. Default: a server on this machine. |
                         | `HEDGEROW_TOKEN` | The access token. Default: the token in the data directory of that server. |
-                        | `HEDGEROW_CA` | A PEM file with the CA certificates that the command trusts for TLS. Default: those of Java. Servers on this machine need none. |
+                        | `HEDGEROW_CA` | A PEM file with the CA certificates that the command trusts for TLS. Default: Java's trust store. Servers on this machine need none. |
                         | `HEDGEROW_GRAPH` | The graph that `.` refers to. Default: the graph of `hedgerow use`. |
                         | `NO_COLOR` | Disables bold and faint text. |
                         """)

@@ -11,6 +11,7 @@ import dev.hedgerow.kernel.LocalPaths;
 import dev.hedgerow.kernel.Platform;
 import dev.hedgerow.kernel.PrivateFolders;
 import dev.hedgerow.kernel.SpellingSuggester;
+import dev.hedgerow.kernel.Units;
 import dev.hedgerow.kernel.Violation;
 import dev.hedgerow.placement.GraphPlacement;
 import dev.hedgerow.server.runtime.ServerConfiguration.CertificateFiles;
@@ -39,6 +40,7 @@ import java.util.Properties;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Function;
+import java.util.function.ToLongFunction;
 import java.util.stream.Stream;
 
 /**
@@ -194,22 +196,16 @@ public final class ConfigurationReader {
         }
         String bind = value(ServerOption.BIND).text();
         int port = number(ServerOption.PORT, 0, 65_535);
-        int workers = number(ServerOption.WORKERS, 1, 64);
+        int workers = number(ServerOption.OPERATION_WORKERS, 1, 64);
         ServerConfiguration.QuerySettings queries = queries(data);
         Optional<Duration> retention =
-                given(ServerOption.RETENTION_DAYS)
-                        .map(_ ->
-                                Duration.ofDays(
-                                        number(
-                                                ServerOption.RETENTION_DAYS,
-                                                1,
-                                                GraphPlacement.RETENTION_DAYS_MAX)));
-        long storeMemory = (long) number(ServerOption.STORE_MEMORY, 16, 65_536) << 20;
+                given(ServerOption.STORE_RETENTION).map(_ -> storeRetention());
+        long storeMemory = size(ServerOption.STORE_MEMORY, "16MiB", "64GiB");
         Quotas quotas = quotas();
         var access =
                 new AccessControl.Settings(
                         new EgressReader(this, data).hosts(ServerOption.OIDC_HOSTS),
-                        Duration.ofDays(number(ServerOption.AUDIT_RETENTION, 1, 36_500)),
+                        duration(ServerOption.AUDIT_RETENTION, "1d", "36500d"),
                         word(ServerOption.AUDIT_READS, List.of("true", "false")).equals("true"));
         boolean insecure = word(ServerOption.INSECURE, List.of("true", "false")).equals("true");
         Optional<TlsOptions> tls = tls();
@@ -220,7 +216,7 @@ public final class ConfigurationReader {
         var cluster =
                 new ClusterOptions(
                         given(ServerOption.CLUSTER_ADDRESS),
-                        (long) number(ServerOption.CLUSTER_LOG, 8, 65_536) << 20,
+                        size(ServerOption.RAFT_LOG_SIZE, "8MiB", "64GiB"),
                         join(),
                         PeerDiscovery.read(this));
         CellOptions cell = CellOptions.read(this);
@@ -246,25 +242,26 @@ public final class ConfigurationReader {
     }
 
     private Duration shutdownDelay(String bind) {
-        String text = text(ServerOption.SHUTDOWN_DELAY);
-        if (text.matches("\\d{1,2}s")) {
-            return Duration.parse("PT" + text);
+        return isSet(ServerOption.SHUTDOWN_DELAY)
+                ? duration(ServerOption.SHUTDOWN_DELAY, "0s", "99s")
+                : Duration.ofSeconds(isLoopback(bind) ? 0 : 5);
+    }
+
+    private Duration storeRetention() {
+        ServerOption option = ServerOption.STORE_RETENTION;
+        Duration retention = duration(option, "1d", GraphPlacement.RETENTION_DAYS_MAX + "d");
+        if (!retention.equals(Duration.ofDays(retention.toDays()))) {
+            reject(option, "must be a whole number of days, got '%s'".formatted(text(option)), "");
         }
-        if (isSet(ServerOption.SHUTDOWN_DELAY)) {
-            reject(
-                    ServerOption.SHUTDOWN_DELAY,
-                    "must be 0s to 99s or auto, got '%s'".formatted(text),
-                    "write it as 5s");
-        }
-        return Duration.ofSeconds(isLoopback(bind) ? 0 : 5);
+        return retention;
     }
 
     private ServerConfiguration.QuerySettings queries(Path data) {
         return new ServerConfiguration.QuerySettings(
-                number(ServerOption.QUERY_MEMORY, 1, 50),
-                Duration.ofMillis(number(ServerOption.SLOW_QUERY_MS, 0, 3_600_000)),
+                percent(ServerOption.GRAPH_CACHE_MEMORY, 1, 50),
+                duration(ServerOption.SLOW_QUERY_THRESHOLD, "0ms", "1h"),
                 new EgressReader(this, data)
-                        .folders(ServerOption.CSV_FOLDERS, list(ServerOption.CSV_FOLDERS)),
+                        .folders(ServerOption.CSV_DIRECTORIES, list(ServerOption.CSV_DIRECTORIES)),
                 csvHosts(),
                 parsed(
                                 ServerOption.EMBEDDING_MODELS,
@@ -315,16 +312,18 @@ public final class ConfigurationReader {
     private Quotas quotas() {
         return new Quotas(
                 new Quotas.Quota(
-                        number(ServerOption.TENANT_GRAPHS, 1, 50_000),
-                        number(ServerOption.TENANT_BRANCHES, 1, 50_000),
-                        number(ServerOption.TENANT_REQUESTS, 1, 1_024),
-                        number(ServerOption.TENANT_BODY_MEMORY, 1, 100)),
+                        number(ServerOption.MAX_GRAPHS_PER_TENANT, 1, 50_000),
+                        number(ServerOption.MAX_BRANCHES_PER_GRAPH, 1, 50_000),
+                        number(ServerOption.MAX_REQUESTS_PER_TENANT, 1, 1_024),
+                        percent(ServerOption.MAX_BODY_MEMORY_PER_TENANT, 1, 100)),
                 new Quotas.Quota(
-                        number(ServerOption.TOKEN_GRAPHS, 1, 50_000),
-                        number(ServerOption.TOKEN_BRANCHES, 1, 50_000),
-                        number(ServerOption.TOKEN_REQUESTS, 1, 1_024),
-                        number(ServerOption.TOKEN_BODY_MEMORY, 1, 100)),
-                (long) number(ServerOption.TENANT_STORAGE, 0, 1_000_000_000) << 20);
+                        number(ServerOption.MAX_GRAPHS_PER_TOKEN, 1, 50_000),
+                        number(ServerOption.MAX_BRANCHES_PER_TOKEN, 1, 50_000),
+                        number(ServerOption.MAX_REQUESTS_PER_TOKEN, 1, 1_024),
+                        percent(ServerOption.MAX_BODY_MEMORY_PER_TOKEN, 1, 100)),
+                isSet(ServerOption.MAX_STORAGE_PER_TENANT)
+                        ? size(ServerOption.MAX_STORAGE_PER_TENANT, "1MiB", "1000TiB")
+                        : 0);
     }
 
     private Optional<TlsOptions> tls() {
@@ -443,19 +442,20 @@ public final class ConfigurationReader {
     }
 
     private Optional<DynamoDb> dynamodb(String bind) {
-        boolean unsigned = word(ServerOption.UNSIGNED, List.of("true", "false")).equals("true");
+        boolean unsigned =
+                word(ServerOption.DYNAMODB_UNSIGNED, List.of("true", "false")).equals("true");
         boolean off = value(ServerOption.DYNAMODB_PORT).text().equals("off");
         if (unsigned && off) {
             violations.add(
                     new Violation(
-                            value(ServerOption.UNSIGNED).place(),
+                            value(ServerOption.DYNAMODB_UNSIGNED).place(),
                             "needs the port of the DynamoDB API, which is off",
                             "add --dynamodb-port 8000, or leave it out"));
         }
         if (unsigned && !isLoopback(bind)) {
             violations.add(
                     new Violation(
-                            value(ServerOption.UNSIGNED).place(),
+                            value(ServerOption.DYNAMODB_UNSIGNED).place(),
                             "%s can be reached from other machines, and every caller would have all permissions"
                                     .formatted(bind),
                             "leave it out and make keys with 'hedgerow table key create', or bind"
@@ -526,20 +526,65 @@ public final class ConfigurationReader {
         return value.text();
     }
 
-    int number(ServerOption nodeOption, int min, int max) {
-        Value value = value(nodeOption);
-        try {
-            int number = Integer.parseInt(value.text());
-            if (number >= min && number <= max) {
-                return number;
-            }
-        } catch (NumberFormatException e) {
-            // reported below, like a number that is out of range
+    private int number(ServerOption option, int min, int max) {
+        return (int)
+                inRange(
+                        option,
+                        Long::parseLong,
+                        Integer.toString(min),
+                        Integer.toString(max),
+                        "use an integer");
+    }
+
+    int percent(ServerOption option, int min, int max) {
+        return (int)
+                inRange(
+                        option,
+                        ConfigurationReader::parsePercent,
+                        min + "%",
+                        max + "%",
+                        "use an integer followed by %");
+    }
+
+    private static long parsePercent(String text) {
+        if (!text.endsWith("%")) {
+            throw new NumberFormatException(text);
         }
-        violations.add(
-                new Violation(
-                        value.place(),
-                        "'%s' is not a number from %d to %d".formatted(value.text(), min, max)));
-        return min;
+        return Long.parseLong(text.substring(0, text.length() - 1));
+    }
+
+    Duration duration(ServerOption option, String min, String max) {
+        return Duration.ofMillis(
+                inRange(
+                        option,
+                        text -> Units.parseDuration(text).toMillis(),
+                        min,
+                        max,
+                        "use an integer with a unit: ms, s, m, h or d"));
+    }
+
+    private long size(ServerOption option, String min, String max) {
+        return inRange(
+                option, Units::parseSize, min, max, "use an integer with a unit: MiB, GiB or TiB");
+    }
+
+    /** Reports an invalid value and returns the minimum, so that validation can continue. */
+    private long inRange(
+            ServerOption option,
+            ToLongFunction<String> parser,
+            String min,
+            String max,
+            String syntaxHint) {
+        String hint = "";
+        try {
+            long value = parser.applyAsLong(text(option));
+            if (value >= parser.applyAsLong(min) && value <= parser.applyAsLong(max)) {
+                return value;
+            }
+        } catch (NumberFormatException | HedgerowException _) {
+            hint = syntaxHint;
+        }
+        reject(option, "must be %s, got '%s'".formatted(option.accepts(), text(option)), hint);
+        return parser.applyAsLong(min);
     }
 }

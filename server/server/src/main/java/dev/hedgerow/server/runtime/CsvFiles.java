@@ -56,7 +56,7 @@ final class CsvFiles implements CsvSource {
      */
     public CsvFiles(List<Path> folders, List<String> hosts) {
         this.folders = List.copyOf(folders);
-        this.allowed = AllowedLocations.folders("csv-folders", folders);
+        this.allowed = AllowedLocations.folders("csv-directories", folders);
         this.hosts = new AllowedHosts("csv-hosts", hosts);
     }
 
@@ -115,7 +115,7 @@ final class CsvFiles implements CsvSource {
         if (folders.isEmpty()) {
             throw HedgerowException.of(
                     Failure.FORBIDDEN,
-                    "LOAD CSV cannot read files. The node's operator can allow folders with the setting csv-folders.");
+                    "LOAD CSV cannot read files. The node's operator can allow folders with the setting csv-directories.");
         }
         // On Windows, this also turns /C:/a.csv into an absolute path.
         Path inner = Platform.path(uri.getPath().replaceFirst("^/+", "")).orElse(null);
@@ -134,7 +134,7 @@ final class CsvFiles implements CsvSource {
             }
         }
         // Both cases get one answer, so that a caller learns nothing about other folders.
-        throw new IOException("no folder of the setting csv-folders has this file");
+        throw new IOException("no folder of the setting csv-directories has this file");
     }
 
     /** The message omits the user and the query of the URL, which can have secrets. */

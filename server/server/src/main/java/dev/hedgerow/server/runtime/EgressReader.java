@@ -39,7 +39,7 @@ record EgressReader(ConfigurationReader reader, Path data) {
                                 exports,
                                 AllowedLocations.folders(
                                         "",
-                                        reader.list(ServerOption.CSV_FOLDERS).stream()
+                                        reader.list(ServerOption.CSV_DIRECTORIES).stream()
                                                 .map(Path::of)
                                                 .toList()))));
     }
@@ -196,19 +196,6 @@ record EgressReader(ConfigurationReader reader, Path data) {
         if (!isDefault && reader.list(ServerOption.ARCHIVE_LOCATION).isEmpty()) {
             reader.reject(option, "needs a place for archives", "set archive-location");
         }
-        return period(reader, option);
-    }
-
-    static Optional<Duration> period(ConfigurationReader reader, ServerOption option) {
-        Optional<Duration> period =
-                Optional.of(reader.text(option))
-                        .filter(each -> each.matches("[1-9]\\d{0,7}[smhd]"))
-                        .map(each -> Duration.parse((each.endsWith("d") ? "P" : "PT") + each))
-                        .filter(each -> each.compareTo(Duration.ofDays(366)) <= 0);
-        if (period.isEmpty()) {
-            reader.reject(
-                    option, "is not a period of up to 366 days", "write it as 90s, 15m, 6h or 30d");
-        }
-        return period;
+        return Optional.of(reader.duration(option, "1s", "366d"));
     }
 }

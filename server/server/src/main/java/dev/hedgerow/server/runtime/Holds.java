@@ -129,7 +129,7 @@ public final class Holds {
 
     private void hold(Socket socket, String nonce) throws IOException {
         try {
-            send(socket, proof("node", nonce) + " " + host.welcome());
+            send(socket, proof("server", nonce) + " " + host.welcome());
             socket.setSoTimeout(0);
             // A holder sends nothing more, so this returns when the hold ends.
             var _ = socket.getInputStream().read();

@@ -37,7 +37,7 @@ public final class Logs {
         try {
             var files =
                     new FileHandler(
-                            folder.resolve("node-%g.log").toString(), FILE_BYTES, FILES, true);
+                            folder.resolve("server-%g.log").toString(), FILE_BYTES, FILES, true);
             files.setLevel(least);
             add(root, files, requested);
         } catch (IOException e) {

@@ -86,7 +86,7 @@ public record ServerConfiguration(
     /**
      * Settings of queries.
      *
-     * @param memory percent of the heap for graphs in memory, 1 to 90
+     * @param memory percent of the heap for graphs in memory, 1 to 50
      * @param slow queries that take longer are logged
      * @param csvFolders in which {@code LOAD CSV} may read
      * @param csvHosts from which it may download
@@ -191,8 +191,9 @@ public record ServerConfiguration(
 
         static LogOptions read(ConfigurationReader reader) {
             boolean hasCollector = reader.isSet(ServerOption.OTLP_ENDPOINT);
-            if (!hasCollector && reader.isSet(ServerOption.OTLP_SAMPLE)) {
-                reader.reject(ServerOption.OTLP_SAMPLE, "needs a collector", "set otlp-endpoint");
+            if (!hasCollector && reader.isSet(ServerOption.OTLP_SAMPLE_RATE)) {
+                reader.reject(
+                        ServerOption.OTLP_SAMPLE_RATE, "needs a collector", "set otlp-endpoint");
             }
             return new LogOptions(
                     reader.word(ServerOption.LOG_FORMAT, List.of("text", "json")).equals("json"),
@@ -201,7 +202,7 @@ public record ServerConfiguration(
                     hasCollector
                             ? reader.parsed(ServerOption.OTLP_ENDPOINT, EgressReader::endpoint)
                             : Optional.empty(),
-                    reader.number(ServerOption.OTLP_SAMPLE, 0, 100));
+                    reader.percent(ServerOption.OTLP_SAMPLE_RATE, 0, 100));
         }
     }
 

@@ -26,8 +26,8 @@ import java.util.stream.Stream;
 import tools.jackson.databind.json.JsonMapper;
 
 /**
- * The small files of a node. While it runs, {@code node.json} in the data folder and in {@code
- * .hedgerow/nodes} of the home folder contains its address, so that commands find it.
+ * The small files of a node. While it runs, {@code server.json} in the data folder and in {@code
+ * .hedgerow/servers} of the home folder contains its address, so that commands find it.
  */
 public final class ServerFiles {
     /** All files and folders that a node creates in its data folder. */
@@ -43,7 +43,7 @@ public final class ServerFiles {
                     "ballast",
                     "token",
                     "token.new",
-                    "node.json",
+                    "server.json",
                     KeptPorts.FILE,
                     "restored",
                     "identity",
@@ -307,7 +307,7 @@ public final class ServerFiles {
         fields.put("data", data.toString());
         fields.put("pid", ProcessHandle.current().pid());
         fields.putAll(more);
-        for (Path file : List.of(inHome(), data.resolve("node.json"))) {
+        for (Path file : List.of(inHome(), data.resolve("server.json"))) {
             try {
                 Files.write(file, JsonMapper.shared().writeValueAsBytes(fields));
             } catch (IOException e) {
@@ -337,9 +337,9 @@ public final class ServerFiles {
     /** Deletes the files with the server's address. */
     public void withdraw() {
         try {
-            Platform.delete(data.resolve("node.json"));
+            Platform.delete(data.resolve("server.json"));
         } catch (IOException e) {
-            throw failed(e, data.resolve("node.json"));
+            throw failed(e, data.resolve("server.json"));
         }
         unregister();
     }

@@ -14,7 +14,7 @@
  * .gitignore  keeps the token out of Git
  * libraries/  native libraries, unpacked once
  * scratch/    the temporary directory of the process, emptied at each start
- * node.json   the address of the node, while it runs
+ * server.json   the address of the node, while it runs
  * ports       the last ports of a managed node
  * restored    a mark in a restored directory, until its first start
  * </pre>

@@ -2591,7 +2591,7 @@ components:
         version: {type: integer, description: "0 before the first"}
         text: {type: string, description: "In YAML, as it was applied"}
         changes: {type: array, items: {type: string}, description: "Of an application or its preview: the rules and groups that differ"}
-        unconfirmed: {type: array, items: {type: string}, description: "Servers that did not confirm it. It holds for them after `registry-grace` at the latest."}
+        unconfirmed: {type: array, items: {type: string}, description: "Servers that did not confirm it. It holds for them after `token-cache-grace` at the latest."}
     AcquireLock:
       description: "A claim, or its renewal when the request has a token."
       type: object
@@ -3003,7 +3003,7 @@ components:
       properties:
         name: {type: string}
         id: {type: string, description: "By which the audit log finds its entries, also after its deletion"}
-        unconfirmed: {type: array, items: {type: string}, description: "Servers that did not confirm the change. It holds for them after `registry-grace` at the latest."}
+        unconfirmed: {type: array, items: {type: string}, description: "Servers that did not confirm the change. It holds for them after `token-cache-grace` at the latest."}
     CheckBackup:
       description: "A request to check an archived backup."
       type: object
@@ -4959,7 +4959,7 @@ components:
       properties:
         id: {type: string}
         name: {type: string}
-        unconfirmed: {type: array, items: {type: string}, description: "Servers that did not confirm the revocation. They refuse the token after `registry-grace` at the latest."}
+        unconfirmed: {type: array, items: {type: string}, description: "Servers that did not confirm the revocation. They refuse the token after `token-cache-grace` at the latest."}
     Row:
       description: "One row of a mutation. A node row has a `type`. An edge row has an `edge`, and the keys of its ends in `from` and `to`."
       type: object

@@ -43,7 +43,8 @@ final class ClusterStartTest {
 
     @Test
     void nodeWithDataDoesNotLoseItByJoining() throws IOException {
-        ServerConfiguration node = configuration("one", "--join", "127.0.0.1:1", "--token", "hj_");
+        ServerConfiguration node =
+                configuration("one", "--join", "127.0.0.1:1", "--join-token", "hj_");
         Files.createDirectories(node.data().resolve("store"));
         Files.createFile(node.data().resolve("store/CURRENT"));
         assertThatThrownBy(() -> ClusterStart.join(node, environment))
@@ -68,5 +69,16 @@ final class ClusterStartTest {
 
         assertThatThrownBy(() -> ClusterStart.member(moved, environment))
                 .hasMessageContaining("cannot reach this one at 192.0.2.1:9");
+    }
+
+    @Test
+    void olderFormatIsRejectedBeforeMemberFilesAreRead() throws IOException {
+        ServerConfiguration old = configuration("one");
+        var _ = ClusterStart.found(old, environment);
+        Files.writeString(old.data().resolve("store/FORMAT"), "hedgerow store 1\n");
+        Files.delete(old.data().resolve("cluster/member.key"));
+
+        assertThatThrownBy(() -> ClusterStart.member(old, environment))
+                .hasMessageContaining("format 1,");
     }
 }

@@ -14,6 +14,8 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -28,17 +30,17 @@ class ConfigurationTest {
 
     @Test
     void flagsOverrideTheEnvironmentWhichOverridesTheFile() throws IOException {
-        Path file = folder.resolve("node.properties");
-        Files.writeString(file, "port = 1\nworkers = 2\nlog-format = json\n");
+        Path file = folder.resolve("server.properties");
+        Files.writeString(file, "port = 1\noperation-workers = 2\nlog-format = json\n");
         var flags = List.of("--config", file.toString(), "--port", "3");
         var environment =
                 Map.of(
                         "HEDGEROW_PORT",
                         "4",
-                        "HEDGEROW_WORKERS",
+                        "HEDGEROW_OPERATION_WORKERS",
                         "5",
-                        "HEDGEROW_RETENTION_DAYS",
-                        "30");
+                        "HEDGEROW_STORE_RETENTION",
+                        "30d");
 
         ServerConfiguration read = ConfigurationReader.read(flags, environment);
 
@@ -48,7 +50,7 @@ class ConfigurationTest {
         assertThat(read.logging()).isEqualTo(new ServerConfiguration.LogOptions(true, "info"));
         assertThat(ConfigurationReader.effective(flags, environment))
                 .extracting(ConfigurationReader.Effective::place)
-                .contains("--port", "HEDGEROW_WORKERS", file + ": log-format", "default");
+                .contains("--port", "HEDGEROW_OPERATION_WORKERS", file + ": log-format", "default");
     }
 
     @Test
@@ -65,7 +67,7 @@ class ConfigurationTest {
         assertThat(read().listening().dynamodb()).isEmpty();
         assertThat(read("--dynamodb-port", "8000").listening().dynamodb())
                 .contains(new ServerConfiguration.DynamoDb(8000, false));
-        assertThat(read("--dynamodb-port", "0", "--unsigned").listening().dynamodb())
+        assertThat(read("--dynamodb-port", "0", "--dynamodb-unsigned").listening().dynamodb())
                 .contains(new ServerConfiguration.DynamoDb(0, true));
     }
 
@@ -82,14 +84,15 @@ class ConfigurationTest {
                                             "--insecure",
                                             "--dynamodb-port",
                                             "0",
-                                            "--unsigned"));
+                                            "--dynamodb-unsigned"));
             assertThat(refused.failure()).isEqualTo(Failure.INVALID_CONFIGURATION);
             assertThat(refused.violations())
                     .singleElement()
                     .asString()
-                    .contains("--unsigned", bind, "hedgerow table key create");
+                    .contains("--dynamodb-unsigned", bind, "hedgerow table key create");
         }
-        var alone = catchThrowableOfType(HedgerowException.class, () -> read("--unsigned"));
+        var alone =
+                catchThrowableOfType(HedgerowException.class, () -> read("--dynamodb-unsigned"));
         assertThat(alone.violations())
                 .singleElement()
                 .asString()
@@ -102,8 +105,8 @@ class ConfigurationTest {
 
     @Test
     void unknownNameIsRefusedWithASuggestion() throws IOException {
-        Path file = folder.resolve("node.properties");
-        Files.writeString(file, "wokers = 2\n");
+        Path file = folder.resolve("server.properties");
+        Files.writeString(file, "operation-wokers = 2\n");
         var flags =
                 List.of(
                         "--config",
@@ -122,7 +125,8 @@ class ConfigurationTest {
         assertThat(refused.violations())
                 .extracting(Object::toString)
                 .anySatisfy(message ->
-                        assertThat(message).contains("wokers", "did you mean `workers`?"))
+                        assertThat(message)
+                                .contains("operation-wokers", "did you mean `operation-workers`?"))
                 .anySatisfy(
                         message -> assertThat(message).contains("--prot", "did you mean `port`?"))
                 .anySatisfy(message -> assertThat(message).contains("jsn", "did you mean `json`?"))
@@ -135,9 +139,12 @@ class ConfigurationTest {
         String data = folder.resolve("data").toString();
         Path files = Files.createDirectory(folder.resolve("files"));
 
-        assertThat(read("--data", data, "--csv-folders", files.toString()).queries().csvFolders())
+        assertThat(
+                        read("--data", data, "--csv-directories", files.toString())
+                                .queries()
+                                .csvFolders())
                 .containsExactly(files);
-        assertThatThrownBy(() -> read("--data", data, "--csv-folders", files + "," + folder))
+        assertThatThrownBy(() -> read("--data", data, "--csv-directories", files + "," + folder))
                 .hasMessageContaining("overlaps");
         assertThatThrownBy(() -> read("--csv-hosts", "https://example.com"))
                 .hasMessageContaining("HOST:PORT");
@@ -149,7 +156,7 @@ class ConfigurationTest {
                         List.of(
                                 "--provider",
                                 "local:" + open + "/pool",
-                                "--csv-folders",
+                                "--csv-directories",
                                 open.toString()),
                         "overlaps the volumes",
                         List.of("--provider", "local:pool"),
@@ -169,7 +176,7 @@ class ConfigurationTest {
     void collectorIsAUrlAndASampleNeedsOne() {
         assertThatThrownBy(() -> read("--otlp-endpoint", "localhost:4318"))
                 .hasMessageContaining("http or https URL");
-        assertThatThrownBy(() -> read("--otlp-sample", "10"))
+        assertThatThrownBy(() -> read("--otlp-sample-rate", "10%"))
                 .hasMessageContaining("set otlp-endpoint");
     }
 
@@ -187,5 +194,71 @@ class ConfigurationTest {
         assertThatThrownBy(() -> read("--bolt-origins", "http://a/"))
                 .hasMessageContaining("origins");
         assertThatThrownBy(() -> read("--bolt-origins", "*")).hasMessageContaining("origins");
+    }
+
+    @Test
+    void quantitiesAreReadWithTheirUnits() {
+        ServerConfiguration read =
+                read(
+                        "--store-memory=1GiB",
+                        "--raft-log-size=8MiB",
+                        "--graph-cache-memory=40%",
+                        "--slow-query-threshold=250ms",
+                        "--token-cache-grace=2m");
+
+        assertThat(read.store().memory()).isEqualTo(1L << 30);
+        assertThat(read.cluster().logBytes()).isEqualTo(8L << 20);
+        assertThat(read.queries().memory()).isEqualTo(40);
+        assertThat(read.queries().slow()).hasMillis(250);
+        assertThat(read.cell().grace()).hasMinutes(2);
+        assertThat(read("--max-storage-per-tenant=unlimited").quotas()).isEqualTo(read.quotas());
+    }
+
+    @Test
+    void invalidQuantitiesShowTheExpectedForm() {
+        Map.of(
+                        "--audit-retention=400",
+                        "must be 1d to 36500d, got '400' (use an integer with a unit: ms, s, m, h or d)",
+                        "--store-memory=96",
+                        "must be 16MiB to 64GiB, got '96' (use an integer with a unit: MiB, GiB or TiB)",
+                        "--graph-cache-memory=33",
+                        "must be 1% to 50%, got '33' (use an integer followed by %)",
+                        "--max-storage-per-tenant=0MiB",
+                        "must be 1MiB to 1000TiB, or unlimited, got '0MiB'",
+                        "--store-retention=36h",
+                        "must be a whole number of days, got '36h'")
+                .forEach((flag, problem) ->
+                        assertThatThrownBy(() -> read(flag)).hasMessageEndingWith(problem));
+    }
+
+    @Test
+    void documentedRangesAreEnforced() {
+        Pattern range = Pattern.compile("(\\d+)(\\S*) to (\\d+)([^,]*).*");
+        for (ServerOption option : ServerOption.values()) {
+            Matcher bounds = range.matcher(option.accepts());
+            if (bounds.matches()) {
+                long min = Long.parseLong(bounds.group(1));
+                long max = Long.parseLong(bounds.group(3));
+                assertThat(
+                                List.of(
+                                        (min - 1) + bounds.group(2),
+                                        min + bounds.group(2),
+                                        max + bounds.group(4),
+                                        (max + 1) + bounds.group(4)))
+                        .as(option.key())
+                        .map(value -> isInRange(option, value))
+                        .containsExactly(false, true, true, false);
+            }
+        }
+    }
+
+    private boolean isInRange(ServerOption option, String value) {
+        try {
+            var _ = read("--" + option.key(), value);
+            return true;
+        } catch (HedgerowException e) {
+            return e.violations().stream()
+                    .noneMatch(each -> each.problem().contains(option.accepts()));
+        }
     }
 }

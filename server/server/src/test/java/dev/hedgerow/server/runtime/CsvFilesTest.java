@@ -98,7 +98,7 @@ final class CsvFilesTest {
         Path file = Files.writeString(root.resolve("a.csv"), "a");
 
         assertThatThrownBy(() -> read(files, file.toUri().toString()))
-                .hasMessageContaining("csv-folders");
+                .hasMessageContaining("csv-directories");
         assertThatThrownBy(() -> read(files, "http://" + host)).hasMessageContaining("csv-hosts");
         assertThatThrownBy(() -> read(files, "jar:file:///a!/b"))
                 .hasMessageContaining("needs a URL");

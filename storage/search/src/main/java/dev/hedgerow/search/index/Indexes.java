@@ -377,7 +377,7 @@ public final class Indexes {
     private HedgerowException tooLarge(Entry entry) {
         return HedgerowException.of(
                 Failure.LIMIT_EXCEEDED,
-                "The search index on %s needs more than %,d MiB of memory. %s the setting 'query-memory'."
+                "The search index on %s needs more than %,d MiB of memory. %s the setting 'graph-cache-memory'."
                         .formatted(
                                 entry.index.key().definition().title(),
                                 settings.bytes() >> 20,

@@ -38,12 +38,17 @@ public final class StoreFolder {
                     "A restore into %s was not completed; empty the directory and restore again"
                             .formatted(folder));
         }
+        checkFormat(folder);
+        if (Files.exists(folder.resolve(FORMAT_FILE)) && !Files.exists(folder.resolve("CURRENT"))) {
+            throw missing(folder);
+        }
+    }
+
+    /** Rejects a directory that is marked with another format. */
+    public static void checkFormat(Path folder) {
         Path file = folder.resolve(FORMAT_FILE);
         if (Files.exists(file)) {
             checkFormat(format(file), "The data in " + folder);
-            if (!Files.exists(folder.resolve("CURRENT"))) {
-                throw missing(folder);
-            }
         }
     }
 

@@ -40,7 +40,7 @@ class ErasureTest {
     private static final int ROWS = 6_000;
 
     /** The log of slow queries is not erased. */
-    private static final List<String> FLAGS = List.of("--slow-query-ms", "3600000");
+    private static final List<String> FLAGS = List.of("--slow-query-threshold", "1h");
 
     @TempDir Path folder;
 

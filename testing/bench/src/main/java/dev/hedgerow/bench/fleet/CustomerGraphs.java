@@ -92,7 +92,12 @@ record CustomerGraphs(Path data, Report report) {
     private MeasuredServer start() {
         var server =
                 MeasuredServer.withOpenFiles(
-                        1_024, data, "--tenant-graphs", "6000", "--token-graphs", "6000");
+                        1_024,
+                        data,
+                        "--max-graphs-per-tenant",
+                        "6000",
+                        "--max-graphs-per-token",
+                        "6000");
         report.line(
                 "start: %.0f ms, %.0f ms of CPU",
                 server.startMillis(), server.processorNanos() / 1e6);

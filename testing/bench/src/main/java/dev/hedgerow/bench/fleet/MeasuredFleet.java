@@ -25,9 +25,9 @@ final class MeasuredFleet implements AutoCloseable {
         nodes.add(
                 MeasuredServer.start(
                         folder.resolve("control"),
-                        "--tenant-graphs",
+                        "--max-graphs-per-tenant",
                         quota,
-                        "--token-graphs",
+                        "--max-graphs-per-token",
                         quota));
     }
 

@@ -36,7 +36,7 @@ public final class ScanBench implements Benchmark {
                         environment,
                         "--dynamodb-port",
                         "0",
-                        "--unsigned")) {
+                        "--dynamodb-unsigned")) {
             var large = new LargeTable(node.dynamodb(), ITEMS);
             report.doing("writing %,d items", ITEMS);
             ConcurrentLoad concurrentLoad =

@@ -42,7 +42,7 @@ public final class TablesBench implements Benchmark {
     /** The budget of a small node: its heap, and the memory of the store in MiB. */
     private static final String SMALL_HEAP = "64m";
 
-    private static final String SMALL_STORE = "24";
+    private static final String SMALL_STORE = "24MiB";
     private static final int SMALL_CLIENTS = 32;
     private static final long LOADED = Duration.ofSeconds(8).toNanos();
 

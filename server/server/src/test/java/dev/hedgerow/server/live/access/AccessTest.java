@@ -271,7 +271,7 @@ class AccessTest {
         var requested = Map.of("name", "more", "schema", LiveServer.TOWNS);
         var refused = server.post("/v1/graphs", requested);
         assertThat(refused.code()).isEqualTo("limit_exceeded");
-        assertThat(refused.text("detail")).contains("tenant-graphs");
+        assertThat(refused.text("detail")).contains("max-graphs-per-tenant");
         for (int i = graphs; i < QUOTAS.tenant().graphs(); i++) {
             server.delete("/v1/graphs/g" + i);
         }

@@ -71,7 +71,7 @@ final class Neo4jToolsTest {
                 LiveServer.withFlags(
                         folder.resolve("node"),
                         List.of(
-                                "--csv-folders",
+                                "--csv-directories",
                                 Files.createDirectory(folder.resolve("files")).toString()));
         port = server.openBolt(BoltLimits.DEFAULT, true);
     }

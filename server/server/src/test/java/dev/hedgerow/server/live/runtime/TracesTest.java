@@ -63,7 +63,11 @@ class TracesTest {
         fleet =
                 new LiveFleet(
                         folder,
-                        List.of("--otlp-endpoint", collector.url(), "--slow-query-ms", "0"),
+                        List.of(
+                                "--otlp-endpoint",
+                                collector.url(),
+                                "--slow-query-threshold",
+                                "0ms"),
                         "east");
         var _ = fleet.create("towns", "east");
     }
