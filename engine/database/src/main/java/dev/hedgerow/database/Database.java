@@ -1,10 +1,10 @@
 package dev.hedgerow.database;
 
-import dev.hedgerow.cells.Cells;
 import dev.hedgerow.database.host.Access;
 import dev.hedgerow.database.host.CompactGraph;
 import dev.hedgerow.database.host.Engine;
 import dev.hedgerow.database.host.GraphPattern;
+import dev.hedgerow.database.host.Program;
 import dev.hedgerow.graph.EntityKey;
 import dev.hedgerow.graph.Graph;
 import dev.hedgerow.graph.Graph.CatalogEntry;
@@ -15,16 +15,11 @@ import dev.hedgerow.kernel.HedgerowException;
 import dev.hedgerow.kernel.Ids;
 import dev.hedgerow.kernel.OperationId;
 import dev.hedgerow.operations.Operations;
-import dev.hedgerow.query.Queries;
 import dev.hedgerow.schema.Schemas;
-import dev.hedgerow.store.Store;
 import dev.hedgerow.store.Transaction;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
-import java.util.concurrent.locks.ReentrantLock;
-import org.jspecify.annotations.Nullable;
 
 /**
  * A graph database in a directory, in this process. It owns the store, the queries and the
@@ -43,19 +38,13 @@ import org.jspecify.annotations.Nullable;
  */
 public final class Database implements AutoCloseable {
     private static final int PAGE = 1_000;
-    private static final Duration CLOSE_MAX = Duration.ofSeconds(30);
 
     private final Engine engine;
     private final Program program;
-    private final Optional<DataDirectory.Opened> directory;
-    private final ReentrantLock closing = new ReentrantLock();
-    private @Nullable Shield<Boolean> closer;
 
-    private Database(
-            Engine engine, DatabaseOptions options, Optional<DataDirectory.Opened> directory) {
-        this.engine = engine;
-        this.program = new Program(engine, options);
-        this.directory = directory;
+    Database(Program program) {
+        this.program = program;
+        this.engine = program.engine();
     }
 
     /** Opens a database with the default options; see {@link #open(Path, DatabaseOptions)}. */
@@ -72,37 +61,11 @@ public final class Database implements AutoCloseable {
      *     directory with other files, or that of a cluster or fleet; CORRUPT; INPUT_OUTPUT
      */
     public static Database open(Path directory, DatabaseOptions options) {
-        Path data = directory.toAbsolutePath().normalize();
-        var opened =
-                new Shield<>(
-                                options.environment(),
-                                "database-open",
-                                () -> DataDirectory.open(data, options))
-                        .result();
-        return new Database(opened.engine(), options, Optional.of(opened));
+        return new Database(Program.open(directory, options, Environment.system()));
     }
 
-    /**
-     * Creates the database of a server on an open store, which the database then closes. The server
-     * starts the {@link #engine} after it has added its features.
-     *
-     * @param uploads the directory for the temporary files of large loads
-     */
-    public static Database on(
-            Store store,
-            Cells cells,
-            Path uploads,
-            Queries.Settings queries,
-            Environment environment) {
-        return new Database(
-                new Engine(store, cells, uploads, queries, environment),
-                DatabaseOptions.DEFAULT,
-                Optional.empty());
-    }
-
-    /** Returns the components, which a server calls with the rights of its own callers. */
-    public Engine engine() {
-        return engine;
+    Program program() {
+        return program;
     }
 
     /**
@@ -269,32 +232,6 @@ public final class Database implements AutoCloseable {
      */
     @Override
     public void close() {
-        Shield<Boolean> started;
-        closing.lock();
-        try {
-            if (closer == null) {
-                closer = new Shield<>(engine.environment(), "database-close", this::release);
-            }
-            started = closer;
-        } finally {
-            closing.unlock();
-        }
-        if (!started.await(CLOSE_MAX)) {
-            throw HedgerowException.of(
-                    Failure.WRONG_STATE,
-                    "The database is still closing. Close every open GraphView to release the directory.");
-        }
-        var _ = started.result();
-    }
-
-    private boolean release() {
-        try (var _ = engine.store();
-                var _ = engine.queries().search()) {
-            program.close();
-            engine.stop();
-        } finally {
-            directory.ifPresent(DataDirectory.Opened::release);
-        }
-        return true;
+        program.close();
     }
 }

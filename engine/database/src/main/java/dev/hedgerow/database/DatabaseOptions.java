@@ -1,11 +1,11 @@
 package dev.hedgerow.database;
 
-import dev.hedgerow.embeddings.Models;
-import dev.hedgerow.kernel.Environment;
 import dev.hedgerow.kernel.Failure;
 import dev.hedgerow.kernel.HeapBudget;
 import dev.hedgerow.kernel.HedgerowException;
+import java.net.URI;
 import java.time.Duration;
+import java.util.List;
 import java.util.Objects;
 
 /**
@@ -20,8 +20,10 @@ import java.util.Objects;
  * @param timeout the limit for a statement, including its waits for locks; from a millisecond to a
  *     day. Commands for indexes and constraints, migrations, merges and erasures have none.
  * @param actor the name that commits record as their author
- * @param models compute vectors for {@code @embed}. The program closes them after the database.
- * @param environment the clock, threads and randomness
+ * @param embeddingModels the models that compute vectors for {@code @embed}, each written as in the
+ *     server setting {@code embedding-models}. The first is the default. Local models need {@code
+ *     hedgerow-onnx} on the class path.
+ * @param embeddingHub the base URL from which models are downloaded
  */
 public record DatabaseOptions(
         long graphBytes,
@@ -29,8 +31,8 @@ public record DatabaseOptions(
         int threads,
         Duration timeout,
         String actor,
-        Models models,
-        Environment environment) {
+        List<String> embeddingModels,
+        URI embeddingHub) {
     private static final Duration TIMEOUT_MAX = Duration.ofDays(1);
     private static final long GRAPH_BYTES_MIN = 8 << 20;
     private static final int ACTOR_MAX = 64;
@@ -46,15 +48,15 @@ public record DatabaseOptions(
                     Runtime.getRuntime().availableProcessors(),
                     TIMEOUT_MAX,
                     "embedded",
-                    Models.NONE,
-                    Environment.system());
+                    List.of(),
+                    URI.create("https://huggingface.co"));
 
     /**
      * @throws HedgerowException INVALID_CONFIGURATION for a value outside of its range
      */
     public DatabaseOptions {
-        Objects.requireNonNull(models, "models");
-        Objects.requireNonNull(environment, "environment");
+        embeddingModels = List.copyOf(embeddingModels);
+        Objects.requireNonNull(embeddingHub, "embeddingHub");
         require(graphBytes >= GRAPH_BYTES_MIN, "graphBytes must be at least 8 MiB");
         require(workingBytes >= 1 << 20, "workingBytes must be at least 1 MiB");
         require(threads > 0, "threads must be positive");
@@ -72,38 +74,45 @@ public record DatabaseOptions(
         }
     }
 
+    /** Returns a copy with a different {@link #graphBytes()}. */
     public DatabaseOptions withGraphBytes(long graphBytes) {
         return new DatabaseOptions(
-                graphBytes, workingBytes, threads, timeout, actor, models, environment);
+                graphBytes, workingBytes, threads, timeout, actor, embeddingModels, embeddingHub);
     }
 
+    /** Returns a copy with a different {@link #workingBytes()}. */
     public DatabaseOptions withWorkingBytes(long workingBytes) {
         return new DatabaseOptions(
-                graphBytes, workingBytes, threads, timeout, actor, models, environment);
+                graphBytes, workingBytes, threads, timeout, actor, embeddingModels, embeddingHub);
     }
 
+    /** Returns a copy with a different {@link #threads()}. */
     public DatabaseOptions withThreads(int threads) {
         return new DatabaseOptions(
-                graphBytes, workingBytes, threads, timeout, actor, models, environment);
+                graphBytes, workingBytes, threads, timeout, actor, embeddingModels, embeddingHub);
     }
 
+    /** Returns a copy with a different {@link #timeout()}. */
     public DatabaseOptions withTimeout(Duration timeout) {
         return new DatabaseOptions(
-                graphBytes, workingBytes, threads, timeout, actor, models, environment);
+                graphBytes, workingBytes, threads, timeout, actor, embeddingModels, embeddingHub);
     }
 
+    /** Returns a copy with a different {@link #actor()}. */
     public DatabaseOptions withActor(String actor) {
         return new DatabaseOptions(
-                graphBytes, workingBytes, threads, timeout, actor, models, environment);
+                graphBytes, workingBytes, threads, timeout, actor, embeddingModels, embeddingHub);
     }
 
-    public DatabaseOptions withModels(Models models) {
+    /** Returns a copy with a different {@link #embeddingModels()}. */
+    public DatabaseOptions withEmbeddingModels(List<String> embeddingModels) {
         return new DatabaseOptions(
-                graphBytes, workingBytes, threads, timeout, actor, models, environment);
+                graphBytes, workingBytes, threads, timeout, actor, embeddingModels, embeddingHub);
     }
 
-    public DatabaseOptions withEnvironment(Environment environment) {
+    /** Returns a copy with a different {@link #embeddingHub()}. */
+    public DatabaseOptions withEmbeddingHub(URI embeddingHub) {
         return new DatabaseOptions(
-                graphBytes, workingBytes, threads, timeout, actor, models, environment);
+                graphBytes, workingBytes, threads, timeout, actor, embeddingModels, embeddingHub);
     }
 }

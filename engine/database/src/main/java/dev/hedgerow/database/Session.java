@@ -5,6 +5,8 @@ import dev.hedgerow.database.host.ApplySchema;
 import dev.hedgerow.database.host.CheckedTransaction;
 import dev.hedgerow.database.host.Engine;
 import dev.hedgerow.database.host.HybridSearch;
+import dev.hedgerow.database.host.Program;
+import dev.hedgerow.database.host.RowSearch;
 import dev.hedgerow.graph.Branch;
 import dev.hedgerow.graph.Commit;
 import dev.hedgerow.graph.CreateBranch;
@@ -263,7 +265,7 @@ public final class Session {
      */
     public Branch.Tag createTag(String name) {
         return call(() -> {
-            new ProgramVersions(program, graph).createTag(name, at, message.orElse(""));
+            program.createTag(graph, name, at, message.orElse(""));
             return graph.tag(name);
         });
     }

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.offset;
 
+import dev.hedgerow.database.host.Program;
 import dev.hedgerow.graph.EntityKey;
 import dev.hedgerow.harness.Eventually;
 import dev.hedgerow.harness.Seeds;
@@ -83,9 +84,10 @@ final class GraphDataScienceTest {
     private void open(DatabaseOptions options) {
         Environment machine = Environment.system();
         db =
-                Database.open(
-                        folder,
-                        options.withEnvironment(
+                new Database(
+                        Program.open(
+                                folder,
+                                options,
                                 new Environment(
                                         new SkippingClock(machine.clock(), skipped),
                                         machine.threads(),
@@ -132,7 +134,7 @@ final class GraphDataScienceTest {
     }
 
     private long held() {
-        return db.engine().queries().load().bytes();
+        return db.program().engine().queries().load().bytes();
     }
 
     @ParameterizedTest
@@ -445,8 +447,8 @@ final class GraphDataScienceTest {
                                             (drops ? LEIDEN + DROP : PROJECT + LEIDEN)
                                                     + "RETURN 1"),
                             Thread::startVirtualThread);
-            Eventually.holds(
-                    () -> assertThat(db.engine().queries().transactions().waiting()).isOne());
+            Eventually.holds(() ->
+                    assertThat(db.program().engine().queries().transactions().waiting()).isOne());
             holder.commit();
         }
         waiter.join();

@@ -4,6 +4,7 @@ import static dev.hedgerow.database.Failures.assertFails;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.sun.management.UnixOperatingSystemMXBean;
+import dev.hedgerow.database.host.Program;
 import dev.hedgerow.graph.GraphView;
 import dev.hedgerow.graph.ViewAddress;
 import dev.hedgerow.harness.Eventually;
@@ -196,16 +197,15 @@ final class LifeCycleTest {
     void manyOpeningsLeaveNoThreadsFilesOrBytes() throws IOException {
         var alive = new AtomicInteger();
         Environment system = Environment.system();
-        var options =
-                DatabaseOptions.DEFAULT.withEnvironment(
-                        new Environment(
-                                system.clock(), counted(system.threads(), alive), system.random()));
-        try (Database db = Database.open(folder, options)) {
+        var environment =
+                new Environment(system.clock(), counted(system.threads(), alive), system.random());
+        try (Database db =
+                new Database(Program.open(folder, DatabaseOptions.DEFAULT, environment))) {
             db.createGraph("shop").run("CREATE (:Counter {n: 0})");
         }
 
-        Usage early = afterOpenings(20, options, alive);
-        Usage late = afterOpenings(Scale.of(180, 40), options, alive);
+        Usage early = afterOpenings(20, environment, alive);
+        Usage late = afterOpenings(Scale.of(180, 40), environment, alive);
 
         assertThat(late.threads()).isLessThanOrEqualTo(early.threads() + 10);
         assertThat(late.descriptors()).isLessThanOrEqualTo(early.descriptors() + 5);
@@ -239,10 +239,11 @@ final class LifeCycleTest {
         };
     }
 
-    private Usage afterOpenings(int count, DatabaseOptions options, AtomicInteger alive)
+    private Usage afterOpenings(int count, Environment environment, AtomicInteger alive)
             throws IOException {
         for (int i = 0; i < count; i++) {
-            try (Database db = Database.open(folder, options)) {
+            try (Database db =
+                    new Database(Program.open(folder, DatabaseOptions.DEFAULT, environment))) {
                 db.session("shop").run("MATCH (c:Counter) SET c.n = c.n + 1");
             }
         }

@@ -390,7 +390,7 @@ final class SessionTest {
     void commitDoesNotReachABranchThatWasCreatedAgainAfterItsLastCheck() {
         Session shop = db.createGraph("shop");
         Session draft = shop.createBranch("draft");
-        var program = new Program(db.engine(), DatabaseOptions.DEFAULT);
+        var program = db.program();
         var isArmed = new AtomicBoolean();
         // This is the last call before the store's transaction.
         InvocationHandler racing =
@@ -418,7 +418,7 @@ final class SessionTest {
 
         try (var tx =
                 new CheckedTransaction(
-                        db.engine(),
+                        db.program().engine(),
                         access,
                         shop.graph(),
                         new ViewAddress.Head("draft"),

@@ -291,7 +291,7 @@ final class VersionProceduresTest {
     void checkNeverReadsTheChangesOfALaterBranchOfTheSameName() {
         Session main = db.createGraph("g");
         main.createBranch("dev").run("CREATE ({admin: true})");
-        Queries queries = db.engine().queries();
+        Queries queries = db.program().engine().queries();
         var merged =
                 queries.versions(
                         main.graph(),

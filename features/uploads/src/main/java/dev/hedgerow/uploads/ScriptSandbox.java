@@ -3,13 +3,12 @@ package dev.hedgerow.uploads;
 import dev.hedgerow.core.access.Principal;
 import dev.hedgerow.cypher.Cancellation;
 import dev.hedgerow.cypher.Dbms;
-import dev.hedgerow.database.Database;
 import dev.hedgerow.database.DatabaseOptions;
 import dev.hedgerow.database.host.Access;
 import dev.hedgerow.database.host.CheckedTransaction;
 import dev.hedgerow.database.host.Engine;
+import dev.hedgerow.database.host.Program;
 import dev.hedgerow.database.host.VersionControl;
-import dev.hedgerow.embeddings.Models;
 import dev.hedgerow.files.JsonLines;
 import dev.hedgerow.files.RowSource;
 import dev.hedgerow.files.RowWriter;
@@ -28,6 +27,7 @@ import dev.hedgerow.kernel.GraphId;
 import dev.hedgerow.kernel.HedgerowException;
 import dev.hedgerow.kernel.ResourceAccount;
 import dev.hedgerow.operations.Origin;
+import dev.hedgerow.schema.Schemas;
 import dev.hedgerow.store.Reader;
 import dev.hedgerow.store.Transaction;
 import java.io.BufferedOutputStream;
@@ -90,23 +90,23 @@ final class ScriptSandbox implements Access {
         ResourceAccount account = ResourceAccount.current();
         account.reserve(bytes);
         var options =
-                new DatabaseOptions(
-                        CACHE_BYTES,
-                        Math.max(CACHE_BYTES, bytes - 2 * CACHE_BYTES),
-                        1,
-                        TIME_MAX,
-                        "import",
-                        Models.NONE,
-                        host.environment());
+                DatabaseOptions.DEFAULT
+                        .withGraphBytes(CACHE_BYTES)
+                        .withWorkingBytes(Math.max(CACHE_BYTES, bytes - 2 * CACHE_BYTES))
+                        .withThreads(1)
+                        .withTimeout(TIME_MAX)
+                        .withActor("import");
         Path data = folder.resolve("database");
         return account.offCpu(() ->
                 ResourceAccount.UNLIMITED.bind(() -> {
-                    try (Database database = Database.open(data, options)) {
+                    try (var database = Program.open(data, options, host.environment())) {
                         DiskBudget.of(data).chargeToBoundClaim();
                         var sandbox =
                                 new ScriptSandbox(
                                         database.engine(),
-                                        database.createGraph("script").graph(),
+                                        database.graph(
+                                                database.createGraph("script", Schemas.OPEN)
+                                                        .value()),
                                         isCancelled);
                         return host.queries()
                                 .running()

@@ -14,6 +14,7 @@ import dev.hedgerow.graph.WriteOutcome;
 import dev.hedgerow.graph.WriteRequest;
 import dev.hedgerow.kernel.Environment;
 import dev.hedgerow.kernel.Failpoints;
+import dev.hedgerow.kernel.Failure;
 import dev.hedgerow.kernel.HeapBudget;
 import dev.hedgerow.kernel.HedgerowException;
 import dev.hedgerow.operations.OperationType;
@@ -29,8 +30,10 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Graphs, queries and background work on one store. It authorizes nothing. Its host installs the
@@ -41,6 +44,7 @@ public final class Engine {
     public static final Branch.Quota TAGS = new Branch.Quota(10_000, 5_000);
 
     private static final Duration OPERATIONS_GRACE = Duration.ofSeconds(5);
+    private static final Duration CLOSE_MAX = Duration.ofSeconds(30);
 
     private final Store store;
     private final Cells cells;
@@ -59,6 +63,8 @@ public final class Engine {
     private final ChangeRule changeRule;
     private final Watchdog watchdog;
     private final Projections projections;
+    private final ReentrantLock closing = new ReentrantLock();
+    private @Nullable Shield<Boolean> closer;
     private volatile Optional<OperationsRunner> runner = Optional.empty();
 
     /**
@@ -118,17 +124,64 @@ public final class Engine {
         started.start(identity.instance(), identity.incarnation());
     }
 
-    /** Cancels the statements of the open transactions, which then fail with this reason. */
-    public void endTransactions(HedgerowException reason) {
-        watchdog.endAll(reason);
-    }
-
     /** Releases the running operations, so that the next start continues them. */
     public void stop() {
         runner.ifPresent(started -> started.stop(OPERATIONS_GRACE));
         runner = Optional.empty();
         queries.endCheckpoints();
         projections.dropAll();
+    }
+
+    /**
+     * Cancels open transactions, stops background work and closes the store, even on an interrupted
+     * thread. Idempotent.
+     *
+     * @throws HedgerowException WRONG_STATE if the store is still being read after 30 seconds. It
+     *     closes when that read ends.
+     */
+    public void close() {
+        close(() -> {}, () -> {});
+    }
+
+    /**
+     * @param drain waits for the cancelled calls to return
+     * @param release runs after the store is closed
+     */
+    void close(Runnable drain, Runnable release) {
+        Shield<Boolean> started;
+        closing.lock();
+        try {
+            if (closer == null) {
+                closer =
+                        new Shield<>(environment, "database-close", () -> shutDown(drain, release));
+            }
+            started = closer;
+        } finally {
+            closing.unlock();
+        }
+        if (!started.await(CLOSE_MAX)) {
+            throw HedgerowException.of(
+                    Failure.WRONG_STATE,
+                    "Timed out after 30 s waiting for a running read. The database closes when that read ends.");
+        }
+        var _ = started.result();
+    }
+
+    private boolean shutDown(Runnable drain, Runnable release) {
+        try (var _ = store;
+                var _ = queries.search()) {
+            watchdog.endAll(closed());
+            drain.run();
+            stop();
+        } finally {
+            release.run();
+        }
+        return true;
+    }
+
+    static HedgerowException closed() {
+        return HedgerowException.of(
+                Failure.SHUTTING_DOWN, "The database is closed. Open it again.");
     }
 
     public Store store() {

@@ -2,8 +2,7 @@ package dev.hedgerow.database.host;
 
 import dev.hedgerow.columns.GraphVersion;
 import dev.hedgerow.cypher.VectorValue;
-import dev.hedgerow.database.RowSearch;
-import dev.hedgerow.database.RowSearch.RankRequest;
+import dev.hedgerow.database.host.RowSearch.RankRequest;
 import dev.hedgerow.kernel.Failure;
 import dev.hedgerow.kernel.HedgerowException;
 import dev.hedgerow.kernel.ResourceAccount;

@@ -11,7 +11,7 @@ import dev.hedgerow.columns.ObservedSchema;
 import dev.hedgerow.core.change.Captions;
 import dev.hedgerow.core.operation.OperationViews;
 import dev.hedgerow.core.route.ResponseFormats;
-import dev.hedgerow.database.RowSearch;
+import dev.hedgerow.database.host.RowSearch;
 import dev.hedgerow.graph.Branch;
 import dev.hedgerow.graph.Commit;
 import dev.hedgerow.graph.Graph.CatalogEntry;

@@ -1,6 +1,6 @@
 package dev.hedgerow.core.row;
 
-import dev.hedgerow.database.RowSearch;
+import dev.hedgerow.database.host.RowSearch;
 import dev.hedgerow.files.Row;
 import dev.hedgerow.files.RowChange;
 import dev.hedgerow.files.RowChange.MatchingRows;

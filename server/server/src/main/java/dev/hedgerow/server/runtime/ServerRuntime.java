@@ -8,7 +8,6 @@ import dev.hedgerow.cluster.ClusterSetup;
 import dev.hedgerow.core.Core;
 import dev.hedgerow.core.Feature;
 import dev.hedgerow.core.route.Route;
-import dev.hedgerow.database.Database;
 import dev.hedgerow.database.host.Engine;
 import dev.hedgerow.database.host.Identity;
 import dev.hedgerow.egress.Egress;
@@ -56,7 +55,7 @@ public final class ServerRuntime implements AutoCloseable {
     private final Optional<Cluster> cluster;
     private final StartupStore store;
     private final Fleet fleet;
-    private final Database database;
+    private final Engine engine;
     private final Models models;
     private final Queries queries;
     private final Core core;
@@ -91,14 +90,14 @@ public final class ServerRuntime implements AutoCloseable {
         Instance joined = join(identity, configuration, address);
         String id = cluster.map(Cluster::id).orElse(identity.instance().value());
         models = models(configuration, environment);
-        database =
-                Database.on(
+        engine =
+                new Engine(
                         store,
                         cells,
                         configuration.data().resolve("uploads"),
                         settings(configuration, identity.files(configuration.data())),
                         environment);
-        Engine engine = database.engine();
+
         queries = engine.queries();
         core =
                 new Core(
@@ -363,10 +362,10 @@ public final class ServerRuntime implements AutoCloseable {
         features.all().reversed().forEach(Feature::close);
         meters.close();
         // Operations call other cells and models until they have stopped.
-        database.engine().stop();
+        engine.stop();
         cellClient.close();
         models.close();
-        database.close();
+        engine.close();
         disk.close();
     }
 }

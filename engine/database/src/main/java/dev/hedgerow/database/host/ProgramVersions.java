@@ -1,8 +1,6 @@
-package dev.hedgerow.database;
+package dev.hedgerow.database.host;
 
 import dev.hedgerow.cypher.Dbms;
-import dev.hedgerow.database.host.Engine;
-import dev.hedgerow.database.host.VersionControl;
 import dev.hedgerow.graph.Branch;
 import dev.hedgerow.graph.CreateBranch;
 import dev.hedgerow.graph.Graph;
@@ -39,21 +37,7 @@ record ProgramVersions(Program program, Graph graph) implements VersionControl {
 
     @Override
     public void createTag(String name, ViewAddress at) {
-        createTag(name, at, "");
-    }
-
-    void createTag(String name, ViewAddress at, String message) {
-        var _ =
-                program.engine()
-                        .store()
-                        .transact(tx -> {
-                            graph.createTag(
-                                    tx,
-                                    CreateBranch.of(name, program.origin().actor()).from(at),
-                                    message,
-                                    Engine.TAGS);
-                            return name;
-                        });
+        program.createTag(graph, name, at, "");
     }
 
     @Override

@@ -1,14 +1,11 @@
-package dev.hedgerow.database;
+package dev.hedgerow.database.host;
 
 import dev.hedgerow.cells.CatalogChanges;
 import dev.hedgerow.cells.Cell;
 import dev.hedgerow.cells.Intent;
 import dev.hedgerow.cells.Requirements;
 import dev.hedgerow.cypher.Dbms;
-import dev.hedgerow.database.host.Access;
-import dev.hedgerow.database.host.Commands;
-import dev.hedgerow.database.host.Engine;
-import dev.hedgerow.database.host.VersionControl;
+import dev.hedgerow.database.DatabaseOptions;
 import dev.hedgerow.graph.Branch;
 import dev.hedgerow.graph.CreateBranch;
 import dev.hedgerow.graph.Graph;
@@ -17,6 +14,7 @@ import dev.hedgerow.graph.Graphs;
 import dev.hedgerow.graph.ViewAddress;
 import dev.hedgerow.kernel.Clock;
 import dev.hedgerow.kernel.Deadline;
+import dev.hedgerow.kernel.Environment;
 import dev.hedgerow.kernel.Failure;
 import dev.hedgerow.kernel.GraphId;
 import dev.hedgerow.kernel.HedgerowException;
@@ -29,6 +27,7 @@ import dev.hedgerow.schema.Schemas;
 import dev.hedgerow.store.Reader;
 import dev.hedgerow.store.Transaction;
 import java.io.File;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -41,11 +40,12 @@ import java.util.function.Supplier;
  * The program that embeds a database, and is its only caller. The program has all rights until the
  * database closes. Thread-safe.
  */
-final class Program implements Access, Dbms.Catalog {
+public final class Program implements Access, Dbms.Catalog, AutoCloseable {
     private static final Duration CLOSE_WAIT = Duration.ofSeconds(5);
     private static final int PAGE = 1_000;
     private static final Duration POLL = Duration.ofSeconds(1);
 
+    private final DataDirectory.Opened directory;
     private final Engine engine;
     private final DatabaseOptions options;
     private final ReentrantLock lock = new ReentrantLock();
@@ -53,21 +53,34 @@ final class Program implements Access, Dbms.Catalog {
     private int calls;
     private volatile boolean isClosed;
 
-    Program(Engine engine, DatabaseOptions options) {
-        this.engine = engine;
+    private Program(DataDirectory.Opened directory, DatabaseOptions options) {
+        this.directory = directory;
+        this.engine = directory.engine();
         this.options = options;
     }
 
-    Engine engine() {
+    /** Opens or creates a data directory, even on an interrupted thread. */
+    public static Program open(Path directory, DatabaseOptions options, Environment environment) {
+        Path data = directory.toAbsolutePath().normalize();
+        return new Program(
+                new Shield<>(
+                                environment,
+                                "database-open",
+                                () -> DataDirectory.open(data, options, environment))
+                        .result(),
+                options);
+    }
+
+    public Engine engine() {
         return engine;
     }
 
-    Duration timeout() {
+    public Duration timeout() {
         return options.timeout();
     }
 
     /** Runs a call of the API, for which {@link #close} waits. */
-    <T> T call(Supplier<T> work) {
+    public <T> T call(Supplier<T> work) {
         count(1);
         try {
             requireOpen();
@@ -91,21 +104,20 @@ final class Program implements Access, Dbms.Catalog {
         }
     }
 
-    void requireOpen() {
+    public void requireOpen() {
         if (isClosed) {
-            throw closed();
+            throw Engine.closed();
         }
     }
 
-    private static HedgerowException closed() {
-        return HedgerowException.of(
-                Failure.SHUTTING_DOWN, "The database is closed. Open it again.");
+    /** Rejects new calls, cancels the running calls, and releases the directory. */
+    @Override
+    public void close() {
+        isClosed = true;
+        engine.close(this::awaitCalls, directory::release);
     }
 
-    /** Rejects new calls, cancels the running calls, and gives them time to return. */
-    void close() {
-        isClosed = true;
-        engine.endTransactions(closed());
+    private void awaitCalls() {
         Clock clock = engine.environment().clock();
         Deadline deadline = clock.deadline(CLOSE_WAIT);
         lock.lock();
@@ -119,7 +131,7 @@ final class Program implements Access, Dbms.Catalog {
     }
 
     /** Waits for an operation to end, and throws its failure. */
-    Operation await(OperationId id) {
+    public Operation await(OperationId id) {
         Operation operation;
         try {
             do {
@@ -146,13 +158,13 @@ final class Program implements Access, Dbms.Catalog {
     }
 
     /** Runs one transaction that changes both the catalog and the placements. */
-    <T> T changeCatalog(BiFunction<Transaction, CatalogChanges.Change, T> work) {
+    public <T> T changeCatalog(BiFunction<Transaction, CatalogChanges.Change, T> work) {
         try (var change = engine.cells().catalog().begin()) {
             return engine.store().transact(tx -> work.apply(tx, change));
         }
     }
 
-    GraphId createGraph(String name, String schema) {
+    public GraphId createGraph(String name, String schema) {
         // The registry places graphs only in a cell that has reported its free space.
         File disk = engine.graphs().temporaryFolder().toFile();
         var load =
@@ -171,7 +183,7 @@ final class Program implements Access, Dbms.Catalog {
         });
     }
 
-    Optional<Graph> find(String nameOrId) {
+    public Optional<Graph> find(String nameOrId) {
         return GraphId.matches(nameOrId)
                 ? engine.graphs()
                         .find(new GraphId(nameOrId))
@@ -180,11 +192,11 @@ final class Program implements Access, Dbms.Catalog {
                 : engine.graphs().find(OPERATOR, nameOrId);
     }
 
-    Graph graph(String nameOrId) {
+    public Graph graph(String nameOrId) {
         return find(nameOrId).orElseThrow(() -> missing(nameOrId));
     }
 
-    static HedgerowException missing(String graph) {
+    public static HedgerowException missing(String graph) {
         return HedgerowException.of(
                 Failure.GRAPH_NOT_FOUND,
                 "There is no graph '%s'; graphs() lists them".formatted(graph));
@@ -283,11 +295,21 @@ final class Program implements Access, Dbms.Catalog {
         }
     }
 
-    OperationId deleteGraph(CatalogEntry graph) {
+    public OperationId deleteGraph(CatalogEntry graph) {
         return changeCatalog((tx, change) -> engine.deletion().delete(tx, change, graph, origin()));
     }
 
-    void deleteBranch(Graph graph, String name) {
+    public void createTag(Graph graph, String name, ViewAddress at, String message) {
+        var request = CreateBranch.of(name, options.actor()).from(at);
+        var _ =
+                engine.store()
+                        .transact(tx -> {
+                            graph.createTag(tx, request, message, Engine.TAGS);
+                            return name;
+                        });
+    }
+
+    public void deleteBranch(Graph graph, String name) {
         var _ =
                 engine.store()
                         .transact(tx -> {

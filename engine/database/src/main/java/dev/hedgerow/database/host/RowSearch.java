@@ -1,7 +1,6 @@
-package dev.hedgerow.database;
+package dev.hedgerow.database.host;
 
 import dev.hedgerow.columns.GraphVersion;
-import dev.hedgerow.database.host.HybridSearch;
 import dev.hedgerow.graph.Edge;
 import dev.hedgerow.graph.EntityKey;
 import dev.hedgerow.graph.EntityKey.EdgeKey;

@@ -1,4 +1,4 @@
-package dev.hedgerow.database;
+package dev.hedgerow.database.host;
 
 import dev.hedgerow.kernel.Clock;
 import dev.hedgerow.kernel.Deadline;

@@ -1,11 +1,11 @@
-package dev.hedgerow.database;
+package dev.hedgerow.database.host;
 
 import dev.hedgerow.cells.Cells;
 import dev.hedgerow.cells.Placements;
 import dev.hedgerow.cypher.CsvSource;
-import dev.hedgerow.database.host.Engine;
-import dev.hedgerow.database.host.GraphParts;
-import dev.hedgerow.database.host.Identity;
+import dev.hedgerow.database.DatabaseOptions;
+import dev.hedgerow.embeddings.ModelSettings;
+import dev.hedgerow.embeddings.Models;
 import dev.hedgerow.graph.Graphs;
 import dev.hedgerow.graph.LoadRequest;
 import dev.hedgerow.kernel.DiskBudget;
@@ -45,14 +45,16 @@ final class DataDirectory {
     private DataDirectory() {}
 
     /** The parts that are open. The lock is released last. */
-    record Opened(FolderLock lock, DiskBudget disk, Engine engine) {
+    record Opened(FolderLock lock, DiskBudget disk, Models models, Engine engine) {
         void release() {
+            models.close();
             disk.close();
             lock.close();
         }
     }
 
-    static Opened open(Path data, DatabaseOptions options) {
+    static Opened open(Path data, DatabaseOptions options, Environment environment) {
+        List<ModelSettings> modelSettings = modelSettings(options);
         if (PrivateFolders.isUnused(data)) {
             var _ = PrivateFolders.make(data);
         } else if (Stream.of("lock", "store").map(data::resolve).noneMatch(Files::exists)) {
@@ -62,6 +64,7 @@ final class DataDirectory {
         FolderLock lock = FolderLock.take(data);
         Store store = null;
         DiskBudget disk = null;
+        Models models = Models.NONE;
         try {
             requireStandalone(data);
             Stream.of("store", "volumes", "libraries")
@@ -69,9 +72,16 @@ final class DataDirectory {
                     .forEach(PrivateFolders::make);
             disk = Identity.openBudget(data);
             prepare(data);
-            store = Stores.open(data.resolve("store"), options.environment());
-            return new Opened(lock, disk, start(data, store, options));
+            store = Stores.open(data.resolve("store"), environment);
+            models =
+                    Models.of(
+                            modelSettings,
+                            options.embeddingHub(),
+                            data.resolve("models"),
+                            environment);
+            return new Opened(lock, disk, models, start(data, store, options, models, environment));
         } catch (RuntimeException | Error e) {
+            models.close();
             if (store != null) {
                 store.close();
             }
@@ -80,6 +90,16 @@ final class DataDirectory {
             }
             lock.close();
             throw e;
+        }
+    }
+
+    private static List<ModelSettings> modelSettings(DatabaseOptions options) {
+        try {
+            return ModelSettings.parse(options.embeddingModels());
+        } catch (IllegalArgumentException e) {
+            throw HedgerowException.of(
+                    Failure.INVALID_CONFIGURATION,
+                    "Invalid option embeddingModels: " + e.getMessage());
         }
     }
 
@@ -114,8 +134,13 @@ final class DataDirectory {
         }
     }
 
-    private static Engine start(Path data, Store store, DatabaseOptions options) {
-        Environment environment = options.environment();
+    private static Engine start(
+            Path data,
+            Store store,
+            DatabaseOptions options,
+            Models models,
+            Environment environment) {
+
         Cells cells =
                 Cells.open(
                         store,
@@ -148,7 +173,7 @@ final class DataDirectory {
                         options.threads(),
                         Duration.ofSeconds(1),
                         CsvSource.NONE,
-                        options.models(),
+                        models,
                         LoadRequest.Limits.BULK_ROWS);
         var engine = new Engine(store, cells, uploads, settings, environment);
         engine.graphs()
