@@ -63,7 +63,7 @@ def test_requests_for_volumes_are_understood_and_need_a_provider(db: hedgerow.Cl
         lambda: fleet.delete_snapshot(volume, "a"),
     ]
     for request in requests:
-        with pytest.raises(hedgerow.HedgerowError, match="no provider"):
+        with pytest.raises(hedgerow.HedgerowError, match="no volume provider"):
             request()
 
 

@@ -374,7 +374,7 @@ await step("an ended session loses nothing that was typed", async () => {
     await page.getByRole("heading", { name: "Your session has ended" }).waitFor();
     await page.getByLabel("Access token").fill("hg_wrong");
     await page.getByRole("button", { name: "Sign in" }).click();
-    await page.getByText("The access token is not known here").waitFor();
+    await page.getByText("Unknown access token").waitFor();
     await page.getByLabel("Access token").fill(SERVER_TOKEN);
     await page.getByRole("button", { name: "Sign in" }).click();
     await page.getByRole("heading", { name: "Your session has ended" }).waitFor({ state: "hidden" });

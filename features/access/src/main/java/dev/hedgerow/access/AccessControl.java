@@ -21,7 +21,7 @@ public final class AccessControl implements Feature {
     private Optional<Chore> chore = Optional.empty();
 
     /**
-     * @param providerHosts to which the node may connect for sign-ins
+     * @param providerHosts to which the server may connect for sign-ins
      */
     public record Settings(
             AllowedHosts providerHosts, Duration auditRetention, boolean auditsReads) {}
@@ -90,7 +90,7 @@ public final class AccessControl implements Feature {
                 System.getLogger(AccessControl.class.getName())
                         .log(
                                 System.Logger.Level.WARNING,
-                                "The counts of the last minute are not in the audit log",
+                                "Cannot write the last minute's counts to the audit log",
                                 e);
             }
         }

@@ -38,7 +38,7 @@ final class Accounts {
     private static final int USERS_MAX = 100_000;
     private static final Pattern NAME = Pattern.compile("[a-z0-9][a-z0-9._-]{0,63}");
 
-    /** The node's own actors, its branches and their beginnings. */
+    /** The server's own actors, its branches and their beginnings. */
     private static final Set<String> RESERVED =
             Set.of("admin", "agent", "source", "import", "undo", "main");
 
@@ -91,19 +91,21 @@ final class Accounts {
             Instant notBefore) {
         if (!isName(name)) {
             throw Call.invalid(
-                    "The name of a user has 1 to 64 of a-z, 0-9, '.', '_' and '-', beginning with a letter or digit");
+                    "A user name must be 1 to 64 characters from a-z, 0-9, '.', '_' and '-', and begin with"
+                            + " a letter or digit");
         }
         if (!isFree(tx, tenant, name)) {
             throw HedgerowException.of(
                     Failure.ALREADY_EXISTS,
-                    "The name '%s' is that of a user, also a deleted one, or of a token: choose another one"
+                    "The name '%s' is already used by a user, a deleted user or a token: choose another one"
                             .formatted(name));
         }
         Key count = SERVICE.key("users", tenant);
         if (tx.snapshot().get(count).map(Transaction::counter).orElse(0L) >= USERS_MAX) {
             throw HedgerowException.of(
                     Failure.LIMIT_EXCEEDED,
-                    "A tenant has at most %,d users, with the deleted ones".formatted(USERS_MAX));
+                    "Cannot create the user: the tenant has reached its limit of %,d users, including deleted ones"
+                            .formatted(USERS_MAX));
         }
         tx.add(count, 1);
         var user =

@@ -162,7 +162,8 @@ final class AuditResource {
             if (user.isEmpty() && Users.isTaken(now, tenant, name)) {
                 throw HedgerowException.of(
                         Failure.NOT_FOUND,
-                        "The user '%s' was deleted, and the audit log has only its id: ask for that. The entry 'delete a user' has it"
+                        ("The user '%s' was deleted, so filter the audit log by the user's id."
+                                        + " You can find it in the 'delete a user' entry")
                                 .formatted(name));
             }
             return user.map(Users.User::id).orElse(name);
@@ -221,7 +222,8 @@ final class AuditResource {
             Matcher found = POSITION.matcher(part);
             if (!found.matches()
                     || CommitTimestamp.parse(found.group(2).replaceFirst("\\..*", "")).isEmpty()) {
-                throw Call.invalid("'after' is not the cursor of a page of the audit log");
+                throw Call.invalid(
+                        "'after' must be the cursor returned with an earlier page of the audit log");
             }
             positions.put(Integer.valueOf(found.group(1)), found.group(2));
         }
@@ -240,7 +242,7 @@ final class AuditResource {
                             CommitTimestamp.MAX.instant()));
         } catch (DateTimeException _) {
             throw Call.invalid(
-                    "'since' is a day or a time in ISO 8601, such as 2030-01-31 or 2030-01-31T12:00:00Z");
+                    "'since' must be an ISO 8601 date or time, such as 2030-01-31 or 2030-01-31T12:00:00Z");
         }
     }
 

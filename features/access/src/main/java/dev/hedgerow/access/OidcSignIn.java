@@ -136,7 +136,9 @@ record OidcSignIn(Core core, Providers providers, Accounts accounts) {
             Providers.Provider provider =
                     core.store()
                             .transact(tx -> Providers.byIssuer(tx, issuer))
-                            .orElseThrow(() -> invalid("no tenant has its issuer"));
+                            .orElseThrow(() ->
+                                    invalid(
+                                            "its issuer is not the identity provider of any tenant"));
             JWTClaimsSet claims = claims(provider, jwt);
             String client =
                     Objects.toString(
@@ -194,7 +196,7 @@ record OidcSignIn(Core core, Providers providers, Accounts accounts) {
         Instant issued = claims.getIssueTime().toInstant();
         if (issued.isAfter(accounts.now().plus(SKEW_MAX))) {
             throw invalid(
-                    "its iat is in the future; compare the clocks of the provider and the node");
+                    "its iat is in the future; compare the clocks of the provider and the server");
         }
         if (claims.getExpirationTime().toInstant().isAfter(issued.plus(LIFETIME_MAX))) {
             throw invalid(
@@ -227,7 +229,8 @@ record OidcSignIn(Core core, Providers providers, Accounts accounts) {
                         : List.of(String.valueOf(given).split(" ", -1));
         if (Collections.disjoint(scopes, SignIns.SCOPES)) {
             throw HedgerowException.of(
-                    Failure.FORBIDDEN, "The JWT has none of the scopes " + SignIns.SCOPES);
+                    Failure.FORBIDDEN,
+                    "The JWT must have at least one of the scopes " + SignIns.SCOPES);
         }
         return scopes.contains(SignIns.SCOPES.getLast()) ? AccessLevel.WRITE : AccessLevel.READ;
     }
@@ -256,7 +259,8 @@ record OidcSignIn(Core core, Providers providers, Accounts accounts) {
                 core.store()
                         .transact(tx -> {
                             if (!Providers.admits(tx, provider)) {
-                                throw invalid("no tenant has its issuer");
+                                throw invalid(
+                                        "its issuer is not the identity provider of any tenant");
                             }
                             User found = user(tx, provider, claims, address);
                             if (found.isDisabled()
@@ -264,7 +268,7 @@ record OidcSignIn(Core core, Providers providers, Accounts accounts) {
                                             .toInstant()
                                             .isBefore(found.notBefore())) {
                                 throw AccessTokens.rejectedJwt(
-                                        "The user is disabled, or the sessions of the user were ended after the provider issued this JWT");
+                                        "The user is disabled, or the user's sessions were revoked after this JWT was issued");
                             }
                             // a client's first requests arrive together
                             if (!core.accessTokens().exists(tx, secret)) {
@@ -332,7 +336,7 @@ record OidcSignIn(Core core, Providers providers, Accounts accounts) {
                         .replaceAll("[^a-z0-9._-]", "-")
                         .replaceAll("^[._-]+|(?<=\\.)\\.", "");
         if (wanted.isEmpty()) {
-            throw invalid("a first sign-in needs a name in the claim " + claim);
+            throw invalid("the first sign-in requires a user name in the claim " + claim);
         }
         String base = wanted.substring(0, Math.min(wanted.length(), NAME_MAX));
         Policy policy = Policies.read(tx, provider.tenant()).policy();
@@ -348,7 +352,7 @@ record OidcSignIn(Core core, Providers providers, Accounts accounts) {
     }
 
     /**
-     * The authorization code flow with PKCE. No node remembers it: the browser keeps its secrets.
+     * The authorization code flow with PKCE. No server remembers it: the browser keeps its secrets.
      */
     private SignIns.Flow begin(String tenant) {
         Providers.Provider provider = providers.require(tenant);
@@ -374,7 +378,7 @@ record OidcSignIn(Core core, Providers providers, Accounts accounts) {
 
     private AccessTokens.Session end(SignIns.Callback callback) {
         if (!callback.secrets().matches("[-\\w.]{1,64}(:[-\\w]{43}){3}")) {
-            throw failed("this browser has not begun it in the last ten minutes");
+            throw failed("it was not started in this browser in the last ten minutes");
         }
         String[] secrets = callback.secrets().split(":", -1);
         Providers.Provider provider = providers.require(secrets[0]);
@@ -385,11 +389,11 @@ record OidcSignIn(Core core, Providers providers, Accounts accounts) {
                     AuthorizationResponse.parse(provider.callback().resolve(callback.target()));
             if (!new State(secrets[1]).equals(response.getState())
                     || (response.getIssuer() != null && !response.getIssuer().equals(issuer))) {
-                throw failed("the answer belongs to another sign-in");
+                throw failed("the response belongs to another sign-in");
             }
             if (!response.indicatesSuccess()
                     || response.toSuccessResponse().getAuthorizationCode() == null) {
-                throw failed("the provider has refused it");
+                throw failed("the identity provider rejected it");
             }
             var grant =
                     new AuthorizationCodeGrant(
@@ -404,7 +408,7 @@ record OidcSignIn(Core core, Providers providers, Accounts accounts) {
                                     .send(providers.client()));
             if (!(tokens instanceof OIDCTokenResponse success)
                     || success.getOIDCTokens().getIDToken() == null) {
-                throw failed("the provider has not accepted its code");
+                throw failed("the identity provider rejected the authorization code");
             }
             JWTClaimsSet claims =
                     new IDTokenValidator(issuer, client, keys(provider), null)
@@ -424,14 +428,13 @@ record OidcSignIn(Core core, Providers providers, Accounts accounts) {
         } catch (IOException | KeySourceException e) {
             throw ProviderClient.unavailable(provider.issuer(), e);
         } catch (com.nimbusds.oauth2.sdk.ParseException | BadJOSEException | JOSEException _) {
-            throw failed("the answer of the provider is not valid");
+            throw failed("the identity provider's response is invalid");
         }
     }
 
     private static HedgerowException failed(String reason) {
         return HedgerowException.of(
                 Failure.UNAUTHENTICATED,
-                "The sign-in has failed, because %s. Open the console, and try again"
-                        .formatted(reason));
+                "Sign-in failed: %s. Open the console and try again".formatted(reason));
     }
 }

@@ -46,7 +46,7 @@ final class Passwords {
                 || password.length() > LENGTH_MAX
                 || AccessTokens.isBearer(password)) {
             throw Call.invalid(
-                    "A password has %d to %,d characters, and does not begin like a token, with hg_"
+                    "A password must be %d to %,d characters long, and must not begin with the token prefix hg_"
                             .formatted(LENGTH_MIN, LENGTH_MAX));
         }
         var salt = new byte[SALT_BYTES];
@@ -68,7 +68,7 @@ final class Passwords {
             ResourceAccount.current().pause();
             if (!cores.tryAcquire(WAIT_MAX.toMillis(), TimeUnit.MILLISECONDS)) {
                 throw HedgerowException.of(
-                        Failure.OVERLOADED, "The node is checking too many passwords; try again");
+                        Failure.OVERLOADED, "The server is checking too many passwords; try again");
             }
         } catch (InterruptedException _) {
             Thread.currentThread().interrupt();

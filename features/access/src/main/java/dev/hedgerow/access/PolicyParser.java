@@ -72,7 +72,8 @@ final class PolicyParser {
     static Policy parse(String text, Predicate<String> isUser, Predicate<String> isTaken) {
         if (text.getBytes(StandardCharsets.UTF_8).length > BYTES_MAX) {
             throw Call.invalid(
-                    "A policy has at most %,d bytes: use the groups of an identity provider"
+                    ("The policy exceeds the limit of %,d bytes: use an identity provider's groups instead"
+                                    + " of listing users")
                             .formatted(BYTES_MAX));
         }
         var parser = new PolicyParser(isUser, isTaken);
@@ -86,7 +87,7 @@ final class PolicyParser {
                             .map(parser::policy)
                             .orElseThrow(() ->
                                     Call.invalid(
-                                            "The policy is empty, and the old one stays. To remove all rules, apply 'rules: []'"));
+                                            "Cannot apply an empty policy; nothing was changed. To remove all rules, apply 'rules: []'"));
         } catch (MarkedYamlEngineException e) {
             String line =
                     e.getProblemMark()
@@ -100,12 +101,12 @@ final class PolicyParser {
         } catch (YamlEngineException | StackOverflowError _) {
             parser.report(
                     Optional.empty(),
-                    "the text has an alias, a control character, or too many levels");
+                    "the YAML contains an alias or a control character, or is nested too deeply");
         }
         if (!parser.problems.isEmpty()) {
             throw HedgerowException.refused(
                     Failure.INVALID_REQUEST,
-                    "The policy is wrong, and the old one stays: " + parser.problems.getFirst(),
+                    "Invalid policy; nothing was changed: " + parser.problems.getFirst(),
                     parser.problems);
         }
         return new Policy(parser.groups, rules, parser.newGraphs);
@@ -137,7 +138,7 @@ final class PolicyParser {
                                     expect(
                                             WORD.matcher(name).matches(),
                                             members,
-                                            "the name of a group has 1 to 64 letters, digits, '.', '_' and '-'");
+                                            "a group name must be 1 to 64 letters, digits, '.', '_' or '-'");
                                     groups.put(
                                             name,
                                             elements(members).stream()
@@ -147,7 +148,7 @@ final class PolicyParser {
                                 }));
         List<Node> rules =
                 Optional.ofNullable(fields.get("rules")).map(this::elements).orElse(List.of());
-        return expect(rules.size() <= RULES_MAX, root, "a policy has at most 1,000 rules")
+        return expect(rules.size() <= RULES_MAX, root, "a policy must have at most 1,000 rules")
                 ? rules.stream().flatMap(each -> rule(each).stream()).toList()
                 : List.of();
     }
@@ -159,7 +160,7 @@ final class PolicyParser {
         expect(
                 isProtected || (fields.size() == 1 && fields.containsKey("protected")),
                 node,
-                "newGraphs needs 'protected: true', or 'protected: false' and nothing else");
+                "newGraphs must have either 'protected: true', or 'protected: false' and no other field");
         String approvals = Optional.ofNullable(fields.get("approvals")).map(this::text).orElse("0");
         int max = Policy.Protection.APPROVALS_MAX;
         boolean isValid =
@@ -198,7 +199,7 @@ final class PolicyParser {
         expect(
                 WORD.matcher(id).matches() && ids.add(id),
                 field.apply("id"),
-                "an id has 1 to 64 letters, digits, '.', '_' and '-', and no other rule has it");
+                "a rule id must be unique, and be 1 to 64 letters, digits, '.', '_' or '-'");
         String group = fields.containsKey("group") ? text(field.apply("group")) : "";
         expect(
                 !fields.containsKey("group")
@@ -238,7 +239,8 @@ final class PolicyParser {
     }
 
     static String noAction(String word) {
-        return "'%.40s' is no action: expected run, read, write, schema, release, approve, create or administer"
+        return ("unknown action '%.40s': expected run, read, write, schema, release, approve,"
+                        + " create or administer")
                 .formatted(word);
     }
 
@@ -266,7 +268,7 @@ final class PolicyParser {
                         expect(
                                 NAMES.matcher(text(each).replace(Policy.USER, "u")).matches(),
                                 each,
-                                "a pattern has 1 to 100 characters of a name, * and {user}"))
+                                "a pattern must be 1 to 100 characters long, and contain only name characters, * and {user}"))
                 .filter(each ->
                         expect(
                                 !text(each).endsWith("/"),
@@ -293,12 +295,14 @@ final class PolicyParser {
                                                         part.equals(Policy.USER)
                                                                 || !part.contains(Policy.USER)),
                                 node,
-                                "'%s' also matches the names of other users: {user} must be all that is between two slashes, with no * before it"
+                                ("'%s' also matches the names of other users: {user} must be a whole segment between"
+                                                + " slashes, with no * before it")
                                         .formatted(pattern))
                         && expect(
                                 at > 0 || !ofGraphs,
                                 node,
-                                "'%1$s' gives a user called cust the graphs of that name: begin with a prefix that only users' graphs have, as in 'home/%1$s'"
+                                ("'%1$s' would give a user any graph that happens to match the user's name: begin with a"
+                                                + " prefix reserved for users' graphs, as in 'home/%1$s'")
                                         .formatted(pattern)));
     }
 
@@ -321,7 +325,7 @@ final class PolicyParser {
         return expect(
                                 node instanceof ScalarNode,
                                 node,
-                                "expected a string; write one with * or { in quotes")
+                                "expected a string; quote it if it contains * or {")
                         // Aliases would repeat a long string any number of times.
                         && expect(
                                 node.getAnchor().isEmpty(),
@@ -342,7 +346,7 @@ final class PolicyParser {
                 expect(
                         known.isEmpty() || known.contains(name),
                         each.getKeyNode(),
-                        "there is no field '%s' here, only %s"
+                        "unknown field '%s', expected one of %s"
                                 .formatted(name, String.join(", ", known)));
                 expect(
                         fields.put(name, each.getValueNode()) == null,
@@ -358,17 +362,18 @@ final class PolicyParser {
         expect(
                 actions.contains(Privilege.RUN) == fields.containsKey("queries"),
                 node,
-                "the action run and the field queries need each other");
+                "the action 'run' and the field 'queries' must be used together");
         expect(
                 !actions.contains(Privilege.RUN)
                         || Set.of(Privilege.RUN, Privilege.WRITE).containsAll(actions),
                 field.apply("actions"),
-                "beside run, a rule can have only write, which allows its mutations");
+                "the action 'run' can be combined only with 'write', which allows stored mutations");
         expect(
                 !fields.containsKey("branches")
                         || !Set.of(Privilege.RUN, Privilege.READ, Privilege.CREATE)
                                 .containsAll(actions),
                 field.apply("branches"),
-                "branches restrict only changes of branches, and this rule allows none");
+                "'branches' has no effect here: it restricts only actions that change a branch, and this"
+                        + " rule allows none");
     }
 }

@@ -99,7 +99,7 @@ record PolicyResource(Core core) {
                                 .orElseThrow(() ->
                                         HedgerowException.of(
                                                 Failure.NOT_FOUND,
-                                                "There is no version %d of the policy: the present one is %d, and the last %d are kept"
+                                                "There is no version %d of the policy: the current version is %d, and the last %d are kept"
                                                         .formatted(
                                                                 version,
                                                                 stored.version(),
@@ -182,7 +182,7 @@ record PolicyResource(Core core) {
         if (body.ifVersion().filter(wanted -> wanted != present.version()).isPresent()) {
             throw HedgerowException.of(
                     Failure.PRECONDITION_FAILED,
-                    "The policy has the version %d now; read it again"
+                    "The policy has changed and is now at version %d; read it again"
                             .formatted(present.version()));
         }
         return present.version();
@@ -253,7 +253,7 @@ record PolicyResource(Core core) {
                             .link()
                             .call(Cell.CONTROL, IS_DISABLED, new Name(user.tenant(), user.actor()))
                     ? "The user is disabled."
-                    : "None holds for this user.";
+                    : "No rule applies to this user.";
         }
         return user.grants().stream()
                 .sorted(

@@ -47,7 +47,7 @@ final class ProviderClient implements HTTPRequestSender, ResourceRetriever {
         HTTPResponse response = send(new HTTPRequest(HTTPRequest.Method.GET, url));
         if (!response.indicatesSuccess()) {
             throw new IOException(
-                    "%s answers with the status %d".formatted(url, response.getStatusCode()));
+                    "%s responded with status %d".formatted(url, response.getStatusCode()));
         }
         return new Resource(response.getBody(), null);
     }
@@ -66,7 +66,7 @@ final class ProviderClient implements HTTPRequestSender, ResourceRetriever {
                     new HTTPResponse(call.send(request.getMethod().name(), url, HEADERS, body));
             byte[] received = call.body().readNBytes(BYTES_MAX + 1);
             if (received.length > BYTES_MAX) {
-                throw new IOException("the answer of %s is too large".formatted(url));
+                throw new IOException("the response from %s is too large".formatted(url));
             }
             response.setHeader("Content-Type", "application/json");
             response.setBody(new String(received, StandardCharsets.UTF_8));
@@ -78,7 +78,7 @@ final class ProviderClient implements HTTPRequestSender, ResourceRetriever {
         return HedgerowException.causedBy(
                 cause,
                 Failure.UNAVAILABLE,
-                "The identity provider %s does not answer as it should; try again later. %.200s"
+                "The identity provider %s is unreachable or sent an invalid response; try again later. %.200s"
                         .formatted(issuer, cause.getMessage()));
     }
 }

@@ -175,7 +175,8 @@ final class Providers {
                 if (!waiting.tryAcquire(
                         hangs.get() ? 0 : TURN_WAIT.toMillis(), TimeUnit.MILLISECONDS)) {
                     hangs.set(true);
-                    throw new KeySourceException("Too many sign-ins wait for its keys");
+                    throw new KeySourceException(
+                            "Too many sign-ins are waiting for its signing keys");
                 }
             } catch (InterruptedException e) {
                 Thread.currentThread().interrupt();
@@ -235,7 +236,7 @@ final class Providers {
         if (byIssuer(reader, provider.issuer()).isPresent() && !admits(reader, provider)) {
             throw HedgerowException.of(
                     Failure.ALREADY_EXISTS,
-                    "Another tenant has the issuer %s: give each a realm of its own"
+                    "Another tenant already uses the issuer %s: give each tenant its own realm"
                             .formatted(provider.issuer()));
         }
         return find(reader, provider.tenant())
@@ -265,7 +266,8 @@ final class Providers {
                         .equals(Optional.of(old.issuer()))) {
             throw HedgerowException.of(
                     Failure.WRONG_STATE,
-                    "%s has signed in at %s, and would be signed out before this change is complete: use the operator's token"
+                    ("Cannot change the identity provider: %s signed in through %s, and would be signed out"
+                                    + " before the change completes. Use the operator's token")
                             .formatted(principal.actor(), old.issuer()));
         }
         if (admits(tx, old)) {
@@ -294,7 +296,7 @@ final class Providers {
         if (admits(reader, old)) {
             throw HedgerowException.of(
                     Failure.TRANSACTION_CONFLICT,
-                    "Another request has set the identity provider of %s meanwhile: try again"
+                    "Another request changed the identity provider of %s concurrently: try again"
                             .formatted(old.tenant()));
         }
     }
@@ -306,12 +308,13 @@ final class Providers {
                 || !given.issuer().matches("https?://[-\\w.:/%\\[\\]]+")
                 || !url.matches("https://[-\\w.:]+|http://(localhost|127\\.0\\.0\\.1)(:[0-9]+)?")) {
             throw Call.invalid(
-                    "A provider needs an issuer's URL, a client id, and a public URL without a path, in https unless it is on this machine");
+                    "An identity provider requires an issuer URL, a client id, and a public URL without a path."
+                            + " The public URL must use https unless it is on localhost");
         }
         String audience = given.audience().orElse(url);
         if (List.of(given.clientId(), url + "/mcp", "").contains(audience)) {
             throw Call.invalid(
-                    "The audience must differ from that of MCP, and from the client id, which ID tokens have");
+                    "The audience must differ from both the MCP audience and the client id");
         }
         return new SignIn.Provider(
                 given.issuer(),
@@ -331,13 +334,14 @@ final class Providers {
                                     .getContent());
             if (!found.getIssuer().equals(issuer)) {
                 throw Call.invalid(
-                        "The provider calls itself '%.200s', not '%s': give exactly that issuer"
+                        "The provider reports its issuer as '%.200s', not '%s': give exactly that issuer"
                                 .formatted(found.getIssuer(), issuer));
             }
             if (found.getAuthorizationEndpointURI() == null
                     || found.getTokenEndpointURI() == null) {
                 throw Call.invalid(
-                        "The provider %s lacks the authorization code flow".formatted(issuer));
+                        "The provider %s does not support the authorization code flow"
+                                .formatted(issuer));
             }
             // its keys can be on another host, which must be allowed too
             var _ = client.retrieveResource(found.getJWKSetURI().toURL());

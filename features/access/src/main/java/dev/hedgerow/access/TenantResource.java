@@ -36,7 +36,7 @@ record TenantResource(Core core) {
     private static final int TENANTS_MAX = 100_000;
     private static final Subspace SERVICE = new Subspace(20, "service");
 
-    /** The operator, and the tenants under which the node runs its own operations. */
+    /** The operator, and the tenants under which the server runs its own operations. */
     private static final Set<String> RESERVED =
             Set.of(AccessTokens.TENANT, "graphs", "tables", "fleet");
 
@@ -59,7 +59,8 @@ record TenantResource(Core core) {
         core.authorizer().checkOperator(call.principal(), Privilege.ADMINISTER, CREATE_TENANTS);
         if (!name.matches("[a-z][a-z0-9._-]{0,62}")) {
             throw Call.invalid(
-                    "The name of a tenant has 1 to 63 of a-z, 0-9, '.', '_' and '-', beginning with a letter");
+                    "A tenant name must be 1 to 63 characters from a-z, 0-9, '.', '_' and '-', and"
+                            + " begin with a letter");
         }
         return withAdministrator(
                 call,
@@ -77,7 +78,8 @@ record TenantResource(Core core) {
                             >= TENANTS_MAX) {
                         throw HedgerowException.of(
                                 Failure.LIMIT_EXCEEDED,
-                                "A fleet has at most %,d tenants".formatted(TENANTS_MAX));
+                                "Cannot create the tenant: the fleet has reached its limit of %,d tenants"
+                                        .formatted(TENANTS_MAX));
                     }
                     tx.add(SERVICE.key("tenants"), 1);
                     tx.put(SERVICE.key("tenant", name), Tuple.of());

@@ -93,7 +93,7 @@ final class Throttle {
             if (state.failures() >= limit.free() && wait.isPositive()) {
                 throw HedgerowException.of(
                         Failure.UNAUTHENTICATED,
-                        "Too many passwords were wrong; try again in %d s"
+                        "Too many failed sign-in attempts; try again in %d s"
                                 .formatted(wait.toSeconds() + 1));
             }
         }

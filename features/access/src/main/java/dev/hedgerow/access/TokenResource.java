@@ -107,7 +107,7 @@ final class TokenResource {
                                     && Users.isTaken(tx, principal.tenant(), token.name())) {
                                 throw HedgerowException.of(
                                         Failure.ALREADY_EXISTS,
-                                        "The name '%s' is that of a user: choose another one for the token"
+                                        "The name '%s' belongs to a user: choose another one for the token"
                                                 .formatted(token.name()));
                             }
                             tokens.put(tx, secret, token);
@@ -145,7 +145,7 @@ final class TokenResource {
             case "administer" -> AccessLevel.ADMINISTER;
             default ->
                     throw Call.invalid(
-                            "'%s' is not a right: expected read, write or administer"
+                            "Unknown right '%s': expected read, write or administer"
                                     .formatted(word));
         };
     }
@@ -161,14 +161,15 @@ final class TokenResource {
             authorizer.checkTenant(principal, Privilege.ADMINISTER, CREATE_TOKENS);
         } else if (right(requested) == AccessLevel.ADMINISTER) {
             throw Call.invalid(
-                    "The token of a user cannot administer: give it the right read or write. An administrator can add --ownerless");
+                    "A user's token cannot have the right 'administer': use 'read' or 'write'."
+                            + " An administrator can add --ownerless");
         } else if (requested
                 .validSeconds()
                 .map(Duration::ofSeconds)
                 .filter(time -> time.compareTo(OWNED_VALID_MAX) <= 0)
                 .isEmpty()) {
             throw Call.invalid(
-                    "The token of a user is valid for at most %d days: give that time, as in --valid 30d"
+                    "A user's token must expire within %d days: set its lifetime, as in --valid 30d"
                             .formatted(OWNED_VALID_MAX.toDays()));
         }
         return owner;
@@ -228,15 +229,16 @@ final class TokenResource {
         String actor = requested.name();
         boolean visible = actor.chars().allMatch(c -> c >= ' ' && c != 0x7f);
         if (actor.isBlank() || actor.length() > NAME_MAX || !visible) {
-            throw Call.invalid("A token's name has 1 to %d visible characters".formatted(NAME_MAX));
+            throw Call.invalid(
+                    "A token name must be 1 to %d printable characters".formatted(NAME_MAX));
         }
         if (Actors.isReserved(actor)) {
             throw Call.invalid(
-                    "The node names actors like '%s' itself: choose another name for the token"
+                    "The name '%s' is reserved for the server: choose another name for the token"
                             .formatted(actor));
         }
         if (requested.graphs().filter(names -> names.size() > Scope.GRAPHS_MAX).isPresent()) {
-            throw Call.invalid("A token names at most %d graphs".formatted(Scope.GRAPHS_MAX));
+            throw Call.invalid("A token must list at most %d graphs".formatted(Scope.GRAPHS_MAX));
         }
         requested
                 .validSeconds()
@@ -244,7 +246,7 @@ final class TokenResource {
                 .filter(time -> !time.isPositive() || time.compareTo(AccessTokens.VALID_MAX) > 0)
                 .ifPresent(time -> {
                     throw Call.invalid(
-                            "A token is valid for 1 second to %d days, or without a limit"
+                            "A token's lifetime must be between 1 second and %d days, or unlimited"
                                     .formatted(AccessTokens.VALID_MAX.toDays()));
                 });
         Instant now = engine.environment().clock().instant();
@@ -265,11 +267,11 @@ final class TokenResource {
     private Scope memoryScope(Principal principal, CreateToken requested, String graph) {
         if (requested.graphs().isPresent() || requested.queries().isPresent()) {
             throw Call.invalid(
-                    "A token that is limited to a memory has that graph alone: leave out graphs and queries");
+                    "A token that is limited to a memory cannot also list graphs or queries: leave them out");
         }
         if (right(requested) == AccessLevel.ADMINISTER) {
             throw Call.invalid(
-                    "A token that is limited to a memory has the right 'write', or 'read' to only recall");
+                    "A token that is limited to a memory must have the right 'write', or 'read' to only recall");
         }
         return new Scope(
                 Optional.of(new TreeSet<>(List.of(fleet.id(principal, graph)))),
@@ -332,10 +334,10 @@ final class TokenResource {
         }
         if (right(requested) == AccessLevel.ADMINISTER) {
             throw Call.invalid(
-                    "A token that is limited to queries has the right 'read', or 'write' for mutations");
+                    "A token that is limited to queries must have the right 'read', or 'write' for mutations");
         }
         if (names.size() > GraphQueries.MAX) {
-            throw Call.invalid("A token names at most %,d queries".formatted(GraphQueries.MAX));
+            throw Call.invalid("A token must list at most %,d queries".formatted(GraphQueries.MAX));
         }
         names.forEach(GraphQueries::checkName);
     }

@@ -144,7 +144,8 @@ final class UserResource {
         if (command.verb() == Verb.ALTER
                 && command.passwords().isEmpty()
                 && command.isSuspended().isEmpty()) {
-            throw Call.invalid("Give the user a password or a status");
+            throw Call.invalid(
+                    "Nothing to change: set the user's password, or enable or disable the user");
         }
         Optional<Tuple> password =
                 command.passwords().stream().findAny().map(accounts.passwords()::hash);
@@ -210,7 +211,7 @@ final class UserResource {
         if (principal.kind() != Principal.Kind.PERSON) {
             throw HedgerowException.of(
                     Failure.FORBIDDEN,
-                    "The token of %s has no password: sign in as a user"
+                    "Cannot change the password: %s is a token, not a user. Sign in as a user"
                             .formatted(principal.actor()));
         }
         Tuple verified =
@@ -241,7 +242,7 @@ final class UserResource {
         if (user.issuer().isPresent()) {
             throw HedgerowException.of(
                     Failure.WRONG_STATE,
-                    "%s signs in at %s, and has no password here"
+                    "Cannot change the password of %s: the user signs in through the identity provider %s"
                             .formatted(user.name(), user.issuer().get()));
         }
         tx.put(Accounts.password(user.id()), row);

@@ -98,7 +98,7 @@ final class ThrottleTest {
         IntStream.range(0, 30)
                 .forEach(_ ->
                         assertThatThrownBy(() -> throttle.attempt("mia", PROXY, overloaded))
-                                .hasMessageNotContaining("passwords were wrong"));
+                                .hasMessageNotContaining("failed sign-in attempts"));
         assertThat(admits("mia", PROXY)).isTrue();
     }
 }

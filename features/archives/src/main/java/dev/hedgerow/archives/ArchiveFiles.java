@@ -27,7 +27,7 @@ import java.util.zip.GZIPOutputStream;
 
 /**
  * The objects in one directory of the archive location. They are compressed, then encrypted if the
- * node has keys, and read back before they count as written.
+ * server has keys, and read back before they count as written.
  */
 record ArchiveFiles(ArchiveKeys keys, String directory, Location location) {
     /** Has an empty object {@code ID-WRITER} for each key that has written to the location. */
@@ -40,10 +40,10 @@ record ArchiveFiles(ArchiveKeys keys, String directory, Location location) {
     }
 
     /**
-     * Keeps a node that has lost its key file, or has the wrong one, from writing plaintext or
-     * objects that no other node reads. Returns the ids of the keys that have written.
+     * Keeps a server that has lost its key file, or has the wrong one, from writing plaintext or
+     * objects that no other server reads. Returns the ids of the keys that have written.
      *
-     * @throws HedgerowException WRONG_STATE if there are some, and the node has none of them
+     * @throws HedgerowException WRONG_STATE if there are some, and the server has none of them
      */
     static Set<String> requireKey(Egress.Archive archive) {
         var markers = new ArchiveFiles(archive, KEYS);
@@ -56,7 +56,9 @@ record ArchiveFiles(ArchiveKeys keys, String directory, Location location) {
         if (!used.isEmpty() && Collections.disjoint(used, archive.keys().ids())) {
             throw HedgerowException.of(
                     Failure.WRONG_STATE,
-                    "The archive is encrypted, and this node has none of its keys (%s): restart it with the right archive-key-file. Only if no node has them any more, delete %s; a node without a key then writes plaintext"
+                    ("The archive is encrypted, and this server has none of its keys (%s): restart it with"
+                                    + " the right archive-key-file. Only if the keys are lost on all servers, delete %s; a"
+                                    + " server without a key then writes plaintext")
                             .formatted(String.join(", ", used), markers.location));
         }
         return used;
@@ -140,9 +142,10 @@ record ArchiveFiles(ArchiveKeys keys, String directory, Location location) {
                                 key.map(id ->
                                                 "is encrypted with the key "
                                                         + id
-                                                        + ": add that key to the file of the setting archive-key-file, and start again")
+                                                        + ": add that key to the archive-key-file, and restart")
                                         .orElse(
-                                                "is not encrypted. If it is from before the encryption, start again with --archive-plaintext")));
+                                                "is not encrypted. If it was written before encryption was enabled, restart with"
+                                                        + " --archive-plaintext")));
     }
 
     private byte[] download(String name) {
@@ -171,7 +174,8 @@ record ArchiveFiles(ArchiveKeys keys, String directory, Location location) {
     HedgerowException damaged(String name) {
         return HedgerowException.of(
                 Failure.CORRUPT,
-                "The object %s/%s is damaged, or missing: put an earlier version of it back, or restore another backup"
+                ("The object %s/%s is damaged or missing: put an earlier version of it back, or"
+                                + " restore another backup")
                         .formatted(location, name));
     }
 

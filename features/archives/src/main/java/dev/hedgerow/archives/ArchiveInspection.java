@@ -16,7 +16,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 
-/** Checks that this node can read and continue the archives of its cell. It changes nothing. */
+/** Checks that this server can read and continue the archives of its cell. It changes nothing. */
 public final class ArchiveInspection {
     private static final Duration TIME_MAX = Duration.ofSeconds(10);
     private static final int PROBLEMS_MAX = 10;
@@ -50,7 +50,7 @@ public final class ArchiveInspection {
                 .limit(PROBLEMS_MAX / 2)
                 .forEach(each ->
                         problems.add(
-                                "A 'backup check' of %s has failed, and none of the newest backup has succeeded since: %s"
+                                "A 'backup check' of %s has failed, and the newest backup has not passed a check since: %s"
                                         .formatted(
                                                 each.getKey().equals(CellBackup.CELL)
                                                         ? "the cell"
@@ -126,7 +126,7 @@ public final class ArchiveInspection {
     }
 
     /**
-     * The settings that this node lacks for the hibernated graphs and the backups of its cell, as
+     * The settings that this server lacks for the hibernated graphs and the backups of its cell, as
      * flags.
      *
      * @throws HedgerowException if it cannot list the archive, or may not write to it

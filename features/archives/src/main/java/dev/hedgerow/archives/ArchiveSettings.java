@@ -12,7 +12,7 @@ import java.util.Optional;
  * The settings that the archives of a cell depend on. They are stored, so that an instance that
  * takes over its volume can tell which it lacks.
  *
- * @param owner the cluster, or the single node, that has started last
+ * @param owner the cluster, or the single server, that has started last
  */
 public record ArchiveSettings(
         String owner, Optional<String> location, Optional<Duration> interval) {

@@ -45,7 +45,7 @@ public final class Archives implements Feature {
             new GraphBackup.Scheduled(Optional.empty(), 0);
 
     /**
-     * @param id of the cluster, or of a node that runs alone
+     * @param id of the cluster, or of a server that runs alone
      */
     public Archives(Core core, String id) {
         this.core = core;
@@ -199,7 +199,7 @@ public final class Archives implements Feature {
                 failedChecks);
     }
 
-    /** Downloads a backup of a cell into an empty directory, without a node. Returns its id. */
+    /** Downloads a backup of a cell into an empty directory, without a server. Returns its id. */
     public static String fetch(
             Egress.Archive archive, String cell, Optional<String> backup, Path folder) {
         var series = BackupSeries.ofCell(archive, cell);

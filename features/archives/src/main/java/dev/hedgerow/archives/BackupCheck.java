@@ -186,14 +186,17 @@ record BackupCheck(Core core) implements OperationType<BackupCheck.Request> {
                 throw HedgerowException.causedBy(
                         e,
                         Failure.NOT_FOUND,
-                        "The backup %s was thinned during its check: check one from 'hedgerow backup create', which stays"
+                        ("The backup %s expired and was deleted during the check: check one made by 'hedgerow"
+                                        + " backup create', which does not expire")
                                 .formatted(backup));
             }
             if (e.failure() == Failure.CORRUPT) {
                 throw HedgerowException.causedBy(
                         e,
                         Failure.CORRUPT,
-                        "The backup %s cannot be restored. Run 'hedgerow backup create', which writes the damaged chunks of the current data anew, and check that backup. %s"
+                        ("The backup %s cannot be restored."
+                                        + " Run 'hedgerow backup create' to rewrite the damaged chunks from the current data, then"
+                                        + " check the new backup. %s")
                                 .formatted(backup, e.getMessage()));
             }
             throw e;

@@ -86,7 +86,7 @@ record BackupSeries(Egress.Archive archive, String directory) {
     public static BackupSeries ofGraph(Egress.Archive archive, String tenant, String name) {
         if (!name.matches("[A-Za-z][A-Za-z0-9._/-]{0,99}")) {
             throw HedgerowException.of(
-                    Failure.INVALID_REQUEST, "'%.100s' is not the name of a graph".formatted(name));
+                    Failure.INVALID_REQUEST, "Invalid graph name '%.100s'".formatted(name));
         }
         return new BackupSeries(archive, "graphs/%s/%s".formatted(escaped(tenant), escaped(name)));
     }
@@ -164,7 +164,7 @@ record BackupSeries(Egress.Archive archive, String directory) {
 
     private String hint() {
         return (directory.startsWith("graphs/")
-                        ? ". A backup of the cell is restored whole, with 'hedgerow backup fetch'"
+                        ? ". A cell backup can only be restored as a whole, with 'hedgerow backup fetch'"
                         : "")
                 + (directory.matches(".*[!(].*")
                         ? ". A backup under the unescaped name needs the build before 0.1.0 that wrote it"
@@ -211,7 +211,9 @@ record BackupSeries(Egress.Archive archive, String directory) {
                 .forEach(before -> {
                     throw HedgerowException.of(
                             Failure.WRONG_STATE,
-                            "Around %s, the name has passed from the graph %s to %s: name one of its later backups, which 'hedgerow backup list' shows under the name that it has now"
+                            ("Cannot choose a backup: around %s, the name passed from the graph %s to %s."
+                                            + " Specify a later backup of the graph you want; 'hedgerow backup list' shows them under"
+                                            + " its current name")
                                     .formatted(time, owner(before), owner(after)));
                 });
         return after;

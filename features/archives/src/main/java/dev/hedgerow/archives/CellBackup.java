@@ -50,7 +50,7 @@ public final class CellBackup implements OperationType<CellBackup.Request> {
     private final Core core;
     private final Egress.Archive archive;
 
-    /** The id of the cluster, or of a node that runs alone. */
+    /** The id of the cluster, or of a server that runs alone. */
     private final String owner;
 
     /**
@@ -88,8 +88,9 @@ public final class CellBackup implements OperationType<CellBackup.Request> {
     }
 
     /**
-     * Creates or removes the schedule, as the settings of this node say. A node without any archive
-     * location has probably lost its settings, so there the schedule stays, and fails visibly.
+     * Creates or removes the schedule, as the settings of this server say. A server without any
+     * archive location has probably lost its settings, so there the schedule stays, and fails
+     * visibly.
      */
     public void schedule(Origin origin) {
         ArchiveSettings.record(core.store(), owner, archive);
@@ -226,7 +227,7 @@ public final class CellBackup implements OperationType<CellBackup.Request> {
         if (!ArchiveFiles.sha256(content).equals(sum)) {
             throw HedgerowException.of(
                     Failure.CORRUPT,
-                    "The file %s of this node has changed on its disk: replace the member, or restore a backup"
+                    "The file %s is corrupt on this server's disk: replace the member, or restore a backup"
                             .formatted(label));
         }
         return content;

@@ -89,8 +89,7 @@ final class ExportGraph implements OperationType<ExportGraph.Request> {
                     if (!location.list().isEmpty()) {
                         throw HedgerowException.of(
                                 Failure.ALREADY_EXISTS,
-                                "%s has files already: export to an empty location"
-                                        .formatted(location));
+                                "%s is not empty: export to an empty location".formatted(location));
                     }
                 });
         steps.commit(

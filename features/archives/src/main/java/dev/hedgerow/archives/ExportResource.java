@@ -45,8 +45,8 @@ record ExportResource(Core core, ExportGraph operation) {
     }
 
     /**
-     * Starts an export that the node writes. It uses the operator's storage, so it needs the right
-     * to administer.
+     * Starts an export that the server writes. It uses the operator's storage, so it needs the
+     * right to administer.
      */
     private Operation startExport(Call call, StartExportRequest request) {
         Principal principal = call.principal();

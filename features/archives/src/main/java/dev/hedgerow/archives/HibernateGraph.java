@@ -107,7 +107,7 @@ record HibernateGraph(Core core, Hibernation hibernation)
                     throw awake(graph, reason);
                 });
         if (otherOperations(tx, graph) > 1) {
-            throw awake(graph, "it has other operations");
+            throw awake(graph, "other operations are in progress on it");
         }
     }
 
@@ -130,8 +130,7 @@ record HibernateGraph(Core core, Hibernation hibernation)
 
     private static HedgerowException awake(GraphId graph, String reason) {
         return HedgerowException.of(
-                Failure.WRONG_STATE,
-                "The graph %s stays awake, because %s".formatted(graph, reason));
+                Failure.WRONG_STATE, "Cannot hibernate the graph %s: %s".formatted(graph, reason));
     }
 
     @Override
@@ -185,7 +184,9 @@ record HibernateGraph(Core core, Hibernation hibernation)
                 page -> {
                     steps.progress().at(sums.size(), "pages");
                     if (sums.size() + 1 >= Location.FILES_MAX) {
-                        throw awake(graph, "it has more than %,d pages".formatted(sums.size()));
+                        throw awake(
+                                graph,
+                                "it exceeds the size limit of %,d pages".formatted(sums.size()));
                     }
                     var _ = files.write(String.valueOf(sums.size()), page);
                     sums.add(ArchiveFiles.sha256(page));
@@ -203,7 +204,7 @@ record HibernateGraph(Core core, Hibernation hibernation)
                 extent.ranges().forEach(tx::addReadConflict);
                 var _ =
                         export.pass(_ -> {
-                            throw awake(graph, "it was written meanwhile");
+                            throw awake(graph, "it was written to in the meantime");
                         });
                 if (!Arrays.equals(history, transfers.history(tx, extent))
                         || !Hibernation.UNUSED.find(tx, directory).equals(Optional.of(unused))) {

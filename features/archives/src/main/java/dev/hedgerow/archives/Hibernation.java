@@ -35,8 +35,8 @@ import java.util.function.Predicate;
 /**
  * The graphs of this cell whose versions are in the archive location, and their waking. The scope
  * of such a graph is hidden, so a path that does not wake it fails instead of seeing an empty
- * graph. Each step is a transaction that advances one row, so any nodes can wake a graph together,
- * and continue after a crash.
+ * graph. Each step is a transaction that advances one row, so any servers can wake a graph
+ * together, and continue after a crash.
  */
 public final class Hibernation {
     /** In the context of NOT_READY: the graph that is still waking. */
@@ -121,7 +121,7 @@ public final class Hibernation {
                 .toList();
     }
 
-    /** The graphs that this node has woken. */
+    /** The graphs that this server has woken. */
     public long woken() {
         return woken.sum();
     }
@@ -160,7 +160,7 @@ public final class Hibernation {
                                 cause instanceof HedgerowException known
                                         ? known.failure()
                                         : Failure.INTERNAL,
-                                "The graph %s stays hibernated. %s"
+                                "Cannot wake the graph %s, so it stays hibernated. %s"
                                         .formatted(graph, cause.getMessage()));
                     });
         } finally {

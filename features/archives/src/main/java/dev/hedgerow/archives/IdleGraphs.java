@@ -19,8 +19,8 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Gatherers;
 
 /**
- * Hibernates the graphs that no node of the cell has used for {@code hibernate-after}. Each node
- * stores its uses once in a round.
+ * Hibernates the graphs that no server of the cell has used for {@code hibernate-after}. Each
+ * server stores its uses once in a round.
  */
 final class IdleGraphs {
     private static final JsonRecords<Instant> USED =

@@ -137,7 +137,7 @@ final class Publisher {
         if (core.egress().archive().isReadOnly()) {
             throw HedgerowException.of(
                     Failure.WRONG_STATE,
-                    "A restored copy of a cell cannot publish, because its original may");
+                    "Cannot publish from a restored copy of a cell: the original cell may still be publishing");
         }
         Optional<byte[]> found = location.find(Manifest.FILE, Manifest.BYTES_MAX);
         Optional<Manifest> before = found.flatMap(Publisher::parse);
@@ -210,7 +210,7 @@ final class Publisher {
         if (isOccupied) {
             throw HedgerowException.of(
                     Failure.ALREADY_EXISTS,
-                    "%s has other files: publish to an empty location".formatted(to));
+                    "%s contains other files: publish to an empty location".formatted(to));
         }
         if (found.isPresent()
                 && !replaces

@@ -79,7 +79,9 @@ record RestoreResource(Core core) {
     private static Graph.Omission onlyMain(Instant time) {
         return new Graph.Omission(
                 "time",
-                "Only main, with its checks and stored queries, returns to %s. Other branches and a pinned release are those of the backup: readers see that release until you promote another"
+                ("Only main, with its checks and stored queries, is restored to %s."
+                                + " Other branches and a pinned release are as in the backup: readers see that release"
+                                + " until you promote another")
                         .formatted(time));
     }
 
@@ -103,7 +105,7 @@ record RestoreResource(Core core) {
         }
         throw HedgerowException.of(
                 Failure.INVALID_REQUEST,
-                "'%.100s' is not a time: expected one such as 2026-01-31T12:00:00Z"
+                "Invalid time '%.100s': expected a time such as 2026-01-31T12:00:00Z"
                         .formatted(text));
     }
 

@@ -69,7 +69,7 @@ record UnlistedRestore(Core core, Principal principal, String name, Optional<Ins
             throw HedgerowException.causedBy(
                     e,
                     e.failure(),
-                    "The backup cannot return to %s; choose another time, or restore without one. %s"
+                    "Cannot restore the backup to %s; choose another time, or restore without one. %s"
                             .formatted(time, e.getMessage()));
         }
     }

@@ -1,5 +1,5 @@
 /**
- * Exports, and hibernation and backups in the archive location of the node (decisions 0094, 0095
+ * Exports, and hibernation and backups in the archive location of the server (decisions 0094, 0095
  * and 0109). Objects never change.
  *
  * <pre>

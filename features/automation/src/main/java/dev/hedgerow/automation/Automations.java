@@ -71,12 +71,12 @@ public final class Automations implements Feature {
         return events;
     }
 
-    /** The events that receivers have accepted from this node. */
+    /** The events that receivers have accepted from this server. */
     public long delivered() {
         return delivery.delivered();
     }
 
-    /** The attempts of this node that have failed. */
+    /** The attempts of this server that have failed. */
     public long failedDeliveries() {
         return delivery.failures();
     }

@@ -17,7 +17,7 @@ import java.util.Optional;
 /**
  * Announces commits without costing them anything: once a second it compares the head of each
  * subscribed branch with the last announced one. One event covers all commits since, and none is
- * queued while the webhook has a delivery in flight (backpressure). Every node runs a sensor; the
+ * queued while the webhook has a delivery in flight (backpressure). Every server runs a sensor; the
  * cursor moves in the transaction that queues the event.
  */
 final class CommitSensor implements AutoCloseable {

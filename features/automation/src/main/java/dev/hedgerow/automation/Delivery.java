@@ -35,7 +35,7 @@ final class Delivery implements OperationType<Delivery.Request> {
     private static final Duration TIMEOUT = Duration.ofSeconds(10);
 
     /**
-     * While so many deliveries run, the node claims no more, so that slow receivers leave workers
+     * While so many deliveries run, the server claims no more, so that slow receivers leave workers
      * for other operations.
      */
     private static final int RUNNING_MAX = 2;
@@ -138,7 +138,7 @@ final class Delivery implements OperationType<Delivery.Request> {
                 OutboundCall.within(TIMEOUT, core.egress().webhookHosts(), core.environment())) {
             int status = call.send("POST", url, headers, body);
             if (status / 100 != 2) {
-                throw new IOException("the response has the status " + status);
+                throw new IOException("it responded with status " + status);
             }
             delivered.incrementAndGet();
         } catch (IOException e) {

@@ -15,7 +15,7 @@ final class Names {
     static void require(String of, String name) {
         if (!NAME.matcher(name).matches()) {
             throw Call.invalid(
-                    "'%.80s' is not a name of a %s: use up to 64 letters, digits, '-' and '_'"
+                    "'%.80s' is not a valid %s name: use up to 64 letters, digits, '-' and '_'"
                             .formatted(name, of));
         }
     }

@@ -139,7 +139,7 @@ final class Outbox implements Events {
             }
             LOG.log(
                     System.Logger.Level.WARNING,
-                    "The queue of events for {0} is full; an event {1} is dropped",
+                    "The event queue for {0} is full; dropping a {1} event",
                     receiver,
                     type.word());
         }

@@ -81,7 +81,7 @@ record ScheduleResource(Core core, Schedules schedules) {
         Principal principal = call.principal();
         Automation.PutSchedule body = request.body();
         if (body.zone().isPresent() && body.cron().isEmpty()) {
-            throw Call.invalid("Only a cron expression has a zone");
+            throw Call.invalid("A time zone can be set only together with a cron expression");
         }
         String branch = Parameters.branch(body.branch());
         Optional<Schedule.Cron> cron =
@@ -106,7 +106,7 @@ record ScheduleResource(Core core, Schedules schedules) {
                             Names.requireAtMost(
                                     schedules.group(tx, open.id().value()).size(),
                                     SCHEDULES_MAX,
-                                    "A graph has at most %d schedules; delete one");
+                                    "The graph has reached its limit of %d schedules; delete one");
                             return schedule;
                         });
         return view(open, made);

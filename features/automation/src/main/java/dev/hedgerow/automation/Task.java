@@ -25,7 +25,8 @@ record Task(
     Task {
         Names.require("task", name);
         if (runsAfter.size() + dependsOn.size() > MAX) {
-            throw Call.invalid("The task '%s' has more than %d prerequisites".formatted(name, MAX));
+            throw Call.invalid(
+                    "The task '%s' must have at most %d prerequisites".formatted(name, MAX));
         }
         runsAfter = List.copyOf(runsAfter);
         dependsOn = List.copyOf(dependsOn);
@@ -46,7 +47,8 @@ record Task(
                         given.dependsOn().orElse(List.of()),
                         given.maxWaitMs().map(Duration::ofMillis).orElse(Duration.ofDays(1)));
         if (given.maxWaitMs().isPresent() && task.prerequisites().findAny().isEmpty()) {
-            throw Call.invalid("A maximum wait needs 'runsAfter' or 'dependsOn'");
+            throw Call.invalid(
+                    "A task with a maximum wait must also have 'runsAfter' or 'dependsOn'");
         }
         return task;
     }

@@ -28,7 +28,8 @@ final class TaskOrder {
             if (order.byName.put(task.name(), task) != null) {
                 throw HedgerowException.of(
                         Failure.INVALID_REQUEST,
-                        "Two tasks have the name '%s'; give each its own".formatted(task.name()));
+                        "Duplicate task name '%s': give each task a unique name"
+                                .formatted(task.name()));
             }
         }
         tasks.forEach(task -> order.visit(task.name()));

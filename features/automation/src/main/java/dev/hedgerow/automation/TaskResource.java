@@ -35,7 +35,7 @@ record TaskResource(Core core) {
         List<Task> tasks = body.tasks().stream().map(Task::of).toList();
         if (tasks.isEmpty() || tasks.size() > Task.MAX) {
             throw Call.invalid(
-                    "A request has 1 to %d tasks, not %d".formatted(Task.MAX, tasks.size()));
+                    "A request must have 1 to %d tasks, got %d".formatted(Task.MAX, tasks.size()));
         }
         var jobs = new LinkedHashMap<Task, Actions.Job<?>>();
         TaskOrder.of(tasks)

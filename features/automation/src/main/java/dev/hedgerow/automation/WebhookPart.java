@@ -105,7 +105,7 @@ record WebhookPart(Operations operations, Outbox events, Secrets secrets, Allowe
                             > Webhook.TENANT_MAX) {
                 throw HedgerowException.of(
                         Failure.ALREADY_EXISTS,
-                        "The destination has a webhook '%s' already, or too many: delete one"
+                        "The destination cell already has a webhook '%s', or has reached its webhook limit: delete one"
                                 .formatted(webhook.name()));
             }
             sealed.add(

@@ -104,7 +104,7 @@ record WebhookResource(Core core) {
                                     Webhook.all(tx, principal.tenant()).size()
                                             + (old.isEmpty() ? 1 : 0),
                                     Webhook.TENANT_MAX,
-                                    "A tenant has at most %d webhooks; delete one");
+                                    "The tenant has reached its limit of %d webhooks; delete one");
                             var webhook =
                                     new Webhook(
                                             old.map(Webhook::id)
@@ -135,14 +135,16 @@ record WebhookResource(Core core) {
                     && (request.graph().isPresent()
                             || !principal.tenant().equals(AccessTokens.TENANT))) {
                 throw Call.invalid(
-                        "The event %s is only for webhooks of the operator that have no graph"
+                        ("Cannot subscribe to the event %s: the webhook must belong to the operator and must not"
+                                        + " be limited to a graph")
                                 .formatted(type.word()));
             }
         }
         boolean commits = events.contains(EventType.BRANCH_COMMITTED);
         if (commits ? request.graph().isEmpty() : request.branch().isPresent()) {
             throw Call.invalid(
-                    "The event branch.committed needs a graph, and no other event takes a branch");
+                    "A webhook must name a graph for the event branch.committed, and can name a branch"
+                            + " only for that event");
         }
         return commits ? Optional.of(request.branch().orElse(Branch.MAIN)) : Optional.empty();
     }
@@ -163,10 +165,11 @@ record WebhookResource(Core core) {
             throw HedgerowException.causedBy(
                     e,
                     Failure.INVALID_REQUEST,
-                    "The host of the webhook has no address: " + e.getMessage());
+                    "Cannot resolve the webhook's host: " + e.getMessage());
         }
         throw Call.invalid(
-                "The URL of a webhook begins with http:// or https://, and has no user and at most %d characters"
+                ("A webhook URL must begin with http:// or https://, contain no credentials, and be at"
+                                + " most %d characters long")
                         .formatted(URL_MAX));
     }
 

@@ -9,7 +9,7 @@ import java.util.List;
 import java.util.function.BooleanSupplier;
 
 /**
- * Background work of a node. It runs each second while it finds something to do, and otherwise
+ * Background work of a server. It runs each second while it finds something to do, and otherwise
  * after a change of its rows or a pause.
  */
 public final class Chore implements AutoCloseable {
@@ -40,7 +40,7 @@ public final class Chore implements AutoCloseable {
                                                     e instanceof HedgerowException
                                                             ? System.Logger.Level.DEBUG
                                                             : System.Logger.Level.WARNING,
-                                                    name + " continues later",
+                                                    name + " failed and will be retried",
                                                     e);
                                         }
                                         if (isBusy) {

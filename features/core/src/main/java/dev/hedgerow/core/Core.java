@@ -85,7 +85,7 @@ public final class Core {
     private final LeasedTransactions leased;
 
     /**
-     * @param cluster empty if the node runs alone
+     * @param cluster empty if the server runs alone
      * @param registryGrace how long cached tokens count without word from the control cell
      */
     public Core(
@@ -161,7 +161,7 @@ public final class Core {
                 .map(Placement::name);
     }
 
-    /** Whether this node does the work that one node does for its cell. */
+    /** Whether this server does the work that one server does for its cell. */
     public boolean leads() {
         return cluster.isEmpty() || store().leadership().leads();
     }
@@ -291,7 +291,7 @@ public final class Core {
      * Returns the routes of graphs, schemas, branches, rows, Cypher, operations and storage.
      *
      * @param tables finds the target of a table's operations by its name
-     * @param checkBackup throws if the node would not keep a backup in that directory
+     * @param checkBackup throws if the server would not keep a backup in that directory
      */
     public List<Route> routes(
             BiFunction<Principal, String, Target> tables, Consumer<Path> checkBackup) {

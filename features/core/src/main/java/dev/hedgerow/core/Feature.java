@@ -8,12 +8,12 @@ import java.util.stream.Stream;
 
 /**
  * A part of the server that owns its rows and resources. Its constructor takes what it uses, and
- * the node lists all features with {@code new}.
+ * the server lists all features with {@code new}.
  */
 public interface Feature extends AutoCloseable {
     List<Route> routes();
 
-    /** The operations that the node runs for it. */
+    /** The operations that the server runs for it. */
     default List<OperationType<?>> operationTypes() {
         return List.of();
     }
@@ -23,7 +23,7 @@ public interface Feature extends AutoCloseable {
         return List.of();
     }
 
-    /** Starts its background work, when the node runs operations and before it serves. */
+    /** Starts its background work, when the server runs operations and before it serves. */
     default void start() {}
 
     /** Stops its background work. */

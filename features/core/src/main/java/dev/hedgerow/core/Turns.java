@@ -30,7 +30,9 @@ public final class Turns<K> {
             if (!lock.tryLock(WAIT_MAX.toSeconds(), TimeUnit.SECONDS)) {
                 throw HedgerowException.of(
                         Failure.OVERLOADED,
-                        "Others have worked on the same thing for a minute: try again");
+                        "Timed out after "
+                                + WAIT_MAX.toSeconds()
+                                + " s waiting for other requests on the same resource: try again");
             }
         } catch (InterruptedException _) {
             Thread.currentThread().interrupt();

@@ -22,7 +22,7 @@ final class Arguments {
         List<T> all = given.orElse(List.of());
         if (all.size() > max) {
             throw Call.invalid(
-                    "'%s' has %,d items, and takes at most %d: send them in several calls"
+                    "'%s' has %,d items, but the limit is %d: send them in several calls"
                             .formatted(what, all.size(), max));
         }
         return all;
@@ -31,11 +31,12 @@ final class Arguments {
     static String text(String what, String given) {
         String text = storable(what, given.strip());
         if (text.isEmpty()) {
-            throw Call.invalid("A %s is empty: write a sentence, or leave it out".formatted(what));
+            throw Call.invalid(
+                    "A %s must not be empty: write a sentence, or leave it out".formatted(what));
         }
         if (text.length() > TEXT_MAX) {
             throw Call.invalid(
-                    "A %s has %,d characters, and may have %,d: split it into short ones"
+                    "A %s has %,d characters, but the limit is %,d: split it into shorter ones"
                             .formatted(what, text.length(), TEXT_MAX));
         }
         return text;
@@ -59,7 +60,7 @@ final class Arguments {
         Optional<String> scope = optional(given).map(name -> storable("scope", name));
         if (scope.filter(name -> name.length() > NAME_MAX).isPresent()) {
             throw Call.invalid(
-                    "A scope has at most %d characters: give the project a shorter name"
+                    "A scope must be at most %d characters long: give the project a shorter name"
                             .formatted(NAME_MAX));
         }
         return scope;
@@ -71,7 +72,8 @@ final class Arguments {
                         Period.parse(text)
                                 .orElseThrow(() ->
                                         Call.invalid(
-                                                "'when' is a day, a month, a year or a period, such as 2026-03-01, 2026-03, 2026 or 2026-03-01/2026-03-07, not '%s'. Work out the date, or leave it out"
+                                                ("'when' must be a day, month, year or period, such as 2026-03-01, 2026-03, 2026 or"
+                                                                + " 2026-03-01/2026-03-07, got '%s'. Work out the date, or leave it out")
                                                         .formatted(Excerpts.cut(text, 40)))));
     }
 
@@ -90,7 +92,7 @@ final class Arguments {
         String name = storable("name", given.strip());
         if (name.isEmpty() || name.length() > NAME_MAX) {
             throw Call.invalid(
-                    "The name of an entity or the type of a link has 1 to %d characters, not %,d"
+                    "An entity name or link type must be 1 to %d characters long, got %,d"
                             .formatted(NAME_MAX, name.length()));
         }
         return name;
@@ -105,12 +107,12 @@ final class Arguments {
                     OpenValues.problemOfName(type)
                             .ifPresent(problem -> {
                                 throw Call.invalid(
-                                        "That is no type of a link, because %s: use a few words"
+                                        "Invalid link type (%s): use a few words"
                                                 .formatted(problem));
                             });
                     if (type.equals(MemorySchema.ABOUT)) {
                         throw Call.invalid(
-                                "ABOUT connects facts with entities: give the link another type");
+                                "The link type ABOUT is reserved for connecting facts to entities: give the link another type");
                     }
                     return new Link(name(link.from()), type, name(link.to()));
                 })
@@ -128,7 +130,7 @@ final class Arguments {
             return Long.parseLong(id.strip(), ID_RADIX);
         } catch (NumberFormatException _) {
             throw Call.invalid(
-                    "'%s' is not the id of a fact: a line of recall begins with its id"
+                    "Invalid fact id '%s': use the id at the start of a line returned by recall"
                             .formatted(Excerpts.cut(id, 40)));
         }
     }

@@ -114,7 +114,8 @@ final class FactDraft {
         }
         if (others(unreviewed.stream()).size() > MemorySchema.EARLIER_MAX) {
             throw Call.invalid(
-                    "A fact replaces at most %d reviewed texts; nothing was changed. Replace fewer, and forget the others"
+                    ("A fact cannot replace more than %d reviewed facts; nothing was changed."
+                                    + " Replace fewer, and forget the others")
                             .formatted(MemorySchema.EARLIER_MAX));
         }
         List<String> earlier =

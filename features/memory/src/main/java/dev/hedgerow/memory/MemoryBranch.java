@@ -57,7 +57,8 @@ record MemoryBranch(Core core, Principal principal, Graph graph, String name, bo
     static MemoryBranch of(Core core, Principal principal, Graph graph) {
         if (!graph.schema(Branch.MAIN).isOpen()) {
             throw Call.invalid(
-                    "The graph %s has a schema, and a memory is an open graph: create one with 'hedgerow graph create NAME'"
+                    ("The graph %s has a schema, but a memory must be an open graph: create one with"
+                                    + " 'hedgerow graph create NAME'")
                             .formatted(graph.entry().name()));
         }
         Branch main = graph.branch(Branch.MAIN);
@@ -167,7 +168,8 @@ record MemoryBranch(Core core, Principal principal, Graph graph, String name, bo
         if (!isWritable) {
             throw HedgerowException.of(
                     Failure.FORBIDDEN,
-                    "The token of %s may write no branch of %s, so it can only recall: ask the user for one with a branch prefix, which the policy must also let that user write"
+                    ("The token of %s may not write to any branch of %s, so it can only recall: ask the user"
+                                    + " for a token with a branch prefix that the policy lets that user write to")
                             .formatted(principal.actor(), graph.entry().name()));
         }
         MemoryBranch memory =
@@ -212,7 +214,8 @@ record MemoryBranch(Core core, Principal principal, Graph graph, String name, bo
                 && !(Permissions.mayWrite(principal, graph.entry(), made) && claims(made))) {
             throw HedgerowException.of(
                     Failure.FORBIDDEN,
-                    "The token of %s may write only the branch %s, which somebody else has created: ask the user to delete it, or for a token with a branch prefix"
+                    ("The token of %s may write only to the branch %s, which someone else created: ask the"
+                                    + " user to delete it, or for a token with a branch prefix")
                             .formatted(principal.actor(), name));
         }
         String standing =

@@ -200,7 +200,8 @@ record MemoryResource(Core core, StandingBranches standing) {
         var warnings = new ArrayList<String>();
         if (isBehind && result.withdraws()) {
             warnings.add(
-                    "What others have added lately was not changed, because it could not be merged into your memory. Propose: a person decides conflicts.");
+                    "Recent additions by others were not changed, because they could not be merged into your"
+                            + " memory. Call propose, so that a person can resolve the conflicts.");
         }
         try {
             proposal = review.get();
@@ -261,7 +262,8 @@ record MemoryResource(Core core, StandingBranches standing) {
             try {
                 T preview = reading.apply(new Recall(new MemoryView(memory, at, unmerged, scope)));
                 warnings.add(
-                        "The changes of others could not be merged into your memory, so they are only shown. Propose: a person decides conflicts.");
+                        "Changes by others could not be merged into your memory, so they are read-only."
+                                + " Call propose, so that a person can resolve the conflicts.");
                 return preview;
             } catch (HedgerowException e) {
                 if (!List.of(Failure.WRONG_STATE, Failure.HISTORY_GONE, Failure.LIMIT_EXCEEDED)
@@ -445,7 +447,7 @@ record MemoryResource(Core core, StandingBranches standing) {
             // The parser's message offers branches and commits.
         }
         throw Call.invalid(
-                "'at' is a date or time such as 2026-03-01 or 2026-03-01T09:30:00Z, not '%s'"
+                "'at' must be a date or time such as 2026-03-01 or 2026-03-01T09:30:00Z, got '%s'"
                         .formatted(Excerpts.cut(time, 40)));
     }
 
@@ -454,7 +456,8 @@ record MemoryResource(Core core, StandingBranches standing) {
         if (!memory.isStanding()) {
             throw HedgerowException.of(
                     Failure.WRONG_STATE,
-                    "%s has no standing branch in %s, so there is nothing to review: what it remembers is in main at once"
+                    ("%s has no standing branch in %s, so there is nothing to review: its facts are written"
+                                    + " directly to main")
                             .formatted(memory.principal().actor(), memory.graph().entry().name()));
         }
         if (!memory.exists()) {

@@ -128,7 +128,7 @@ final class MemorySchema {
         return IndexOptions.terms(ANALYZER, text);
     }
 
-    /** The index whose vectors the node computes. */
+    /** The index whose vectors the server computes. */
     static Optional<LabelRule> meaning(Schema schema) {
         return like(MEANING, schema).filter(rule -> Schema.EmbeddedProperty.of(rule).isPresent());
     }

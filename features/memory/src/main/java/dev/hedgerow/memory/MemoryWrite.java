@@ -92,7 +92,8 @@ abstract sealed class MemoryWrite permits Remember, Forget {
                 if (Boolean.TRUE.equals(((List<?>) row).getLast())) {
                     throw HedgerowException.of(
                             Failure.WRONG_STATE,
-                            "The id %s is ambiguous: by chance it fits two nodes of the memory; nothing was changed. Leave it out, and ask a person to delete the fact"
+                            ("The id %s is ambiguous: it matches two nodes of the memory; nothing was changed."
+                                            + " Leave it out, and ask a person to delete the fact")
                                     .formatted(Arguments.id(fact.id())));
                 }
                 if (fact.scope().isEmpty()) {
@@ -130,8 +131,9 @@ abstract sealed class MemoryWrite permits Remember, Forget {
                                                 .limit(5)
                                                 .collect(Collectors.joining(", no ")),
                                         unmerged.isPresent()
-                                                ? "What others have added lately can be changed only after a person has decided the conflicts of your review: propose, and go on without it"
-                                                : "Recall has the present ids and names"));
+                                                ? "Recent additions by others can be changed only after a person has resolved the"
+                                                        + " conflicts in your review: call propose, and continue without this change"
+                                                : "Use recall to get the current ids and names"));
             }
         }
 
@@ -198,7 +200,8 @@ abstract sealed class MemoryWrite permits Remember, Forget {
         }
         throw HedgerowException.of(
                 Failure.TRANSACTION_CONFLICT,
-                "Others have changed these facts meanwhile, %d times; nothing was changed. Recall them, and try again"
+                ("Concurrent changes to these facts caused %d attempts to fail; nothing was changed."
+                                + " Recall them, and try again")
                         .formatted(ATTEMPTS));
     }
 }

@@ -70,7 +70,9 @@ record Recall(MemoryView view) {
     Memory.Recalled run(Memory.Recall request) {
         int limit = request.limit().orElse(FACTS);
         if (limit < 1 || limit > Arguments.ITEMS_MAX) {
-            throw Call.invalid("'limit' is 1 to %d".formatted(Arguments.ITEMS_MAX));
+            throw Call.invalid(
+                    "'limit' must be between 1 and %d, got %d"
+                            .formatted(Arguments.ITEMS_MAX, limit));
         }
         Optional<String> query =
                 Arguments.optional(request.query()).map(text -> Arguments.text("query", text));
@@ -205,7 +207,8 @@ record Recall(MemoryView view) {
         if (!view.memory().core().queries().hasModel(model)) {
             throw HedgerowException.of(
                     Failure.WRONG_STATE,
-                    "This memory is searched by meaning, but the node lacks the embedding model%s: it needs --embedding-model, or the setting embedding-models."
+                    ("This memory uses semantic search, but the server lacks the embedding model%s: it needs"
+                                            + " --embedding-model, or the setting embedding-models.")
                                     .formatted(model.map(" "::concat).orElse(""))
                             + advice);
         }

@@ -104,7 +104,7 @@ final class Remember extends MemoryWrite {
             links.add(new Link(same.getFirst(), MemorySchema.SAME_AS, same.getLast()));
         } else if (!same.isEmpty()) {
             throw Call.invalid(
-                    "'same' takes two different names of one entity: join more of them in several calls");
+                    "'same' must be exactly two different names of one entity: use several calls to join more");
         }
         if (given.isEmpty() && links.isEmpty()) {
             throw Call.invalid("There is nothing to remember: give 'facts', 'links' or 'same'");
@@ -370,7 +370,8 @@ final class Remember extends MemoryWrite {
                                         .count();
                 if (after > PINNED_MAX) {
                     throw Call.invalid(
-                            "At most %d facts are pinned, and this would make %d; nothing was changed. Do not pin it, or remember another one again with pinned: false. Pinned are: %s"
+                            ("At most %d facts can be pinned, and this would make %d; nothing was changed."
+                                            + " Do not pin it, or remember another one again with pinned: false. Pinned facts: %s")
                                     .formatted(
                                             PINNED_MAX,
                                             after,

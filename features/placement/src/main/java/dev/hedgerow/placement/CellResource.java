@@ -166,7 +166,7 @@ final class CellResource {
     }
 
     /**
-     * Adds a cell, and returns the token for its first node. A repeated request with the same key
+     * Adds a cell, and returns the token for its first server. A repeated request with the same key
      * gets no token.
      */
     private Cell create(Call call, Cell.CreateCell body) {

@@ -35,17 +35,17 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * Lists and changes the members and the ranges of the node's cluster. A node that runs alone
+ * Lists and changes the members and the ranges of the server's cluster. A server that runs alone
  * answers WRONG_STATE.
  */
 record ClusterResource(Core core, Fleet fleet) {
     private static final String MOVE_RANGES = "move ranges";
-    private static final String LET_NODES_JOIN_CLUSTER = "let nodes join the cluster";
+    private static final String LET_NODES_JOIN_CLUSTER = "let servers join the cluster";
     private static final String CHANGE_LEADER = "change the leader";
     private static final String CHANGE_RETENTION = "change the retention";
     private static final String UPGRADE_CLUSTER = "upgrade the cluster";
     private static final String ROTATE_KEYS_MEMBERS = "rotate keys of members";
-    private static final String REMOVE_NODES = "remove nodes";
+    private static final String REMOVE_NODES = "remove members";
 
     private static final int CRC_DIGITS = 8;
     private static final Pattern SEGMENT = Pattern.compile("([0-9]{1,6})/([0-9]{1,6})");
@@ -82,7 +82,7 @@ record ClusterResource(Core core, Fleet fleet) {
                 .orElseThrow(() ->
                         HedgerowException.of(
                                 Failure.WRONG_STATE,
-                                "This node runs alone; stop it, and make it a cluster with 'hedgerow cluster init'"));
+                                "This server is not part of a cluster; stop it, and create a cluster with 'hedgerow cluster init'"));
     }
 
     private Cluster members(Principal principal) {
@@ -132,7 +132,7 @@ record ClusterResource(Core core, Fleet fleet) {
         if (days < 1 || days > GraphPlacement.RETENTION_DAYS_MAX) {
             throw HedgerowException.of(
                     Failure.INVALID_REQUEST,
-                    "The retention is 1 to %d days, not %d"
+                    "The retention must be between 1 and %d days, got %d"
                             .formatted(GraphPlacement.RETENTION_DAYS_MAX, days));
         }
         cluster().setRetention(Duration.ofDays(days));
@@ -198,7 +198,8 @@ record ClusterResource(Core core, Fleet fleet) {
     private Cluster.Ranges move(Call call, Cluster.Move body) {
         if (body.table().isPresent() == body.range().isPresent()
                 || (body.segment().isPresent() && body.table().isEmpty())) {
-            throw Call.invalid("Name one table or one range; only a table has segments");
+            throw Call.invalid(
+                    "Specify exactly one table or one range; a segment can be given only with a table");
         }
         core.authorizer().checkOperator(call.principal(), Privilege.ADMINISTER, MOVE_RANGES);
         var _ = cluster();
@@ -217,7 +218,7 @@ record ClusterResource(Core core, Fleet fleet) {
         Optional<Matcher> numbers = segment.map(SEGMENT::matcher);
         if (numbers.isPresent() && !numbers.get().matches()) {
             throw Call.invalid(
-                    "'%s' is not a segment: 0/2 is the first of two"
+                    "Invalid segment '%s': expected INDEX/COUNT, such as 0/2 for the first of two"
                             .formatted(segment.orElseThrow()));
         }
         TableRanges table = core.store().transact(tx -> TableRanges.of(tx, name));
@@ -241,7 +242,7 @@ record ClusterResource(Core core, Fleet fleet) {
                                         .formatted(from)));
     }
 
-    /** Creates a token with which one node can join the cluster. */
+    /** Creates a token with which one server can join the cluster. */
     private Cluster.JoinToken createToken(Principal principal) {
         core.authorizer().checkOperator(principal, Privilege.ADMINISTER, LET_NODES_JOIN_CLUSTER);
         Instant now = core.environment().clock().instant();
@@ -251,7 +252,7 @@ record ClusterResource(Core core, Fleet fleet) {
                 token, ResponseFormats.time(now.plus(dev.hedgerow.cluster.Cluster.TOKEN_VALID)));
     }
 
-    /** Gives a new node its certificate. The request proves itself with a join token. */
+    /** Gives a new server its certificate. The request proves itself with a join token. */
     private Object join(Call call) {
         JoinRequest request = call.body(JoinRequest.class);
         JoinAnswer answer = cluster().admit(request);

@@ -81,7 +81,8 @@ final class DestinationCheck {
         if (!lacking.isEmpty()) {
             throw HedgerowException.of(
                     Failure.WRONG_STATE,
-                    "The cell %s lacks settings that the graph uses: restart its nodes with %s, or choose another cell"
+                    ("The cell %s lacks settings that the graph uses: restart its servers with %s, or"
+                                    + " choose another cell")
                             .formatted(name, String.join(" and ", lacking)));
         }
     }

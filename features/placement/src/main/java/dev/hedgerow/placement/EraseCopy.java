@@ -113,7 +113,7 @@ final class EraseCopy implements OperationType<EraseCopy.Request> {
                 if (deadline.passed(clock)) {
                     throw HedgerowException.of(
                             Failure.LOCKED,
-                            "The cell %s still erases its copy; the erasure continues later"
+                            "The cell %s is still erasing its copy; the erasure continues later"
                                     .formatted(link.peer(cell).name()));
                 }
             }

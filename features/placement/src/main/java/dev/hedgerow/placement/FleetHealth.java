@@ -67,7 +67,7 @@ final class FleetHealth {
     }
 
     /**
-     * One round of alerts. It calls no other node.
+     * One round of alerts. It calls no other server.
      *
      * @param overdue the age of this cell's last backup, if that is too high
      * @param findings of the last comparison of registry and cells

@@ -175,7 +175,7 @@ final class FleetMigration implements OperationType<Request> {
                         row ->
                                 row.state() == Placement.State.MOVING
                                         || (row.epoch() > 1 && row.changed() > survey.millis()),
-                        "It has moved meanwhile, and may not be migrated: apply it again"));
+                        "The graph moved to another cell and may not have been migrated: apply the migration again"));
         ApplyToGraphs.end(ApplyToGraphs.sum(reports), steps);
     }
 
@@ -233,7 +233,8 @@ final class FleetMigration implements OperationType<Request> {
                         failed(
                                 request,
                                 row -> row.cell() == child.cell(),
-                                "The operation %s of its cell has not succeeded".formatted(child)));
+                                "The operation %s in the graph's cell did not succeed"
+                                        .formatted(child)));
     }
 
     private Report failed(Request request, Predicate<Placement> which, String reason) {

@@ -134,7 +134,7 @@ record GraphCargo(Core core, Predicate<Custody> isObsolete) implements Cargo {
         if (hasBusyPart(tx, entry)) {
             throw HedgerowException.of(
                     Failure.LOCKED,
-                    "The graph %s has work in flight, such as an event for a webhook; try again"
+                    "Cannot move the graph %s while it has work in flight, such as a webhook delivery; try again"
                             .formatted(graph));
         }
         removeParts(tx, entry);

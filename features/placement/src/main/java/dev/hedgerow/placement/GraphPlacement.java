@@ -28,7 +28,7 @@ import java.util.stream.Stream;
 
 /** Moves of graphs, the cells and tiers of a fleet, and the members of a cluster. */
 public final class GraphPlacement implements Feature {
-    /** The longest retention, of a cluster and of a single node. */
+    /** The longest retention, of a cluster and of a single server. */
     public static final int RETENTION_DAYS_MAX = 3_650;
 
     private static final Duration IDLE = Duration.ofMinutes(1);
@@ -155,7 +155,7 @@ public final class GraphPlacement implements Feature {
         chores.forEach(Chore::close);
     }
 
-    /** What this node has moved, for metrics. */
+    /** What this server has moved, for metrics. */
     public Moves.Totals moved() {
         return moves.totals();
     }

@@ -160,7 +160,7 @@ record InstanceResource(Core core, Fleet fleet, Optional<Machines> machines) {
                 machines.orElseThrow(() ->
                         HedgerowException.of(
                                 Failure.WRONG_STATE,
-                                "This fleet has no provider of volumes: start the nodes of its control cell with --provider"));
+                                "This fleet has no volume provider: start the servers of its control cell with --provider"));
         Inventory known = provided.inventory();
         return core.operationResource()
                 .start(
@@ -190,7 +190,8 @@ record InstanceResource(Core core, Fleet fleet, Optional<Machines> machines) {
                             new VolumeId(target), required(task, "snapshot", task.snapshot()));
             default ->
                     throw Call.invalid(
-                            "'%.64s' is not a kind: expected replace-instance, create-volume, grow-volume, snapshot-volume or delete-snapshot"
+                            ("Unknown task kind '%.64s': expected replace-instance, create-volume, grow-volume,"
+                                            + " snapshot-volume or delete-snapshot")
                                     .formatted(task.kind()));
         };
     }
@@ -200,13 +201,18 @@ record InstanceResource(Core core, Fleet fleet, Optional<Machines> machines) {
                         .filter(Optional::isPresent)
                         .count()
                 > field.stream().count()) {
-            throw Call.invalid("%s takes only 'target' and '%s'".formatted(task.kind(), name));
+            throw Call.invalid(
+                    "The task %s accepts only the fields 'target' and '%s'"
+                            .formatted(task.kind(), name));
         }
         return field;
     }
 
     private static <T> T required(Volume.ProviderTask task, String name, Optional<T> field) {
         return only(task, name, field)
-                .orElseThrow(() -> Call.invalid("%s needs '%s'".formatted(task.kind(), name)));
+                .orElseThrow(() ->
+                        Call.invalid(
+                                "The task %s requires the field '%s'"
+                                        .formatted(task.kind(), name)));
     }
 }

@@ -278,7 +278,7 @@ final class Maintainer implements OperationType<Maintainer.Request> {
                                                             each.epoch()))
                                     .orElseGet(() -> unregistered(row));
             if (!isComplete) {
-                note(subject, problem + ". A repair needs all cells");
+                note(subject, problem + ". All cells must be reachable to repair this");
             } else if (copies.size() > 1 || (registered.isPresent() && !absent.contains(graph))) {
                 note(
                         subject,
@@ -302,7 +302,7 @@ final class Maintainer implements OperationType<Maintainer.Request> {
                     .formatted(
                             name,
                             state.name().toLowerCase(Locale.ROOT),
-                            answered.getOrDefault(cell, "a silent cell"),
+                            answered.getOrDefault(cell, "an unreachable cell"),
                             epoch);
         }
 

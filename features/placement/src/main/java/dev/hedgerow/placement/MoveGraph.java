@@ -215,7 +215,8 @@ final class MoveGraph implements OperationType<MoveGraph.Request> {
                             .contains(failure);
             throw HedgerowException.of(
                     isOurs ? Failure.UNAVAILABLE : failure,
-                    "The graph stays in the cell %s. %s".formatted(name(plan.from()), message));
+                    "The move failed, and the graph stays in the cell %s. %s"
+                            .formatted(name(plan.from()), message));
         }
     }
 

@@ -64,7 +64,7 @@ record MoveResource(Core core, MoveGraph operation) {
                             .orElseThrow(() ->
                                     HedgerowException.of(
                                             Failure.GRAPH_NOT_FOUND,
-                                            "There is no graph '%s'. The graph of another tenant needs its id"
+                                            "There is no graph '%s'. To move another tenant's graph, give its id"
                                                     .formatted(graph)))
                             .graph();
             return new MoveGraph.Request(

@@ -113,7 +113,8 @@ final class RestoredCell {
                 .ifPresent(row -> {
                     throw HedgerowException.of(
                             Failure.UNAVAILABLE,
-                            "The graph '%s' has left this cell since the backup, and cell %d does not confirm that it has it. Start this node again when that cell answers"
+                            ("The graph '%s' has moved out of this cell since the backup, and cell %d has not"
+                                            + " confirmed that it holds the graph. Restart this server when that cell is reachable")
                                     .formatted(row.name(), row.cell()));
                 });
 

@@ -41,7 +41,7 @@ record LockResource(Authorizer authorizer, MaterializationLocks locks) {
     static Optional<String> token(Optional<String> token) {
         // A script with an unset variable must not break the lock of another holder.
         if (token.filter(String::isBlank).isPresent()) {
-            throw Call.invalid("The token of the materialization lock is empty");
+            throw Call.invalid("The materialization lock token must not be empty");
         }
         return token;
     }
@@ -71,7 +71,7 @@ record LockResource(Authorizer authorizer, MaterializationLocks locks) {
         Duration lease = body.leaseMs().map(Duration::ofMillis).orElse(MaterializationLocks.LEASE);
         Optional<String> token = token(request.lockToken());
         if (token.isEmpty() && body.holder().isEmpty()) {
-            throw Call.invalid("A lock needs 'holder', a name");
+            throw Call.invalid("Cannot acquire the lock: 'holder' must name who holds it");
         }
         String action = token.isPresent() ? "renew the lock" : TAKE_LOCK;
         Graph graph =

@@ -93,7 +93,7 @@ public final class Promotions implements OperationType<Promotions.Request> {
                                                 .orElseThrow(() ->
                                                         HedgerowException.of(
                                                                 Failure.FORBIDDEN,
-                                                                "The user %s, who has queued this promotion, was deleted"
+                                                                "Cannot promote the release: the user %s, who queued the promotion, was deleted"
                                                                         .formatted(user)))),
                         Stream.of(
                                 Principal.ofNode(

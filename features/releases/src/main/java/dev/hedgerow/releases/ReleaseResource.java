@@ -134,7 +134,7 @@ record ReleaseResource(Core core, Promotions promotions) {
                         .findFirst()
                         .orElseThrow(() ->
                                 Call.invalid(
-                                        "'action' is promote, rollback or follow, not '%s'"
+                                        "'action' must be promote, rollback or follow, got '%s'"
                                                 .formatted(body.action())));
         String branch = Parameters.branch(body.branch());
         Optional<ViewAddress> commit = body.commit().map(ViewAddress::parse);
@@ -148,7 +148,7 @@ record ReleaseResource(Core core, Promotions promotions) {
                                 request.graph(),
                                 branch);
         if ((commit.isPresent() || body.reason().isPresent()) && action != ReleaseAction.PROMOTE) {
-            throw Call.invalid("Only a promotion names a commit or a reason.");
+            throw Call.invalid("A commit or a reason can be given only with the action 'promote'.");
         }
         var change =
                 new Change(

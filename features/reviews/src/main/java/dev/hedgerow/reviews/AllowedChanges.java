@@ -95,7 +95,7 @@ final class AllowedChanges {
                 });
         require(
                 graph.previewMerge(merge, page, effect.into()).from().equals(effect.from()),
-                "The branch has got another commit: open it again");
+                "The branch has a new commit: open the review again");
         Interpretation meaning =
                 interpreter
                         .map(each -> each.apply(List.copyOf(kept.values())))

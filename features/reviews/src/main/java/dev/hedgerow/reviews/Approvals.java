@@ -202,7 +202,9 @@ record Approvals(Core core) {
         if (reason.isEmpty()) {
             throw HedgerowException.of(
                     Failure.FORBIDDEN,
-                    "The review %s has %d of the %d approvals that %s needs; nothing was merged. Ask others for 'hedgerow review approve', or give a reason, which needs the right to administer"
+                    ("The review %s has %d of the %d approvals that %s needs; nothing was merged."
+                                    + " Ask others to run 'hedgerow review approve'."
+                                    + " An administrator can override this by giving a reason")
                             .formatted(review.id(), given, needed, review.into()));
         }
         core.authorizer()

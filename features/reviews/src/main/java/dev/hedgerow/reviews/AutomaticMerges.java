@@ -38,7 +38,7 @@ import java.util.stream.Stream;
  * has used. So no race lets through what the rule forbids.
  *
  * <p>The automatic merges of a branch queue among themselves before they take their {@linkplain
- * MergeTurns turn}, so that a person waits for at most one of them on each node.
+ * MergeTurns turn}, so that a person waits for at most one of them on each server.
  */
 public final class AutomaticMerges {
     private final Core core;
@@ -88,7 +88,7 @@ public final class AutomaticMerges {
             // the message could quote rows
             reason =
                     Optional.of(
-                            "Its merge has failed with %s: open it again"
+                            "The merge failed with %s: open the review again"
                                     .formatted(e.failure().code()));
         }
         if (rule.isPresent()) {
@@ -188,25 +188,25 @@ public final class AutomaticMerges {
             Reader reader, Graph graph, StoredReview review, Rule rule) {
         require(
                 rule(reader, graph, review.into()).equals(Optional.of(rule)),
-                "The rule has changed meanwhile: open it again");
+                "The rule has changed meanwhile: open the review again");
         Optional<String> holder =
                 ReviewNotes.holdOf(reader, graph.id(), review.from(), review.into())
                         .map(ReviewNotes.Hold::actor);
         require(
                 holder.isEmpty(),
-                "%s has returned, trimmed or rejected this branch",
+                "%s has requested changes to this branch, left rows out of it or rejected it",
                 holder.orElse(""));
         require(
                 ReviewStore.find(reader, graph.id(), review.id())
                         .filter(now -> now.state() == StoredReview.State.OPEN)
                         .isPresent(),
-                "It has ended meanwhile");
+                "It is no longer open");
         require(
                 graph.findBranch(reader, review.into()).orElseThrow().rules().approvals() == 0,
                 "Its target needs approvals");
         require(
                 ReviewStore.decisions(reader, graph.id(), review.id()).isEmpty(),
-                "It has decisions about conflicts");
+                "It has conflict resolutions");
         return review;
     }
 
@@ -215,7 +215,7 @@ public final class AutomaticMerges {
         Map<String, Counts.OfType> types = effect.counts().byType();
         require(
                 effect.from().equals(review.commit()),
-                "The branch has got another commit: open it again");
+                "The branch has a new commit: open the review again");
         // the target would count them as merged, also if this branch has undone them
         MergeRequest merge = review.merge(Map.of());
         List<String> others = ForeignCommits.branches(graph, merge);
@@ -306,19 +306,19 @@ public final class AutomaticMerges {
     private static void requireWithin(Amount amount, Amount limit, String subject) {
         require(
                 amount.rows() <= limit.rows(),
-                "Rows changed %s: %,d, and the rule allows %,d",
+                "Rows changed %s: %,d, but the rule allows %,d",
                 subject,
                 amount.rows(),
                 limit.rows());
         require(
                 amount.deletions() <= limit.deletions(),
-                "Rows deleted %s: %,d, and the rule allows %,d",
+                "Rows deleted %s: %,d, but the rule allows %,d",
                 subject,
                 amount.deletions(),
                 limit.deletions());
     }
 
-    /** The reviews that rules have merged on this node. */
+    /** The reviews that rules have merged on this server. */
     public long merged() {
         return merged.sum();
     }

@@ -124,7 +124,7 @@ public final class Checks {
                     isTransient.set(true);
                     notRun.put(
                             check.name(),
-                            "It is a check of %s on %s, and runs at the expense of nobody else"
+                            "The check was defined by %s on %s, and does not run for other callers"
                                     .formatted(of.actor(), branch));
                 } else if (mentions(check, incomplete)) {
                     isTransient.set(true);
@@ -146,7 +146,8 @@ public final class Checks {
                 notRun.put(
                         check.name(),
                         lacksMemory
-                                ? "It does not fit into the working memory beside the merge and other queries: try again, or merge fewer rows"
+                                ? "It does not fit into the working memory left by the merge and other queries: try again,"
+                                        + " or merge fewer rows"
                                 : String.valueOf(e.getMessage()).replaceFirst("\\.$", ""));
             }
             failed.add(check.name());
@@ -256,7 +257,7 @@ public final class Checks {
                 .toList();
     }
 
-    /** Also in a parameter, and in any case, because `.gq` ignores that of edge types. */
+    /** Also in a parameter, and in any case, because `.gq` ignores that of relationship types. */
     private static boolean mentions(SavedQuery query, Set<String> names) {
         String text = query.text().replace("``", "`") + " " + query.parameters().values().values();
         return names.stream()
@@ -275,7 +276,7 @@ public final class Checks {
         if (reason.length() > REASON_MAX) {
             throw HedgerowException.of(
                     Failure.INVALID_REQUEST,
-                    "The reason has at most %,d characters".formatted(REASON_MAX));
+                    "The reason must be at most %,d characters long".formatted(REASON_MAX));
         }
         return reason;
     }
@@ -309,7 +310,7 @@ public final class Checks {
         }
         throw HedgerowException.of(
                 Failure.CHECK_FAILED,
-                "%s %s; nothing was changed. Correct that, or %s, which needs the right to administer."
+                "%s %s; nothing was changed. Fix the cause, or %s, which needs the right 'administer'."
                         .formatted(subject, result.verdict(), remedy),
                 result.notRun().isEmpty()
                         ? Map.of("checks", result.failed())

@@ -184,7 +184,7 @@ record CommentResource(Core core, Events events, ReviewResource reviews, ReviewC
         CommitTimestamp commit = Parameters.commit(text);
         if (!graph.hasInLog(branch, commit)) {
             throw Call.invalid(
-                    "The commit that you have read must be one of %s, got %s"
+                    "The commit that you reviewed must belong to the branch %s, got %s"
                             .formatted(branch, commit));
         }
         return commit;

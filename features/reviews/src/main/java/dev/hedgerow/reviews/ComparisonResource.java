@@ -60,10 +60,11 @@ record ComparisonResource(Core core, ReviewResource reviews) {
         Compare body = request.body();
         int limit = body.limit().orElse(ROWS);
         if (limit < 0 || limit > ROWS_MAX) {
-            throw Call.invalid("'limit' is 0 to %d".formatted(ROWS_MAX));
+            throw Call.invalid(
+                    "'limit' must be between 0 and %d, got %d".formatted(ROWS_MAX, limit));
         }
         if (body.cypher().isPresent() && body.queries().isPresent()) {
-            throw Call.invalid("A comparison has either 'cypher' or 'queries', and not both");
+            throw Call.invalid("A comparison cannot have both 'cypher' and 'queries'");
         }
         CellViews.Form form = form(request);
         Optional<ViewAddress> from = body.from().map(ViewAddress::parse);
@@ -144,7 +145,7 @@ record ComparisonResource(Core core, ReviewResource reviews) {
         return ViewAddress.parse(
                 to.view()
                         .orElseThrow(() ->
-                                Call.invalid("'to' is a view, or has a 'merge' or a 'review'")));
+                                Call.invalid("'to' must specify a view, a 'merge' or a 'review'")));
     }
 
     /** Without another first version, the target branch is read only once. */

@@ -147,7 +147,7 @@ public final class ConflictViews {
             case "theirs" -> Optional.of(new MergeRequest.Resolution.Theirs());
             default ->
                     throw Call.invalid(
-                            "'%s' is not a policy: expected manual, ours or theirs"
+                            "Unknown conflict policy '%s': expected manual, ours or theirs"
                                     .formatted(word));
         };
     }
@@ -163,7 +163,8 @@ public final class ConflictViews {
             case "theirs" -> new MergeRequest.Resolution.Theirs();
             case "base" -> new MergeRequest.Resolution.Base();
             default ->
-                    throw Call.invalid("A resolution takes ours, theirs or base, or gives a value");
+                    throw Call.invalid(
+                            "A resolution must either take ours, theirs or base, or give a value");
         };
     }
 }

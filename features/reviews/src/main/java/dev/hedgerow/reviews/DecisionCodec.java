@@ -46,7 +46,8 @@ final class DecisionCodec {
                     default ->
                             throw HedgerowException.of(
                                     Failure.CORRUPT,
-                                    "The decision about %s is damaged".formatted(conflict));
+                                    "The stored resolution of the conflict %s is corrupt"
+                                            .formatted(conflict));
                 };
         return new Decision(
                 conflict,

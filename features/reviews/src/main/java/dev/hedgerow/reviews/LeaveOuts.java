@@ -199,7 +199,8 @@ final class LeaveOuts {
         ReviewResource.limit(
                 "reason", request.reason().orElse("").strip(), ReviewResource.MESSAGE_MAX);
         if (request.ids().isEmpty() || request.ids().size() > IDS_MAX) {
-            throw Call.invalid("Give 1 to %,d ids of rows or groups".formatted(IDS_MAX));
+            throw Call.invalid(
+                    "Specify between 1 and %,d row or group ids to leave out".formatted(IDS_MAX));
         }
     }
 
@@ -333,7 +334,7 @@ final class LeaveOuts {
         if (without.size() > 2 * SKIPPED_MAX) {
             throw wrongState(
                     review,
-                    "would lose more than %,d rows: reject the review, or return it"
+                    "would lose more than %,d rows: reject the review, or request changes"
                             .formatted(SKIPPED_MAX));
         }
         return review.covering(new MergeRequest.Part(review.commit(), without));
@@ -377,7 +378,8 @@ final class LeaveOuts {
                 >= PER_REVIEW_MAX) {
             throw wrongState(
                     review,
-                    "was trimmed %d times: return it to its author".formatted(PER_REVIEW_MAX));
+                    "has already had rows left out %d times: request changes from its author"
+                            .formatted(PER_REVIEW_MAX));
         }
         return review;
     }
@@ -465,7 +467,8 @@ final class LeaveOuts {
     private static List<EntityKey.NodeKey> erasable(
             Graph graph, StoredReview review, ReviewIndex index, List<String> ids) {
         if (ids.size() > ERASED_MAX) {
-            throw Call.invalid("One request erases at most %d facts".formatted(ERASED_MAX));
+            throw Call.invalid(
+                    "Cannot erase more than %d facts in one request".formatted(ERASED_MAX));
         }
         var nodes = new ArrayList<EntityKey.NodeKey>();
         for (String id : new LinkedHashSet<>(ids)) {
@@ -481,7 +484,8 @@ final class LeaveOuts {
                             .orElseThrow(() ->
                                     HedgerowException.of(
                                             Failure.WRONG_STATE,
-                                            "Nothing was left out: %s is not a fact of a standing branch that %s has never had. Leave it out without erasing it"
+                                            ("Cannot erase %s: only a fact on a standing branch that never reached %s can be erased."
+                                                            + " Nothing was changed; leave it out without erasing it")
                                                     .formatted(id, Branch.MAIN))));
         }
         for (Branch other : graph.branches(Optional.empty(), Integer.MAX_VALUE)) {
@@ -490,7 +494,7 @@ final class LeaveOuts {
                         && nodes.stream().anyMatch(node -> RowViews.find(view, node).isPresent())) {
                     throw wrongState(
                             review,
-                            "shares such a node with %s, which an erasure would reach too: leave it out without erasing it"
+                            "shares a selected node with %s, where it would be erased too: leave it out without erasing it"
                                     .formatted(other.name()));
                 }
             }
@@ -551,7 +555,8 @@ final class LeaveOuts {
         if (!Schemas.compare(before, after).stream().allMatch(LeaveOuts::keepsRows)) {
             throw wrongState(
                     review,
-                    "has other types or properties than the merge base or the result: change it with Cypher");
+                    "has types or properties that differ from the merge base or the merge result:"
+                            + " change it with Cypher");
         }
     }
 
@@ -577,7 +582,7 @@ final class LeaveOuts {
                     && ReviewIndex.between(key, base, base).isPresent()) {
                 throw wrongState(
                         review,
-                        "changes the existing rows of %s by its schema: return the review to its author"
+                        "has a schema change that affects existing rows of %s: request changes from its author"
                                 .formatted(key.type()));
             }
         }

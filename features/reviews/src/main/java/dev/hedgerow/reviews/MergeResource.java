@@ -151,7 +151,9 @@ final class MergeResource {
         String into = Parameters.branch(body.into());
         int limit = body.limit().orElse(MergeConflict.LISTED_MAX);
         if (limit < 0 || limit > MergeConflict.LISTED_MAX) {
-            throw Call.invalid("'limit' is 0 to %d".formatted(MergeConflict.LISTED_MAX));
+            throw Call.invalid(
+                    "'limit' must be between 0 and %d, got %d"
+                            .formatted(MergeConflict.LISTED_MAX, limit));
         }
         var listing = new MergePreview.Page(MergePreview.Page.FIRST.changes(), limit, body.after());
         MergeRequest.Heads heads = heads(body.ifFrom(), body.ifHead());
@@ -307,7 +309,8 @@ final class MergeResource {
                                                             && conflict.property()
                                                                     .equals(each.property())));
             if (all && !isListed) {
-                throw Call.invalid("There is no conflict of %s to resolve".formatted(id));
+                throw Call.invalid(
+                        "Cannot resolve %s: the merge has no such conflict".formatted(id));
             }
             resolutions.put(id, ConflictViews.choice(each.take(), each.value()));
         }
@@ -569,7 +572,8 @@ final class MergeResource {
         }
         throw HedgerowException.of(
                 Failure.TRANSACTION_CONFLICT,
-                "'%s' or '%s' got commits while the checks ran, %d times; nothing was merged, try again"
+                ("'%s' or '%s' received new commits while the checks ran, in each of %d attempts; nothing"
+                                + " was merged, try again")
                         .formatted(review.from(), review.into(), ATTEMPTS));
     }
 

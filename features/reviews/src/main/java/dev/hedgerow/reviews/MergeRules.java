@@ -101,15 +101,17 @@ final class MergeRules {
             if (digest.isPresent()) {
                 if (!digest.get().equals(ReviewStore.digest(decisions, effect.changes()))) {
                     throw unseen(
-                            review, "has other changes or decisions than you have seen", field);
+                            review,
+                            "has changes or conflict resolutions that you have not seen",
+                            field);
                 }
             } else if (decisions.values().stream()
                     .anyMatch(each -> !each.actor().equals(principal.actor()))) {
-                throw unseen(review, "has decisions about conflicts that others have made", field);
+                throw unseen(review, "has conflict resolutions made by others", field);
             } else if (!effects.isAsOpened(principal, graph, review, merge, effect)) {
                 throw unseen(
                         review,
-                        "has another effect than when it was opened, because %s has changed"
+                        "has a different effect than when it was opened, because %s has changed"
                                 .formatted(review.into()),
                         field);
             }

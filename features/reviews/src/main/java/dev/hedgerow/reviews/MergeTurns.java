@@ -20,9 +20,9 @@ import java.util.function.Function;
  * Lets the merges into a branch take turns. The merge of a review starts again whenever its target
  * moves, so quick merges would otherwise starve a slow one.
  *
- * <p>The merges of one node queue in memory. That does not hold back the other nodes of a cluster,
- * so a merge that was overtaken takes a lease in the store, for which they wait. Turns only give
- * progress: a merge is safe without one, because it names the heads that were checked.
+ * <p>The merges of one server queue in memory. That does not hold back the other servers of a
+ * cluster, so a merge that was overtaken takes a lease in the store, for which they wait. Turns
+ * only give progress: a merge is safe without one, because it names the heads that were checked.
  */
 final class MergeTurns {
     private static final Duration LEASE_MIN = Duration.ofSeconds(5);
@@ -70,7 +70,7 @@ final class MergeTurns {
             this.branch = branch;
         }
 
-        /** Keeps the merges of other nodes back during the next attempt. */
+        /** Keeps the merges of other servers back during the next attempt. */
         void overtaken() {
             Duration lease = LEASE_MIN.plusNanos(ATTEMPTS_LEASED * (clock.nanos() - begun));
             holder = holder.isEmpty() ? new Ids(core.environment()).body() : holder;
@@ -86,7 +86,7 @@ final class MergeTurns {
                         if (deadline.passed(clock)) {
                             throw HedgerowException.of(
                                     Failure.OVERLOADED,
-                                    "Others have merged into %s for a minute; nothing was merged, try again"
+                                    "Timed out after a minute waiting for other merges into %s; nothing was merged, try again"
                                             .formatted(branch));
                         }
                         var _ = watch.await(EXPIRY_POLL);

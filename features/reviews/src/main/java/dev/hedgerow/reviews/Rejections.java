@@ -51,7 +51,8 @@ record Rejections(Core core, Events events, ChangeInterpreter interpreter) {
                 && !MergeRules.mayDecide(principal, graph, review)) {
             throw HedgerowException.of(
                     Failure.FORBIDDEN,
-                    "%s may not close review %s, because its facts would wait for nobody: forget them instead"
+                    ("%s may not close review %s, because its facts would stay pending without a review:"
+                                    + " forget them instead")
                             .formatted(principal.actor(), review.id()));
         }
         var _ =

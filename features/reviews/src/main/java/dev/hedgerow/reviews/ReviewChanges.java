@@ -247,7 +247,8 @@ final class ReviewChanges {
                         .filter(each -> each.seen().isPresent())
                         .orElseThrow(() ->
                                 Call.invalid(
-                                        "'since' must be an event in which somebody has read review %s, such as its 'lastReview', got %d"
+                                        ("'since' must be the number of an event in which a reviewer read review %s, such as its"
+                                                        + " 'lastReview', got %d")
                                                 .formatted(review.id(), since)));
         MergeRequest seen = reviews.read(now -> Interdiff.seenAt(now, graph, review, event));
         MergeRequest merge = review.merge(reviews.decisions(graph, review));
@@ -527,7 +528,7 @@ final class ReviewChanges {
     private static HedgerowException changedBetweenPages() {
         return HedgerowException.of(
                 Failure.PRECONDITION_FAILED,
-                "The review has changed since the page before: read it from the beginning");
+                "The review has changed since the previous page: read it from the beginning");
     }
 
     /**

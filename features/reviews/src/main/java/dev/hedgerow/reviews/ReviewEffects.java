@@ -219,7 +219,7 @@ final class ReviewEffects {
         }
     }
 
-    /** An effect to show; empty while the node is too busy to compute it. */
+    /** An effect to show; empty while the server is too busy to compute it. */
     public static Optional<Effect> available(Supplier<Optional<Effect>> effect) {
         try {
             return effect.get();
@@ -253,7 +253,7 @@ final class ReviewEffects {
                         ? checked.result()
                         : Checks.Result.notRun(
                                 GraphQueries.all(graph, checked.into()),
-                                "The branch got a commit while the merge was computed: try again"));
+                                "The branch received a new commit while the merge was being computed: try again"));
     }
 
     /** Runs the checks of the target branch on the result of a merge. */

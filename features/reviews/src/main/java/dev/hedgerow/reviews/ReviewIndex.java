@@ -54,7 +54,7 @@ record ReviewIndex(
     static final int ROW_BYTES = 600;
 
     private static final String TOO_LARGE_TO_SELECT =
-            "The review has too many rows to select some: change its branch with Cypher";
+            "The review has too many rows to select individual ones: change its branch with Cypher";
 
     /**
      * @param effect of an update
@@ -206,7 +206,7 @@ record ReviewIndex(
         } catch (Full _) {
             throw HedgerowException.of(
                     Failure.LIMIT_EXCEEDED,
-                    "Cannot show only the changes since then: they are too many. Read the whole review");
+                    "Cannot show only the changes since then: there are too many. Read the whole review");
         }
     }
 

@@ -303,7 +303,7 @@ public final class ReviewResource {
                 .findFirst()
                 .orElseThrow(() ->
                         Call.invalid(
-                                "'%s' is not a value of 'state': expected open, returned, merged or closed"
+                                "Invalid value '%s' for 'state': expected open, returned, merged or closed"
                                         .formatted(word)));
     }
 

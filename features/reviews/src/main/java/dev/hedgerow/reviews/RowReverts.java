@@ -138,7 +138,7 @@ record RowReverts(
         }
         throw HedgerowException.of(
                 Failure.TRANSACTION_CONFLICT,
-                "'%s' got commits meanwhile, %d times; nothing was changed, try again"
+                "'%s' received new commits during each of %d attempts; nothing was changed, try again"
                         .formatted(review.from(), ATTEMPTS));
     }
 

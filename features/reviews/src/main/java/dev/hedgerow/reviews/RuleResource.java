@@ -143,13 +143,13 @@ final class RuleResource {
                         .isEmpty()) {
             throw HedgerowException.of(
                     Failure.WRONG_STATE,
-                    "Only a protected branch has a rule for merges: protect '%s' first"
+                    "An automatic merge rule requires a protected branch: protect '%s' first"
                             .formatted(branch));
         }
         if (rule != null && graph.findBranch(tx, branch).orElseThrow().rules().approvals() > 0) {
             throw HedgerowException.of(
                     Failure.WRONG_STATE,
-                    "'%s' needs approvals, so nothing is merged into it automatically"
+                    "Cannot set an automatic merge rule for '%s': the branch needs approvals"
                             .formatted(branch));
         }
         ReviewNotes.putRule(
@@ -162,7 +162,8 @@ final class RuleResource {
 
     private static String name(@Nullable String name) {
         if (name == null || name.isEmpty() || name.length() > NAME_MAX) {
-            throw Call.invalid("A name in a rule has 1 to %d characters".formatted(NAME_MAX));
+            throw Call.invalid(
+                    "A name in a rule must be 1 to %d characters long".formatted(NAME_MAX));
         }
         return name;
     }
@@ -181,13 +182,16 @@ final class RuleResource {
                 || perHour.rows() < rows
                 || perHour.deletions() < deletions) {
             throw Call.invalid(
-                    "A rule allows 1 to %,d rows, up to as many deletions, and no fewer of both in an hour"
+                    ("A merge rule must allow between 1 and %,d rows and no more deletions than rows, and its"
+                                    + " hourly limits must not be lower than its limits per review")
                             .formatted(ROWS_MAX));
         }
         if (given.labels()
                 .filter(labels -> labels.isEmpty() || labels.size() > NAMES_MAX)
                 .isPresent()) {
-            throw Call.invalid("A rule has 1 to %d labels, or none for all".formatted(NAMES_MAX));
+            throw Call.invalid(
+                    "A merge rule must list 1 to %d labels; omit the list to allow all labels"
+                            .formatted(NAMES_MAX));
         }
         var updates = new TreeMap<String, List<String>>();
         given.updates()
@@ -198,7 +202,8 @@ final class RuleResource {
                 || updates.values().stream().anyMatch(List::isEmpty)
                 || updates.values().stream().mapToInt(List::size).sum() > NAMES_MAX) {
             throw Call.invalid(
-                    "A rule names at most %d types to attach, and as many properties to update, with one or more for each label"
+                    ("A merge rule must list at most %d types to attach and as many properties to update,"
+                                    + " with at least one property for each label to update")
                             .formatted(NAMES_MAX));
         }
         Optional<List<String>> labels = given.labels().map(RuleResource::names);
@@ -259,7 +264,7 @@ final class RuleResource {
         if (all.merges().size() + all.lifetimes().size() + all.captions().size() > ENTRIES_MAX) {
             throw HedgerowException.of(
                     Failure.LIMIT_EXCEEDED,
-                    "A graph has at most %,d rules: remove some".formatted(ENTRIES_MAX));
+                    "A graph must have at most %,d rules: remove some".formatted(ENTRIES_MAX));
         }
         return all;
     }

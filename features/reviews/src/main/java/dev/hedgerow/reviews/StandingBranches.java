@@ -162,7 +162,7 @@ public final class StandingBranches {
                             if (!ReviewNotes.hasNewerProposal(tx, graph.id(), review)) {
                                 throw HedgerowException.of(
                                         Failure.WRONG_STATE,
-                                        "Cannot update review %s: it already has all that %s has proposed"
+                                        "Cannot update review %s: it already includes everything that %s has proposed"
                                                 .formatted(review.id(), review.from()));
                             }
                             return new ReviewResource.Update(

@@ -116,7 +116,8 @@ record Timeline(GraphId graph, String review) {
         if (length >= max) {
             throw HedgerowException.of(
                     Failure.LIMIT_EXCEEDED,
-                    "The timeline of review %s must have fewer than %,d events for this, got %,d: merge the review, or close it and open another"
+                    ("The timeline of review %s is full (the limit is %,d events, and it has %,d): merge the"
+                                    + " review, or close it and open another")
                             .formatted(review, max, length));
         }
         var appended = new ReviewEvent(length + 1, event.fields());

@@ -72,7 +72,8 @@ record Undos(Core core, ReviewResource reviews) {
         if (merged.counts().total() == 0 && schemaStays) {
             throw HedgerowException.of(
                     Failure.WRONG_STATE,
-                    "The merge of %s wrote no row, and an undo leaves the schema as it is: use 'hedgerow schema apply'"
+                    ("Nothing to undo: the merge of review %s changed no rows, and an undo does not revert"
+                                    + " its schema change. Use 'hedgerow schema apply'")
                             .formatted(id));
         }
         String branch = name(principal, open, id, call.key());

@@ -35,7 +35,7 @@ record Addition(
         if (!policy.replace() && (declared.isPresent() || !existing.isEmpty())) {
             throw HedgerowException.of(
                     Failure.ALREADY_EXISTS,
-                    "%s has %s already; --replace lets this source replace their rows"
+                    "%s already has %s; --replace lets this source replace their rows"
                             .formatted(
                                     graph.entry().name(),
                                     declared.isPresent()

@@ -29,7 +29,9 @@ import java.util.stream.Stream;
 import java.util.stream.StreamSupport;
 import org.jspecify.annotations.Nullable;
 
-/** The net effect of some transactions on a graph: one row for each changed node and edge. */
+/**
+ * The net effect of some transactions on a graph: one row for each changed node and relationship.
+ */
 final class NetChanges {
     /**
      * @param cells have at least the key
@@ -63,7 +65,10 @@ final class NetChanges {
                         this::has);
     }
 
-    /** The keys in the graph and in the changes. Those of deleted rows still find their edges. */
+    /**
+     * The keys in the graph and in the changes. Those of deleted rows still find their
+     * relationships.
+     */
     private Iterator<List<Object>> keys(TableMap table) {
         Iterable<Node> stored = view.nodes(view.schema().node(table.type()).orElseThrow());
         return Stream.concat(
@@ -81,7 +86,7 @@ final class NetChanges {
 
     /**
      * A table in which a {@code citext} key has changed only its case. The rows that refer to it
-     * need not change, so the log does not tell which edges move to the new node.
+     * need not change, so the log does not tell which relationships move to the new node.
      */
     Optional<String> respelled() {
         var seen = new HashSet<RowId>();
@@ -179,7 +184,7 @@ final class NetChanges {
         }
     }
 
-    /** Deleted edges, deleted nodes, and then the others. */
+    /** Deleted relationships, deleted nodes, and then the others. */
     List<Row> rows() {
         var edges = new ArrayList<Row>();
         var nodes = new ArrayList<Row>();
@@ -214,7 +219,7 @@ final class NetChanges {
                                                             target,
                                                             List.of())))
                                     .map(Edge::entity);
-            // a reference has at most one edge
+            // a reference has at most one relationship
             if (stays.isEmpty()) {
                 view.outgoing(node.entity(), view.schema().edge(reference.edge()).orElseThrow())
                         .forEach(edge -> deletions.add(deletion(edge)));

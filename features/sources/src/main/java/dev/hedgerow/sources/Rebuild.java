@@ -149,7 +149,7 @@ final class Rebuild {
             SourceSchema declared = files.schema();
             requireConsent(
                     declared.dropped(previous).stream()
-                            .map(each -> each + " is in no file, and would be dropped")
+                            .map(each -> each + " is missing from the files, and would be dropped")
                             .toList());
             return new Loaded(
                     new Definition(
@@ -208,7 +208,7 @@ final class Rebuild {
                                             .map(table ->
                                                     new Violation(
                                                             table,
-                                                            "the tenant's column is gone",
+                                                            "the tenant column no longer exists",
                                                             "add the source again with --replace"))
                                             .toList())
                             .orThrow();
@@ -221,7 +221,8 @@ final class Rebuild {
         if (!drift.isEmpty() && !definition.mayMigrate()) {
             throw HedgerowException.of(
                     Failure.MIGRATION_REQUIRED,
-                    "The source needs a migration: %s. 'hedgerow source migrate %s' makes it; earlier commits keep the values."
+                    ("The source needs a migration: %s."
+                                    + " Run 'hedgerow source migrate %s' to apply it; earlier commits keep the values.")
                             .formatted(
                                     drift.stream().limit(20).collect(Collectors.joining("; ")),
                                     graph.entry().name()));
@@ -364,7 +365,7 @@ final class Rebuild {
             case MergeOutcome.Rejected _, MergeOutcome.Conflicts _ ->
                     throw HedgerowException.of(
                             Failure.MERGE_CONFLICT,
-                            "The snapshot conflicts with commits that main got meanwhile; another one follows");
+                            "The snapshot conflicts with new commits on main; another snapshot will be taken");
         };
     }
 
@@ -402,7 +403,7 @@ final class Rebuild {
                             .id();
             throw HedgerowException.of(
                     Failure.CHECK_FAILED,
-                    "%s, and readers keep what they have; see the review %s. %s"
+                    "%s, so readers still see the previous data; see the review %s. %s"
                             .formatted(sentence, review, advice));
         }
     }

@@ -88,7 +88,8 @@ record RefreshSource(
         // several can be claimed before the first one runs
         if (!context.workers().tryAcquire()) {
             throw HedgerowException.of(
-                    Failure.OVERLOADED, "Other sources are being rebuilt; this one follows");
+                    Failure.OVERLOADED,
+                    "Too many other sources are being rebuilt; this rebuild will be retried");
         }
         try {
             refresh(request, steps);

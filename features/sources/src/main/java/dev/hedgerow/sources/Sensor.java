@@ -73,7 +73,7 @@ final class Sensor implements AutoCloseable {
         this.loop = Task.start(core.environment().threads(), "source-sensor", this::run);
     }
 
-    /** As of the last pass; zero on a node that does not lead. */
+    /** As of the last pass; zero on a server that does not lead. */
     public Totals totals() {
         return totals;
     }

@@ -33,7 +33,7 @@ import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.LongConsumer;
 
-/** What the rebuilds and followers of a node share. Thread-safe. */
+/** What the rebuilds and followers of a server share. Thread-safe. */
 final class SourceContext {
     static final String ACTOR = "source";
     private static final System.Logger LOG = System.getLogger(SourceContext.class.getName());
@@ -71,12 +71,12 @@ final class SourceContext {
         return core;
     }
 
-    /** Counts the commits of this node's followers. */
+    /** Counts the commits of this server's followers. */
     public LongAdder commits() {
         return commits;
     }
 
-    /** The workers of this node that rebuilds can take. They wait for databases. */
+    /** The workers of this server that rebuilds can take. They wait for databases. */
     public Semaphore workers() {
         return workers;
     }
@@ -125,7 +125,8 @@ final class SourceContext {
         }
         throw HedgerowException.of(
                 Failure.INVALID_REQUEST,
-                "A source is postgresql://…, jdbc:…, dynamodb://TABLE, s3://BUCKET/PREFIX, or the absolute path of a directory of the node");
+                "A source address must be postgresql://…, jdbc:…, dynamodb://TABLE, s3://BUCKET/PREFIX,"
+                        + " or the absolute path of a directory on the server");
     }
 
     Connector unsealed(String address, String password) {

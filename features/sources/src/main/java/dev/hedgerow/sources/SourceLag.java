@@ -70,7 +70,7 @@ record SourceLag(Store store) implements Staleness.Upstream {
                         each.delayed().containsKey(graph)
                                 ? since(
                                         each.time(),
-                                        "main takes no commits (%s)"
+                                        "main is not accepting commits (%s)"
                                                 .formatted(each.delayed().get(graph)))
                                 : each.behindSince()
                                         .flatMap(time ->
@@ -80,7 +80,7 @@ record SourceLag(Store store) implements Staleness.Upstream {
                                                                 ? "its log cannot be read"
                                                                 : "its log is not applied yet")));
         return reported.or(() ->
-                since(heard, "no node reports on its log")
+                since(heard, "no server reports on its log")
                         .filter(_ -> heard.plus(Follower.HEARTBEAT.multipliedBy(2)).isBefore(now)));
     }
 

@@ -90,7 +90,7 @@ record SourcePart(Core core) implements GraphPart, GraphPart.State, GraphPart.Ne
                 .map(each ->
                         new Copy(
                                 "source",
-                                "what %s still has returns with the next snapshot"
+                                "data that is still in %s returns with the next snapshot"
                                         .formatted(each.address())))
                 .stream()
                 .toList();
@@ -116,7 +116,7 @@ record SourcePart(Core core) implements GraphPart, GraphPart.State, GraphPart.Ne
         if (SourceContext.isTable(settings.address())) {
             throw HedgerowException.of(
                     Failure.WRONG_STATE,
-                    "The graph %s follows %s, and tables stay in their cell: remove the source first"
+                    "Cannot move the graph %s: it follows %s, and tables stay in their cell. Remove the source first"
                             .formatted(graph, settings.address()));
         }
         String password =

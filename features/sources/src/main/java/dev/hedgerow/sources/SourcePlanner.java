@@ -72,16 +72,17 @@ final class SourcePlanner {
                 Stream.of(upstream.address(), upstream.password(), upstream.tenant().toString())
                                 .allMatch(each -> each.length() <= TEXT_MAX)
                         && upstream.tables().size() <= SourcePlan.TABLES_MAX,
-                "Address, password and tenant have at most %,d characters, and there are at most %d tables"
+                ("A source's address, password and tenant must have at most %,d characters, and it must"
+                                + " list at most %d tables")
                         .formatted(TEXT_MAX, SourcePlan.TABLES_MAX));
         require(
                 upstream.tables().isEmpty() || upstream.mapping().isEmpty(),
-                "Give either tables or a mapping");
+                "Specify either tables or a mapping, not both");
         plans.take(principal.account(), 1)
                 .ifPresent(refusal -> {
                     throw HedgerowException.of(
                             Failure.OVERLOADED,
-                            "Too many of the %d plans of sources of %s are running; try again later"
+                            "Too many source plans are running (the limit is %d for %s); try again later"
                                     .formatted(refusal.limit(), refusal.whose()));
                 });
         try {
@@ -100,7 +101,7 @@ final class SourcePlanner {
                         && upstream.mapping().isEmpty()
                         && upstream.tenant().isEmpty()
                         && upstream.mode().orElse(Mode.REFRESH) == Mode.REFRESH,
-                "Files are refreshed, and have no password, tables, mapping or tenant");
+                "A file source must use the mode 'refresh', and cannot have a password, tables, mapping or tenant");
         try (FileSnapshot files =
                 context.files(principal, upstream.address(), SourceSchema.NONE, _ -> {})) {
             return new Proposal(
@@ -113,7 +114,7 @@ final class SourcePlanner {
     private Proposal planTables(Upstream upstream) {
         require(
                 upstream.password().isEmpty() || !SourceContext.isTable(upstream.address()),
-                "A table of this node has no password");
+                "A dynamodb:// source does not accept a password: leave it out");
         Connector connector = context.connector(upstream.address(), upstream.password());
         Mode mode =
                 upstream.mode()
@@ -123,10 +124,10 @@ final class SourcePlanner {
                                         : Mode.REFRESH);
         require(
                 mode == Mode.REFRESH || connector instanceof Connector.Followable,
-                "Only postgresql:// and dynamodb:// can be followed");
+                "Only postgresql:// and dynamodb:// can be followed: use the mode 'refresh'");
         require(
                 mode == Mode.FOLLOW || !upstream.address().matches("postgres.*[?&]publication=.*"),
-                "Only a followed source has a publication");
+                "The address can name a publication only in the mode 'follow'");
         SourcePlan plan;
         try (Database database = connector.open()) {
             plan =
@@ -163,7 +164,7 @@ final class SourcePlanner {
 
     private static SourcePlan withSharedTables(SourcePlan plan, String column) {
         List<String> shared = SourcePlan.without(plan.tables(), column);
-        require(shared.size() < plan.tables().size(), "No table has the tenant's column " + column);
+        require(shared.size() < plan.tables().size(), "No table has the tenant column " + column);
         return plan.with(
                 shared.stream()
                         .map(table ->
@@ -191,12 +192,14 @@ final class SourcePlanner {
                     default ->
                             throw HedgerowException.of(
                                     Failure.INVALID_REQUEST,
-                                    "The tenant of a followed source is an integer, uuid, text or varchar, and %s is %s: use the mode 'refresh'"
+                                    ("The tenant column of a followed source must be an integer, uuid, text or varchar, but"
+                                                    + " %s is %s: use the mode 'refresh'")
                                             .formatted(column.name(), type));
                 };
         require(
                 value.matches(form),
-                "Write the tenant's %s as the database prints it: a uuid in lower case, an integer without leading zeros"
+                ("The value for the tenant column %s must be written as the database prints it: a uuid in"
+                                + " lower case, an integer without leading zeros")
                         .formatted(column.name()));
     }
 }

@@ -166,7 +166,7 @@ final class SourceResource {
     private static <E extends Enum<E>> E choice(String field, String word, E[] values) {
         List<String> words = Arrays.stream(values).map(ResponseFormats::word).toList();
         if (!words.contains(word)) {
-            throw Call.invalid("'%s' is one of %s, not '%.64s'".formatted(field, words, word));
+            throw Call.invalid("'%s' must be one of %s, got '%.64s'".formatted(field, words, word));
         }
         return values[words.indexOf(word)];
     }
@@ -185,10 +185,11 @@ final class SourceResource {
                 !policy.quiet().isNegative()
                         && policy.quiet().compareTo(policy.limit()) <= 0
                         && policy.limit().compareTo(LIMIT_MAX) <= 0,
-                "Expected 0 <= quiet time <= limit <= 7 days");
+                "A source's quiet time must be between 0 and its limit, and the limit must be at most 7 days");
         require(
                 !open.schema(Branch.MAIN).isOpen(),
-                "A source needs a typed graph, and %s is open: create one with the schema 'typed', as 'hedgerow source add' does for a new name"
+                ("A source needs a typed graph, but %s is open: create one with the schema 'typed', or"
+                                + " give 'hedgerow source add' a new graph name")
                         .formatted(request.graph()));
         var addition = new Addition(context, open, upstream, policy, plan(principal, upstream));
         String id = open.id().value();
@@ -403,7 +404,7 @@ final class SourceResource {
             case TOUCH -> {
                 require(
                         settings.slot().isEmpty(),
-                        "A followed source needs no touch; 'rebuild' takes a new snapshot");
+                        "Cannot touch a followed source, which updates continuously; use 'rebuild' to take a new snapshot");
                 SourceStore.raiseDemand(tx, id, "it was touched", now, settings.quiet());
                 return;
             }

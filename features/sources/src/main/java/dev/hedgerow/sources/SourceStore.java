@@ -100,7 +100,7 @@ public final class SourceStore {
                 .orElseThrow(() ->
                         HedgerowException.of(
                                 Failure.NOT_FOUND,
-                                "The graph has no source; 'hedgerow source add' gives it one"));
+                                "The graph has no source; add one with 'hedgerow source add'"));
     }
 
     /**
@@ -278,7 +278,8 @@ public final class SourceStore {
         if (slot(reader, tenant, address).isEmpty() && FEED.all(reader).size() >= FEEDS_MAX) {
             throw HedgerowException.of(
                     Failure.LIMIT_EXCEEDED,
-                    "%d addresses are followed already: use one of them, or the mode 'refresh'"
+                    ("Cannot follow more than %d source addresses: use one that is already followed, or"
+                                    + " the mode 'refresh'")
                             .formatted(FEEDS_MAX));
         }
     }
@@ -369,14 +370,14 @@ public final class SourceStore {
         if (!isPossible || named.isEmpty()) {
             throw HedgerowException.of(
                     Failure.WRONG_STATE,
-                    "No row of a table has paused this source, so there is nothing to skip");
+                    "There is nothing to skip: this source was not paused by an invalid table row");
         }
         var places = new TreeSet<>(skipped(tx, id));
         places.addAll(named);
         if (places.size() > SKIPPED_MAX) {
             throw HedgerowException.of(
                     Failure.LIMIT_EXCEEDED,
-                    "A source skips at most %,d rows: correct them, the rule or the mapping"
+                    "A source cannot skip more than %,d rows: correct the rows, the constraint or the mapping"
                             .formatted(SKIPPED_MAX));
         }
         SKIPPED.put(tx, id, new Places(places));

@@ -23,7 +23,7 @@ public final class Sources implements Feature {
     private volatile Optional<Sensor> sensor = Optional.empty();
 
     /**
-     * @param workers of the node's operations; rebuilds leave one to others
+     * @param workers of the server's operations; rebuilds leave one to others
      * @param isManaged whether a program has opened this server's directory
      */
     public Sources(
@@ -77,7 +77,7 @@ public final class Sources implements Feature {
         return sensor.map(Sensor::totals).orElse(Totals.NONE);
     }
 
-    /** The commits of this node's followers. */
+    /** The commits of this server's followers. */
     public long commits() {
         return context.commits().sum();
     }

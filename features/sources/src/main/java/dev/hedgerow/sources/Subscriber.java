@@ -183,7 +183,7 @@ final class Subscriber {
                         WriteRequest.of(Branch.MAIN, rows, SourceContext.ACTOR).message(message));
             }
         } catch (HedgerowException e) {
-            // long values, or deleted nodes with many edges
+            // long values, or deleted nodes with many relationships
             if (e.failure() != Failure.LIMIT_EXCEEDED) {
                 throw e;
             }

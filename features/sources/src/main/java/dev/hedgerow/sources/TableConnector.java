@@ -68,7 +68,7 @@ record TableConnector(Store store, String table) implements Connector.Followable
                     : List.of(
                             new Violation(
                                     table,
-                                    "a followed table keeps its key %s, and a tenant is a part of it"
+                                    "a followed table must keep its key %s, and the tenant column must be part of that key"
                                             .formatted(key),
                                     "use the mode 'refresh'"));
         }

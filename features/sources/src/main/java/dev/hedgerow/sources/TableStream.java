@@ -41,7 +41,7 @@ final class TableStream implements ChangeLog {
     private HedgerowException ended() {
         return HedgerowException.of(
                 Failure.WRONG_STATE,
-                "The stream of the table %s has ended: enable one with new images"
+                "The stream of the table %s was closed: enable one with new images"
                         .formatted(table));
     }
 

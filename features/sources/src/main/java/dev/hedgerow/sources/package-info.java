@@ -8,7 +8,7 @@
  *
  * <ol>
  *   <li>The checkpoint is written in the transaction of the commit on main, by compare-and-set. So
- *       each transaction of the source is applied exactly once, however many nodes believe that
+ *       each transaction of the source is applied exactly once, however many servers believe that
  *       they follow.
  *   <li>The log is released only up to the smallest stored checkpoint of its feed.
  *   <li>A source is stale while its demand is above the one with which its last snapshot began. No

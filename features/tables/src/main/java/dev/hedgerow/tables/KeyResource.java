@@ -96,15 +96,17 @@ record KeyResource(Core core, TableKeys keys) {
     private TableKey checked(Principal principal, CreateKey requested) {
         Optional<Duration> valid = requested.validSeconds().map(Duration::ofSeconds);
         if (!NAME.matcher(requested.name()).matches()) {
-            throw Call.invalid("The name of a key has 1 to 64 letters, digits or any of +=,.@_-");
+            throw Call.invalid(
+                    "An access key name must be 1 to 64 letters, digits or any of +=,.@_-");
         }
         if (tables(requested).size() > PARTS_MAX || actions(requested).size() > PARTS_MAX) {
-            throw Call.invalid("A key names at most %d tables and actions".formatted(PARTS_MAX));
+            throw Call.invalid(
+                    "An access key must list at most %d tables and actions".formatted(PARTS_MAX));
         }
         for (String table : tables(requested)) {
             if (table.isEmpty() || !TABLE.matcher(table).matches()) {
                 throw Call.invalid(
-                        "'%s' is not a table name: expected a name, or a prefix and a *"
+                        "Invalid table name '%s': expected a name, or a prefix followed by *"
                                 .formatted(table));
             }
         }
@@ -112,7 +114,7 @@ record KeyResource(Core core, TableKeys keys) {
         valid.filter(time -> !time.isPositive() || time.compareTo(AccessTokens.VALID_MAX) > 0)
                 .ifPresent(time -> {
                     throw Call.invalid(
-                            "A key is valid for 1 second to %d days, or without a limit"
+                            "An access key's lifetime must be between 1 second and %d days, or unlimited"
                                     .formatted(AccessTokens.VALID_MAX.toDays()));
                 });
         Instant now = core.environment().clock().instant();
@@ -133,7 +135,7 @@ record KeyResource(Core core, TableKeys keys) {
                             .map("; did you mean `%s`?"::formatted)
                             .orElse("");
             throw Call.invalid(
-                    "'%s' is not an action: expected read, write, admin or one of DynamoDB's%s"
+                    "Unknown action '%s': expected read, write, admin or a DynamoDB action%s"
                             .formatted(action, meant));
         }
     }

@@ -26,8 +26,8 @@ import java.util.concurrent.atomic.AtomicReference;
  * the secrets and not their hashes. They are used for nothing else.
  *
  * <p>Every request needs a key, so found keys are cached until the store reports a change of any
- * key, on this node or another one. This node can learn late of a change, so {@link #permission}
- * compares again when the request reads.
+ * key, on this server or another one. This server can learn late of a change, so {@link
+ * #permission} compares again when the request reads.
  */
 public final class TableKeys {
     private static final Subspace SERVICE = new Subspace(20, "service");
@@ -129,7 +129,7 @@ public final class TableKeys {
         return Optional.ofNullable(cache().keys().get(id)).filter(secret -> holds(secret.key()));
     }
 
-    /** The permissions of a found key. They are valid until it is revoked, on any node. */
+    /** The permissions of a found key. They are valid until it is revoked, on any server. */
     public Permission permission(Secret found) {
         return new Permission() {
             @Override

@@ -123,7 +123,7 @@ record TableResource(Core core, Tables tables) {
                 answer.orElseThrow(() ->
                         HedgerowException.of(
                                 Failure.OUTCOME_UNKNOWN,
-                                "The outcome of the first %s with this key is unknown: read the table to find out"
+                                "The outcome of the first %s with this idempotency key is unknown: read the table to find out"
                                         .formatted(operation)));
         if (text.startsWith(REFUSED)) {
             String[] parts = text.split(" ", 3);

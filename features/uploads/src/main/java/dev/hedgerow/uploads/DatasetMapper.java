@@ -190,8 +190,8 @@ final class DatasetMapper implements TargetGraph {
         if (isOpen ? choices.schema().isPresent() : !by.isEmpty()) {
             throw Call.invalid(
                     isOpen
-                            ? "An open graph takes tables without a schema: leave that out"
-                            : "Tables become a typed graph, whose schema has their keys: leave --by out");
+                            ? "Cannot use a schema when importing into an open graph: leave the schema out"
+                            : "Cannot use --by when importing tables into a typed graph: its schema defines the keys");
         }
         Optional<Schema> given = choices.schema().map(text -> Schemas.parse("schema", text));
         given.ifPresent(this::requireAdditive);
@@ -231,12 +231,13 @@ final class DatasetMapper implements TargetGraph {
                                 new Violation(
                                         "schema",
                                         "it would " + step,
-                                        "if that is meant, use 'hedgerow schema apply'"))
+                                        "if that is intended, use 'hedgerow schema apply'"))
                         .toList();
         if (!steps.isEmpty()) {
             throw HedgerowException.refused(
                     Failure.SCHEMA_INVALID,
-                    "The graph %s cannot get this schema: correct its file, or delete it to use the graph's own"
+                    ("Cannot apply this schema to the graph %s: correct the schema file, or delete it to use"
+                                    + " the graph's own schema")
                             .formatted(choices.graph().orElseThrow()),
                     steps);
         }
@@ -435,7 +436,7 @@ final class DatasetMapper implements TargetGraph {
                                 refusals.add(
                                         new Violation(
                                                 file.name(),
-                                                "it has other columns than the other files of %s, and would become the type %s"
+                                                "its columns differ from those of the other files of %s, so it would become the type %s"
                                                         .formatted(known.name(), table.type()),
                                                 "give the files the same columns, or import them one after the other")));
             }
@@ -481,9 +482,9 @@ final class DatasetMapper implements TargetGraph {
                 refusals.add(
                         new Violation(
                                 table.name(),
-                                "'%s' has the references of %s, whose description no longer names that column"
+                                "'%s' holds the references for %s, whose description no longer names that column"
                                         .formatted(column.name(), edge),
-                                "restore its @description(\"column %s\"), or drop the edge type"
+                                "restore its @description(\"column %s\"), or drop the relationship type"
                                         .formatted(column.name())));
             }
         }
@@ -538,7 +539,7 @@ final class DatasetMapper implements TargetGraph {
             refusals.add(
                     new Violation(
                             table.name(),
-                            "the graph finds %s by `%s`, which is no key of this table"
+                            "the graph identifies %s by `%s`, which is not a key of this table"
                                     .formatted(label, String.join(", ", key)),
                             "map a column to it, as in FILE:%s=COLUMN. For another key: %s"
                                     .formatted(
@@ -658,7 +659,7 @@ final class DatasetMapper implements TargetGraph {
         for (String name : by.keySet()) {
             if (!names.contains(name)) {
                 throw Call.invalid(
-                        "There is a key for %s, which is no label or relationship type of the files: leave it out"
+                        "A key was given for %s, but the files have no such label or relationship type: leave it out"
                                 .formatted(name));
             }
         }
@@ -683,7 +684,9 @@ final class DatasetMapper implements TargetGraph {
         }
         if (isOpen && nodeKeys.isEmpty()) {
             throw Call.invalid(
-                    "The files are %s, whose nodes have no ids that stay the same in the next file, so they cannot be found in the graph: name the property that identifies the nodes of each label, with --by LABEL=PROPERTY, or import into a new graph"
+                    ("The files are %s, whose nodes have no stable ids, so they cannot be matched to nodes in"
+                                    + " the graph: name the property that identifies the nodes of each label, with --by"
+                                    + " LABEL=PROPERTY, or import into a new graph")
                             .formatted(read.format()));
         }
         Map<String, String> typeKeys = Dataset.simpleKeys(datasets, false);

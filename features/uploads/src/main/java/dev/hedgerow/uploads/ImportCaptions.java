@@ -60,7 +60,7 @@ record ImportCaptions(Map<String, String> proposed, Map<String, String> chosen) 
         var all = new HashSet<>(stored.keySet());
         if (all.addAll(chosen.keySet()) && all.size() > CAPTIONS_MAX) {
             throw Call.invalid(
-                    "An import must leave at most %d captions in a graph, got %d"
+                    "A graph must have at most %d captions, but would have %d after this import"
                             .formatted(CAPTIONS_MAX, all.size()));
         }
         var proposed = new TreeMap<String, String>();

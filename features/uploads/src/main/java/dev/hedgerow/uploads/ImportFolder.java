@@ -119,7 +119,7 @@ final class ImportFolder implements AutoCloseable {
     static HedgerowException missing() {
         return HedgerowException.of(
                 Failure.NOT_FOUND,
-                "The node does not have the files of this import any more: send them again");
+                "The server no longer has the files of this import: send them again");
     }
 
     /** Does a part of the import, after the parts that run. */
@@ -188,7 +188,7 @@ final class ImportFolder implements AutoCloseable {
         if (!plain) {
             throw HedgerowException.of(
                     Failure.INVALID_REQUEST,
-                    "A file of an import needs a name of at most %d characters, without directories"
+                    "An import file name must be at most %d characters long, and must not contain directories"
                             .formatted(NAME_MAX));
         }
         origin.ifPresent(each -> checkOrigin(name, each));
@@ -213,7 +213,8 @@ final class ImportFolder implements AutoCloseable {
                 return bytes;
             } catch (IOException e) {
                 DurableFiles.delete(file);
-                throw HedgerowException.ofFile(e, "The file %s did not arrive".formatted(name));
+                throw HedgerowException.ofFile(
+                        e, "The upload of the file %s failed".formatted(name));
             } catch (RuntimeException | Error e) {
                 DurableFiles.delete(file);
                 throw e;
@@ -227,7 +228,8 @@ final class ImportFolder implements AutoCloseable {
                 || Set.of("", ".", "..").contains(lastPart(origin))) {
             throw HedgerowException.of(
                     Failure.INVALID_REQUEST,
-                    "The path of %s must end with the name of a table's file".formatted(name));
+                    "The path given for %s must end with a file name, and cannot be given for an archive"
+                            .formatted(name));
         }
     }
 
@@ -264,7 +266,8 @@ final class ImportFolder implements AutoCloseable {
         if (files.size() + more > FILES_MAX) {
             throw HedgerowException.of(
                     Failure.LIMIT_EXCEEDED,
-                    "An import has at most %d files: import the others later".formatted(FILES_MAX));
+                    "An import must have at most %d files: import the others later"
+                            .formatted(FILES_MAX));
         }
     }
 
@@ -277,7 +280,7 @@ final class ImportFolder implements AutoCloseable {
                 .ifPresent(other -> {
                     throw HedgerowException.of(
                             Failure.INVALID_REQUEST,
-                            "The names of the files %s and %s differ only by case, or by what Windows reserves: rename one"
+                            "The file names %s and %s differ only by case, or by characters that Windows reserves: rename one"
                                     .formatted(other, name));
                 });
     }
@@ -306,7 +309,7 @@ final class ImportFolder implements AutoCloseable {
                 if (files.containsKey(String.valueOf(each.getFileName()))) {
                     throw HedgerowException.of(
                             Failure.INVALID_REQUEST,
-                            "%s has the file %s, and the import has one with that name: rename one"
+                            "%s contains the file %s, but the import already has a file with that name: rename one"
                                     .formatted(sent, each.getFileName()));
                 }
             }
@@ -337,7 +340,7 @@ final class ImportFolder implements AutoCloseable {
                 if (bytes > bytesMax) {
                     throw HedgerowException.of(
                             Failure.REQUEST_TOO_LARGE,
-                            "The files of an import have at most %d GiB together: use 'hedgerow load'"
+                            "The files of this import exceed the total limit of %d GiB: use 'hedgerow load'"
                                     .formatted(BYTES_MAX >> 30));
                 }
                 output.write(buffer, 0, read);
@@ -474,7 +477,7 @@ final class ImportFolder implements AutoCloseable {
         return RowSource.bytes(copy);
     }
 
-    /** The same failure with the names of the files instead of their paths on the node. */
+    /** The same failure with the names of the files instead of their paths on the server. */
     private HedgerowException named(HedgerowException failure) {
         List<Violation> violations =
                 failure.violations().stream()

@@ -19,7 +19,7 @@ import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.BooleanSupplier;
 
 /**
- * The imports that this node has files for. Each belongs to the token that began it.
+ * The imports that this server has files for. Each belongs to the token that began it.
  *
  * <p>An import ends when its token or session does, after half an hour without a request, and when
  * the token begins too many others while it is idle.
@@ -53,7 +53,7 @@ final class ImportFolders {
     private record Key(String token, String id) {}
 
     /**
-     * @param root a folder that is empty when the node starts
+     * @param root a folder that is empty when the server starts
      */
     ImportFolders(Path root, Environment environment) {
         this.root = root;
@@ -89,7 +89,7 @@ final class ImportFolders {
                         .ifPresent(refusal -> {
                             throw HedgerowException.of(
                                     Failure.OVERLOADED,
-                                    "Too many of the %d imports of %s are under way: try again later"
+                                    "The limit of %d concurrent imports for %s is reached: try again later"
                                             .formatted(refusal.limit(), refusal.whose()));
                         });
             }

@@ -239,7 +239,7 @@ record ImportLoad(
         if (!now.equals(base)) {
             throw HedgerowException.of(
                     Failure.WRONG_STATE,
-                    "The schema of %s@%s is not that of the proposal any more: import the files again"
+                    "The schema of %s@%s has changed since the import was proposed: import the files again"
                             .formatted(request.graph(), branch()));
         }
         if (request.on().isPresent()) {

@@ -162,8 +162,7 @@ final class ImportResource {
     private static String id(String id) {
         if (!id.matches("[A-Za-z0-9-]{1,%d}".formatted(ID_MAX))) {
             throw Call.invalid(
-                    "The id of an import has 1 to %d letters, digits and hyphens"
-                            .formatted(ID_MAX));
+                    "An import id must be 1 to %d letters, digits or hyphens".formatted(ID_MAX));
         }
         return id;
     }
@@ -199,7 +198,7 @@ final class ImportResource {
         ImportChoices body = request.body();
         ImportFolder folder = folders.find(principal.account(), id(request.id()));
         if (body.on().isPresent() && body.graph().isEmpty()) {
-            throw Call.invalid("'on' is a branch of 'graph': name the graph too");
+            throw Call.invalid("'on' requires 'graph': name the graph that the branch belongs to");
         }
         // This is a query, which must not wait for a slot while the proposal holds one.
         Set<String> labels = ImportCaptions.labelsInUse(core, principal, body, ANALYSIS_MAX);
@@ -287,7 +286,8 @@ final class ImportResource {
         requireNoDecisions(format, body, folder);
         if (mapping.isForTypedGraph()) {
             throw Call.invalid(
-                    "The files are %s, which only an open graph takes, and %s is typed: choose a name that is free"
+                    ("The files are %s, which can be imported only into an open graph, but %s is typed:"
+                                    + " choose a new graph name")
                             .formatted(format.title(), body.graph().orElseThrow()));
         }
         List<String> names =
@@ -346,7 +346,7 @@ final class ImportResource {
                 || body.repeated().equals(Optional.of(Import.RepeatedKey.FIRST))
                 || body.missing().equals(Optional.of(Import.MissingNode.SKIP))) {
             throw Call.invalid(
-                    "The files are %s, which is imported as it is: leave out options and mappings"
+                    "The files are %s, which does not support options or mappings: leave them out"
                             .formatted(format.title()));
         }
     }
@@ -356,7 +356,7 @@ final class ImportResource {
         if (read.nodes() == 0 && (isUpdate || Schemas.print(read.schema()).equals(Schemas.OPEN))) {
             throw HedgerowException.of(
                     Failure.ROWS_INVALID,
-                    "The files are %s without any node".formatted(read.format()));
+                    "The files are %s, but contain no nodes".formatted(read.format()));
         }
         return read;
     }
@@ -438,7 +438,7 @@ final class ImportResource {
                                 choice.columns())
                         .anyMatch(Optional::isPresent)) {
             throw Call.invalid(
-                    "%s is an archive: choose type, key and columns by the name of a file in it"
+                    "Cannot map the archive %s as a whole: set the type, key and columns by the name of a file in it"
                             .formatted(name));
         }
     }

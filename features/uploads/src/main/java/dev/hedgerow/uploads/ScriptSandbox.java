@@ -73,7 +73,7 @@ final class ScriptSandbox implements Access {
     }
 
     /**
-     * @param host the node's engine. The sandbox takes three quarters of a token's working memory
+     * @param host the server's engine. The sandbox takes three quarters of a token's working memory
      *     from the current account, so only a few run at a time.
      * @param folder for the database and the rows
      * @throws HedgerowException ROWS_INVALID with the file and line of the first statement that
@@ -137,7 +137,7 @@ final class ScriptSandbox implements Access {
         if (read.labels().containsKey("UNIQUE IMPORT LABEL")) {
             throw HedgerowException.of(
                     Failure.ROWS_INVALID,
-                    "%s is cut off: it ends before the statement of apoc.export that removes `UNIQUE IMPORT LABEL`"
+                    "%s is truncated: it ends before the apoc.export statement that removes `UNIQUE IMPORT LABEL`"
                             .formatted(scripts.getLast().getFileName()));
         }
         return read;
@@ -198,7 +198,8 @@ final class ScriptSandbox implements Access {
         if (counts.size() > NAMES_MAX) {
             throw HedgerowException.of(
                     Failure.LIMIT_EXCEEDED,
-                    "An import has at most %,d labels, and as many types".formatted(NAMES_MAX));
+                    "The import exceeds the limit of %,d labels or relationship types"
+                            .formatted(NAMES_MAX));
         }
         return counts;
     }
@@ -212,7 +213,8 @@ final class ScriptSandbox implements Access {
                 || engine.store().bytes() > STORED_BYTES_MAX) {
             throw HedgerowException.of(
                     Failure.LIMIT_EXCEEDED,
-                    "A script of an import can run for an hour and store 8 GiB: create a graph, and run it with 'hedgerow shell'");
+                    "The imported script exceeded its limit of one hour or 8 GiB: create a graph, and run"
+                            + " the script with 'hedgerow shell'");
         }
     }
 
@@ -259,6 +261,6 @@ final class ScriptSandbox implements Access {
     @Override
     public VersionControl versionControl(Graph of) {
         throw HedgerowException.of(
-                Failure.FORBIDDEN, "A script of an import has no branches and no history.");
+                Failure.FORBIDDEN, "An imported script cannot use branches or history.");
     }
 }

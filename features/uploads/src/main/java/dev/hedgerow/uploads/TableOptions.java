@@ -91,8 +91,8 @@ record TableOptions(
     }
 
     /**
-     * Fills in what the caller has not chosen. A column whose property or edge type was dropped is
-     * left out.
+     * Fills in what the caller has not chosen. A column whose property or relationship type was
+     * dropped is left out.
      *
      * @param statesNulls whether the caller has named the null words, perhaps none
      * @param isIncluded whether the caller has asked for a column

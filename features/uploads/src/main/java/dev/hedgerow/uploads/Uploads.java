@@ -12,7 +12,7 @@ public final class Uploads implements Feature {
     private final List<Route> routes;
 
     /**
-     * @param directory for the files of imports; empty when the node starts
+     * @param directory for the files of imports; empty when the server starts
      */
     public Uploads(Core core, ReviewResource reviews, Path directory) {
         routes = new ImportResource(core, reviews, directory).routes();

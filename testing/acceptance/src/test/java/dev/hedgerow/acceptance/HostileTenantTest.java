@@ -60,7 +60,7 @@ class HostileTenantTest {
     private static final List<String> LIMITS =
             List.of(
                     "working memory of this tenant",
-                    "imports of this tenant",
+                    "imports for this tenant",
                     "open transactions for this tenant",
                     "old version",
                     "expanded schema",
@@ -254,7 +254,7 @@ class HostileTenantTest {
                             "/v1/imports/i%d/files/f%d.csv".formatted(each % 36, each),
                             "application/octet-stream",
                             rows);
-                    return !met.containsAll(List.of("disk", "imports of this tenant"));
+                    return !met.containsAll(List.of("disk", "imports for this tenant"));
                 });
     }
 

@@ -355,7 +355,8 @@ final class MemoryModel {
                     .containsExactly(ids.getFirst());
         } catch (ClientException e) {
             assertThat(e)
-                    .hasMessageContaining(isMixed ? "both global and scoped" : "replaces at most");
+                    .hasMessageContaining(
+                            isMixed ? "both global and scoped" : "cannot replace more than");
             return false;
         }
         assertThat(isMixed).isFalse();

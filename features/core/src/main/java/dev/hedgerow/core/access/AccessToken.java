@@ -194,7 +194,7 @@ public record AccessToken(
                 expires.map(Instant::toEpochMilli).orElse(null),
                 scope.graphs().map(AccessToken::encode).orElse(null),
                 scope.branches().orElse(null),
-                // A node that does not know the last field then allows the token nothing.
+                // A server that does not know the last field then allows the token nothing.
                 scope.memoryOnly()
                         ? Tuple.of()
                         : scope.queries().map(names -> Tuple.of(names.toArray())).orElse(null),

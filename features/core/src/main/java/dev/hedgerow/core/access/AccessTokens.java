@@ -32,7 +32,7 @@ import java.util.stream.StreamSupport;
  * its hash reveals nothing to an attacker.
  */
 public final class AccessTokens {
-    /** The tenant of the first token, whose holder operates the node. */
+    /** The tenant of the first token, whose holder operates the server. */
     public static final String TENANT = Access.OPERATOR;
 
     /** The maximum validity that a request can specify. A token without a limit never expires. */
@@ -81,7 +81,7 @@ public final class AccessTokens {
     private final Ids ids;
 
     /**
-     * @param grace for which a node accepts cached tokens without the control cell
+     * @param grace for which a server accepts cached tokens without the control cell
      */
     public AccessTokens(
             Store store, CellLink link, Duration grace, AuditLog audit, Environment environment) {
@@ -103,12 +103,12 @@ public final class AccessTokens {
         return link.isControl();
     }
 
-    /** Learns of revoked tokens. A node calls it with each heartbeat. */
+    /** Learns of revoked tokens. A server calls it with each heartbeat. */
     public void followRevocations() {
         rows.follow();
     }
 
-    /** Tells all nodes about revoked tokens, and returns those that have not confirmed it. */
+    /** Tells all servers about revoked tokens, and returns those that have not confirmed it. */
     public List<String> confirmRevocations() {
         return rows.confirm();
     }
@@ -131,7 +131,7 @@ public final class AccessTokens {
     public void admit(String secret) {
         var token =
                 AccessToken.administrator(
-                        newId(), TENANT, "the node", environment.clock().instant());
+                        newId(), TENANT, "the server", environment.clock().instant());
         store.transact(tx -> {
             put(tx, secret, token);
             return secret;
@@ -173,7 +173,8 @@ public final class AccessTokens {
     }
 
     public static HedgerowException onlyForMcp() {
-        return rejectedJwt("This JWT has the audience of MCP, and is valid only there");
+        return rejectedJwt(
+                "This JWT was issued for the MCP audience, and is valid only for MCP requests");
     }
 
     /**
@@ -197,7 +198,8 @@ public final class AccessTokens {
                                             ? rejectedJwt(
                                                     "The session of this JWT has ended; sign in again")
                                             : unauthenticated(
-                                                    "The access token is not known here. Sign in again, ask for a token, or as the administrator send the one in the node's data directory"));
+                                                    "Unknown access token. Sign in again or ask for a token."
+                                                            + " Administrators can use the token in the server's data directory"));
             if (hasExpired(token)) {
                 throw expired(
                         "The access token %s expired at %s; ask for another one"
@@ -270,7 +272,7 @@ public final class AccessTokens {
     private boolean verify(Jwt jwt) {
         if (!verifications.tryAcquire()) {
             throw HedgerowException.of(
-                    Failure.OVERLOADED, "This node is checking too many new JWTs; try again");
+                    Failure.OVERLOADED, "This server is checking too many new JWTs; try again");
         }
         try {
             return link.call(Cell.CONTROL, VERIFY, jwt);
@@ -448,7 +450,8 @@ public final class AccessTokens {
                     if (owned.stream().filter(each -> !hasExpired(each)).count() >= OWNED_MAX) {
                         throw HedgerowException.of(
                                 Failure.LIMIT_EXCEEDED,
-                                "A user has at most %d tokens: revoke one".formatted(OWNED_MAX));
+                                "The user has reached the limit of %d tokens: revoke one"
+                                        .formatted(OWNED_MAX));
                     }
                     tx.put(SERVICE.key("owned", token.tenant(), user.id(), token.id()), Tuple.of());
                 });

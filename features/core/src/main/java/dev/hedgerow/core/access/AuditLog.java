@@ -76,7 +76,7 @@ public final class AuditLog {
                     credential.address());
         }
 
-        /** The node, which acts for nobody. */
+        /** The server, which acts for nobody. */
         public static Subject ofNode(String tenant, String actor) {
             return new Subject(tenant, "", actor, "", "");
         }
@@ -126,7 +126,7 @@ public final class AuditLog {
 
     /**
      * Writes an entry before an action that is no transaction. A full disk must not prevent its own
-     * cure, so then the node's log has it.
+     * cure, so then the server's log has it.
      */
     public void announce(Principal principal, String action, String graph, String object) {
         announce(principal, action, graph, object, "");
@@ -230,7 +230,7 @@ public final class AuditLog {
         }
     }
 
-    /** The refused requests and sign-ins of this node. */
+    /** The refused requests and sign-ins of this server. */
     public long refusals() {
         return refusals.sum();
     }

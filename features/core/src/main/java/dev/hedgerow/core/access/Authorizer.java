@@ -223,7 +223,7 @@ public final class Authorizer {
         require(principal, inTenant(needed), new Refusal(needed, what, "*", ""));
     }
 
-    /** {@link #checkTenant} for what all tenants share: nodes, cells, backups and tables. */
+    /** {@link #checkTenant} for what all tenants share: servers, cells, backups and tables. */
     public void checkOperator(Principal principal, Privilege needed, String what) {
         // a rule about all graphs is not one about the fleet
         checkTenant(
@@ -237,7 +237,7 @@ public final class Authorizer {
                     "",
                     HedgerowException.of(
                             Failure.FORBIDDEN,
-                            "The token of %s may not %s: that is for the tenant '%s', which operates the fleet"
+                            "The token of %s may not %s: only the tenant '%s', which operates the fleet, may do that"
                                     .formatted(principal.actor(), what, AccessTokens.TENANT),
                             Map.of(
                                     "actor",

@@ -134,7 +134,7 @@ public final class Permissions {
                         .allMatch(old -> present.stream().anyMatch(each -> each.covers(old)))) {
             throw HedgerowException.of(
                     Failure.FORBIDDEN,
-                    "The policy has changed a grant of %s since this work began; try it again"
+                    "A policy change altered the grants of %s while this request was running; try again"
                             .formatted(principal.actor()));
         }
     }

@@ -34,7 +34,7 @@ public record Principal(
 
     /** How a caller is known. */
     public enum Kind {
-        /** Work of the node itself. */
+        /** Work of the server itself. */
         NODE,
         /** A token without an owner. */
         TOKEN,
@@ -73,7 +73,7 @@ public record Principal(
             boolean memoryOnly,
             Optional<String> memoryScope) {}
 
-    /** The node's own work for a tenant. */
+    /** The server's own work for a tenant. */
     public static Principal ofNode(
             String account, String actor, String tenant, Privilege privilege) {
         var grant = new Grant("", Set.of(privilege), Set.of(), Grant.ALL, Grant.ALL, Set.of());
@@ -99,7 +99,7 @@ public record Principal(
         return credential.kind();
     }
 
-    /** The node's own work with the grants and quotas of this caller, who is not its author. */
+    /** The server's own work with the grants and quotas of this caller, who is not its author. */
     public Principal named(String other) {
         var node =
                 new Credential(

@@ -56,7 +56,7 @@ record Refusal(Privilege needed, String what, String graph, String branch) {
                     principal,
                     begin
                             + (grant.level().compareTo(AccessLevel.of(needed)) >= 0
-                                    ? "that needs '%s', which only a person who has signed in can use"
+                                    ? "that needs '%s', which only a signed-in user can use"
                                             .formatted(word)
                                     : "that needs the right '%s', and it has only '%s'"
                                             .formatted(right, ResponseFormats.word(grant.level()))),
@@ -68,7 +68,7 @@ record Refusal(Privilege needed, String what, String graph, String branch) {
                     of(
                             principal,
                             begin
-                                    + "it is restricted to %s. Use a token without a restriction of graphs or branches"
+                                    + "it is restricted to %s. Use a token that is valid for all graphs and branches"
                                             .formatted(grant.restriction()),
                             "needs",
                             "a token for all graphs");
@@ -95,7 +95,8 @@ record Refusal(Privilege needed, String what, String graph, String branch) {
     HedgerowException unlisted(Principal principal) {
         return of(
                 principal,
-                "The token of %s may not %s: it is restricted to %s, so it only reads, changes its own branches and proposes them. Use a token for all branches"
+                ("The token of %s may not %s: it is restricted to %s, so it can only read, change its own"
+                                + " branches and open reviews of them. Use a token for all branches")
                         .formatted(
                                 principal.actor(),
                                 what,

@@ -84,7 +84,7 @@ public final class Sessions {
                     tokens.find(tx, principal.tenant(), principal.credential().id())
                             .orElseThrow(() ->
                                     AccessTokens.unauthenticated(
-                                            "A session begins with an access token, and %s is none"
+                                            "Cannot start a session: %s is not a valid access token"
                                                     .formatted(principal.credential().id())));
             Instant latest = now.plus(SESSION_MAX);
             Instant expires = token.expires().filter(latest::isAfter).orElse(latest);
@@ -164,7 +164,7 @@ public final class Sessions {
     }
 
     /**
-     * Revokes the tokens, sessions, passwords and access keys of all tenants. The node does not
+     * Revokes the tokens, sessions, passwords and access keys of all tenants. The server does not
      * serve yet.
      */
     public static void revokeAll(Store store) {

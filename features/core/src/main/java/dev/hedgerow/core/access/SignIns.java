@@ -20,7 +20,7 @@ import java.util.Optional;
 import java.util.concurrent.Semaphore;
 
 /**
- * How the ports of any node ask the control cell, which alone knows passwords and identity
+ * How the ports of any server ask the control cell, which alone knows passwords and identity
  * providers.
  */
 public final class SignIns {
@@ -111,7 +111,7 @@ public final class SignIns {
     public AccessTokens.Session withPassword(Password attempt) {
         if (!checks.tryAcquire()) {
             throw HedgerowException.of(
-                    Failure.OVERLOADED, "This node is checking too many passwords; try again");
+                    Failure.OVERLOADED, "This server is checking too many passwords; try again");
         }
         try {
             return link.call(Cell.CONTROL, PASSWORD, attempt);

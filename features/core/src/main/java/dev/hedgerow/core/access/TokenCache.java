@@ -29,7 +29,7 @@ import java.util.concurrent.Semaphore;
 import java.util.concurrent.locks.ReentrantLock;
 
 /**
- * The rows of tokens, users and policies, which only the control cell stores. A node of another
+ * The rows of tokens, users and policies, which only the control cell stores. A server of another
  * cell keeps those that it has used, and follows the log of revocations. If it cannot do so for the
  * grace period, it refuses them. That bounds the time of a revocation.
  */
@@ -170,7 +170,7 @@ final class TokenCache {
         log(tx, key.tuple());
     }
 
-    /** Makes all nodes read their tokens again. */
+    /** Makes all servers read their tokens again. */
     public static void invalidate(Transaction tx) {
         log(tx, Tuple.of());
     }
@@ -200,14 +200,15 @@ final class TokenCache {
         }
         if (!misses.tryAcquire()) {
             throw HedgerowException.of(
-                    Failure.OVERLOADED, "This node is checking too many new tokens; try again");
+                    Failure.OVERLOADED, "This server is checking too many new tokens; try again");
         }
         try {
             return fetch(key);
         } catch (HedgerowException e) {
             throw HedgerowException.of(
                     Failure.UNAVAILABLE,
-                    "The token cannot be checked: this node has not used it, or has had no contact with the control cell for longer than token-cache-grace. "
+                    "The token cannot be checked: this server has not cached it, or has had no contact with"
+                            + " the control cell for longer than token-cache-grace. "
                             + e.getMessage());
         } finally {
             misses.release();
@@ -265,7 +266,7 @@ final class TokenCache {
     }
 
     /**
-     * Makes the nodes of all other cells {@link #follow} now, and returns those that have not
+     * Makes the servers of all other cells {@link #follow} now, and returns those that have not
      * confirmed it.
      */
     public List<String> confirm() {

@@ -213,7 +213,7 @@ public final class ApplyResource {
         String pattern = body.graphs();
         authorizer.checkTenant(principal, Privilege.SCHEMA, CHANGE_MANY);
         if (body.after().isPresent()) {
-            throw Call.invalid("Only a plan has pages: leave out 'after'");
+            throw Call.invalid("'after' is valid only when paging through a plan: leave it out");
         }
         var _ = validate(body);
         if (GraphLocator.matching(engine.cells().directory(), principal.tenant(), pattern)

@@ -191,7 +191,8 @@ final class Deployment implements ApplyToGraphs.Change {
                 if (e.failure() == Failure.CANCELLED && !isCancelled()) {
                     // The administrator of one graph must not end the rollout for the others.
                     throw HedgerowException.of(
-                            Failure.WRONG_STATE, "Somebody has terminated its statement");
+                            Failure.WRONG_STATE,
+                            "The migration's statement was terminated by another request");
                 }
                 if (e.failure() != Failure.TRANSACTION_CONFLICT || attempt == ATTEMPTS) {
                     throw e;

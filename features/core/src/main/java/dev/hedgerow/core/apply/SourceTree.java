@@ -130,7 +130,8 @@ final class SourceTree {
             Step other = steps.put(migration.number(), new Step(migration, text));
             if (other != null) {
                 throw Call.invalid(
-                        "Its number must be unique, but %s has it too".formatted(other.file()));
+                        "A migration number must be unique, but %s has the same number"
+                                .formatted(other.file()));
             }
         } else if (kind != null) {
             add(query(query.group(2), kind, text));
@@ -235,7 +236,7 @@ final class SourceTree {
             Step step = steps.get(done.number());
             if (step == null) {
                 throw diverged(
-                        "%s was applied, but the directory lacks it: restore the file"
+                        "%s was applied, but is missing from the directory: restore the file"
                                 .formatted(done.file()));
             }
             if (!step.migration().checksum().equals(done.checksum())) {
@@ -299,7 +300,8 @@ final class SourceTree {
                                         || each instanceof SchemaStep.DropProperty)) {
             throw HedgerowException.of(
                     Failure.WRONG_STATE,
-                    "%s would drop data of a graph that has had no migration: make the first file its current schema, or fork a migrated graph"
+                    ("%s would drop data from a graph that has never been migrated: put the graph's current"
+                                    + " schema in the first file, or fork a migrated graph")
                             .formatted(pending.getFirst().file()));
         }
         return pending;

@@ -237,7 +237,7 @@ public final class BranchExpiry implements OperationType<BranchExpiry.Request> {
         }
     }
 
-    /** The branches that this node has deleted because of their lifetime. */
+    /** The branches that this server has deleted because of their lifetime. */
     public long deleted() {
         return deleted.sum();
     }

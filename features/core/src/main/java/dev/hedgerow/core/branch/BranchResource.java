@@ -89,7 +89,7 @@ public final class BranchResource {
         return expiry;
     }
 
-    /** Adds the reviews of a feature, before the node serves. */
+    /** Adds the reviews of a feature, before the server serves. */
     public void include(ReviewLog log) {
         reviews = Optional.of(log);
     }
@@ -315,13 +315,14 @@ public final class BranchResource {
                 || approvals > Policy.Protection.APPROVALS_MAX
                 || (approvals > 0 && !protect)) {
             throw Call.invalid(
-                    "A protected branch needs 0 to %d approvals, and another one none"
+                    ("The number of approvals must be between 0 and %d for a protected branch, and 0 for an"
+                                    + " unprotected one")
                             .formatted(Policy.Protection.APPROVALS_MAX));
         }
         if (selfMerge && !protect) {
             throw HedgerowException.of(
                     Failure.INVALID_REQUEST,
-                    "'allowSelfMerge' is an exception from the protection of a branch: protect '%s' too"
+                    "'allowSelfMerge' applies only to a protected branch: protect '%s' too"
                             .formatted(name));
         }
         String settings = new Policy.Protection(approvals, selfMerge).toString();

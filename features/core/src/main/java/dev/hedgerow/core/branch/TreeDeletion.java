@@ -39,7 +39,7 @@ record TreeDeletion(
         Consumer<Branch> checkRight) {
     private static final int OBSTACLES_NAMED = 10;
 
-    /** So many branches are not split because of contention or a slow node. */
+    /** So many branches are not split because of contention or a slow server. */
     private static final int ATOMIC = 100;
 
     /** Returns the number of branches that the request has deleted, with the root. */

@@ -131,7 +131,7 @@ public final class GraphResource {
         ATTENTION,
         /** Readers that are far behind. */
         BEHIND,
-        /** Many nodes and edges. */
+        /** Many nodes and relationships. */
         SIZE,
         /** Much execution time in the last seven days. */
         USAGE

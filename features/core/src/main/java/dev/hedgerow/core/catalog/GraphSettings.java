@@ -199,7 +199,7 @@ public final class GraphSettings implements GraphPart {
      */
     public static Tuple encode(Lifetime lifetime) {
         if (lifetime.ttlSeconds().filter(ttl -> ttl < 1 || ttl > TTL_MAX).isPresent()) {
-            throw Call.invalid("A time to live is 1 second to 10 years");
+            throw Call.invalid("A time to live must be between 1 second and 10 years");
         }
         return Tuple.of(lifetime.ttlSeconds().orElse(null), lifetime.deleteOnMerge().orElse(null));
     }

@@ -20,8 +20,8 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Supplier;
 
 /**
- * The sizes of graphs and tenants on this node. A result is used again for twenty times as long as
- * it took to measure, so small ones are current, and large ones cost little.
+ * The sizes of graphs and tenants on this server. A result is used again for twenty times as long
+ * as it took to measure, so small ones are current, and large ones cost little.
  */
 public final class GraphSizes {
     private static final int REUSE = 20;
@@ -45,7 +45,7 @@ public final class GraphSizes {
     private record Measured<T>(T value, Deadline valid) {}
 
     /**
-     * @param quota the bytes that a tenant can have on this node's disk; 0 for no limit
+     * @param quota the bytes that a tenant can have on this server's disk; 0 for no limit
      */
     private GraphSizes(Store store, Graphs graphs, Clock clock, CellLink link, long quota) {
         this.link = link;
@@ -101,7 +101,8 @@ public final class GraphSizes {
         if (bytes > quota) {
             throw HedgerowException.of(
                     Failure.LIMIT_EXCEEDED,
-                    "The graphs of the tenant %s use %,d MiB with their history, and its limit is %,d MiB (max-storage-per-tenant): shorten a retention and compact that graph, or purge a graph"
+                    ("The graphs of the tenant %s use %,d MiB including history, but its limit is %,d MiB"
+                                    + " (max-storage-per-tenant): shorten a graph's retention and compact it, or purge a graph")
                             .formatted(tenant, bytes >> 20, quota >> 20));
         }
     }
@@ -113,7 +114,8 @@ public final class GraphSizes {
         if (bytes > tier.graphBytes()) {
             throw HedgerowException.of(
                     Failure.LIMIT_EXCEEDED,
-                    "The graph '%s' uses %,d KiB with its history, and its tier '%s' allows %,d KiB: move it to a larger tier, or shorten its retention and compact it"
+                    ("The graph '%s' uses %,d KiB including history, but its tier '%s' allows %,d KiB: move"
+                                    + " it to a larger tier, or shorten its retention and compact it")
                             .formatted(
                                     graph.name(),
                                     bytes >> 10,

@@ -35,10 +35,10 @@ public final class GraphViews {
             List.of(
                     new Graph.Omission(
                             "tokens",
-                            "Tokens that name the original graph do not reach this one: create new ones"),
+                            "Tokens that name the original graph cannot access this one: create new ones"),
                     new Graph.Omission("schedules", "Set them again"),
                     new Graph.Omission(
-                            "webhooks", "Set those again that were limited to the original graph"),
+                            "webhooks", "Recreate those that were limited to the original graph"),
                     new Graph.Omission("source", "Add it again, if the original graph had one"),
                     new Graph.Omission("approvals", "Open reviews must be approved again"),
                     new Graph.Omission(

@@ -62,7 +62,7 @@ final class RankedGraphs {
      *
      * @param failed whether its last operation failed
      * @param lag how long its readers have been behind
-     * @param rows nodes and edges of main
+     * @param rows nodes and relationships of main
      * @param executionMs in the last seven days
      */
     public record Rank(

@@ -87,7 +87,8 @@ public final class SchemaResource {
     /**
      * A schema at a view.
      *
-     * @param counts nodes or edges by the name of their type; empty if they were not requested
+     * @param counts nodes or relationships by the name of their type; empty if they were not
+     *     requested
      * @param observed for an open graph, if counts were requested
      */
     record SchemaAt(
@@ -142,7 +143,8 @@ public final class SchemaResource {
                         "The request must have exactly one of schema, addProperty and addRelationship");
             }
             if (!additions.isEmpty() && body.allowDataLoss().orElse(false)) {
-                throw Call.invalid("An addition drops nothing: leave out allowDataLoss");
+                throw Call.invalid(
+                        "allowDataLoss cannot be combined with addProperty or addRelationship: leave it out");
             }
             return new Change(
                     Parameters.branch(body.on()),
@@ -164,7 +166,8 @@ public final class SchemaResource {
             Schema current = graph.schema(branch);
             if (current.isOpen()) {
                 throw Call.invalid(
-                        "The graph %s is open, so it accepts any property and relationship type without a schema change"
+                        ("No schema change is needed: the graph %s is open, so it accepts any property and"
+                                        + " relationship type")
                                 .formatted(graph.entry().name()));
             }
             int version = current.version();

@@ -46,12 +46,12 @@ import java.util.function.BiFunction;
 import java.util.function.Consumer;
 
 /**
- * What the store keeps: the retention, compaction and erasure of graphs, and backups of the node.
+ * What the store keeps: the retention, compaction and erasure of graphs, and backups of the server.
  */
 public final class StorageResource {
     private static final String CHANGE_RETENTION = "change a retention";
     private static final String ERASE_NODE = "erase a node";
-    private static final String BACK_UP_SERVER = "back up the node";
+    private static final String BACK_UP_SERVER = "back up the server";
 
     private static final int DAYS_MAX = 36_500;
     private static final System.Logger LOG = System.getLogger(StorageResource.class.getName());
@@ -62,7 +62,7 @@ public final class StorageResource {
     private final OperationResource operations;
     private final GraphSizes sizes;
 
-    /** The name of this member of a cluster; empty if the node runs alone. */
+    /** The name of this member of a cluster; empty if the server runs alone. */
     private final Optional<String> member;
 
     private volatile BiFunction<Reader, GraphId, Optional<Storage>> hibernated =
@@ -83,7 +83,7 @@ public final class StorageResource {
         this.member = member;
     }
 
-    /** The consumer throws if the node would not keep a backup in that directory. */
+    /** The consumer throws if the server would not keep a backup in that directory. */
     public List<Route> routes(Consumer<Path> checkPlace) {
         return List.of(
                 Route.of(
@@ -175,7 +175,7 @@ public final class StorageResource {
         Optional<Integer> days = request.body().days();
         if (days.filter(each -> each < 1 || each > DAYS_MAX).isPresent()) {
             throw Call.invalid(
-                    "A retention is 1 to %d days, or unlimited (in a request: without 'days')"
+                    "The retention must be between 1 and %d days, or unlimited (in a request: omit 'days')"
                             .formatted(DAYS_MAX));
         }
         Principal principal = call.principal();
@@ -215,7 +215,7 @@ public final class StorageResource {
                 });
     }
 
-    /** Starts to erase a node with its edges from every commit and every file. */
+    /** Starts to erase a node with its relationships from every commit and every file. */
     private Operation erase(Call call, EraseNodeRequest request) {
         Principal principal = call.principal();
         String graph = request.graph();
@@ -244,7 +244,9 @@ public final class StorageResource {
         return id;
     }
 
-    /** Backs up the store at one timestamp into an empty or new directory, while the node runs. */
+    /**
+     * Backs up the store at one timestamp into an empty or new directory, while the server runs.
+     */
     private Backup backup(Call call, String folder, Consumer<Path> checkPlace) {
         Principal principal = call.principal();
         authorizer.checkOperator(principal, Privilege.ADMINISTER, BACK_UP_SERVER);
@@ -302,7 +304,7 @@ public final class StorageResource {
         }
         throw HedgerowException.of(
                 Failure.INVALID_REQUEST,
-                "'%s' is not an absolute path of a directory on the node's machine"
+                "The backup directory must be an absolute path on the server, got '%s'"
                         .formatted(folder));
     }
 }

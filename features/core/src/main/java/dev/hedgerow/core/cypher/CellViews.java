@@ -47,8 +47,8 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Converts the values of a query result to JSON. A node shows its key, and an edge the keys of its
- * ends.
+ * Converts the values of a query result to JSON. A node shows its key, and a relationship the keys
+ * of its ends.
  *
  * <p>In the typed form, a value that JSON does not have is an object with one name, which begins
  * with {@code $}. Parameters of queries have the same form. Not thread-safe.
@@ -69,7 +69,7 @@ public final class CellViews {
     private @Nullable Captions captions;
 
     /**
-     * @param version the graph of the nodes and edges
+     * @param version the graph of the nodes and relationships
      * @param naming the graph's {@linkplain GraphSettings#captions captions}. It is called only if
      *     the form is typed and a value has a node or relationship.
      */
@@ -78,7 +78,7 @@ public final class CellViews {
     }
 
     /**
-     * @param omitted properties that nodes and edges do not show, unless they are strings
+     * @param omitted properties that nodes and relationships do not show, unless they are strings
      */
     CellViews(
             GraphVersion version,
@@ -104,7 +104,7 @@ public final class CellViews {
             String values = form.values().filter(word -> !word.isEmpty()).orElse("plain");
             if (!List.of("plain", "typed", "packed").contains(values)) {
                 throw Call.invalid(
-                        "'values' is plain, typed or packed, not '%.100s'".formatted(values));
+                        "'values' must be plain, typed or packed, got '%.100s'".formatted(values));
             }
             return new Form(
                     Parameters.safeNumbers(form.numbers()),

@@ -149,10 +149,13 @@ public final class CypherResource {
         long timeout = timeoutMs.orElse(streamed ? TIMEOUT_MAX_MS : 10_000L);
         int rows = maxRows.orElse(streamed ? Integer.MAX_VALUE : 10_000);
         if (timeout < 1 || timeout > TIMEOUT_MAX_MS) {
-            throw Call.invalid("'timeoutMs' is 1 to %d, not %d".formatted(TIMEOUT_MAX_MS, timeout));
+            throw Call.invalid(
+                    "'timeoutMs' must be between 1 and %d, got %d"
+                            .formatted(TIMEOUT_MAX_MS, timeout));
         }
         if (maxRows.isPresent() && (rows < 1 || rows > ROWS_MAX)) {
-            throw Call.invalid("'maxRows' is 1 to %d, not %d".formatted(ROWS_MAX, rows));
+            throw Call.invalid(
+                    "'maxRows' must be between 1 and %d, got %d".formatted(ROWS_MAX, rows));
         }
         return QueryRequest.Limits.INTERACTIVE
                 .withTimeout(Duration.ofMillis(timeout))
@@ -412,7 +415,7 @@ public final class CypherResource {
             case "memory" -> Order.MEMORY;
             default ->
                     throw Call.invalid(
-                            "'%s' is not a value of 'sort': expected total, p99, count or memory"
+                            "Invalid value '%s' for 'sort': expected total, p99, count or memory"
                                     .formatted(word.orElseThrow()));
         };
     }
@@ -444,7 +447,7 @@ public final class CypherResource {
                         .orElseThrow(() ->
                                 HedgerowException.of(
                                         Failure.ENTITY_NOT_FOUND,
-                                        "No query with the id '%s' is running. It may have ended."
+                                        "No query with the id '%s' is running. It may have finished."
                                                 .formatted(request.id()))));
     }
 }

@@ -137,7 +137,7 @@ public final class Databases {
                 : location;
     }
 
-    /** Adds what the procedures for versions call, before the node serves. */
+    /** Adds what the procedures for versions call, before the server serves. */
     public void include(BiFunction<Principal, Graph, VersionControl> ofFeature) {
         versionControl = ofFeature;
     }

@@ -109,13 +109,13 @@ public final class SearchResource {
         String text = body.text().orElse("").strip();
         List<String> types = body.types().orElse(List.of());
         if (text.isEmpty() && body.vector().isEmpty()) {
-            throw Call.invalid("A search needs a 'text' or a 'vector'");
+            throw Call.invalid("A search requires 'text' or 'vector'");
         }
         if (text.length() > TEXT_MAX
                 || types.size() > TYPES_MAX
                 || body.vector().filter(List::isEmpty).isPresent()) {
             throw Call.invalid(
-                    "A search has at most %,d characters and %d types, and no empty vector"
+                    "A search must have at most %,d characters and %d types, and its vector must not be empty"
                             .formatted(TEXT_MAX, TYPES_MAX));
         }
         var weights =
@@ -144,7 +144,8 @@ public final class SearchResource {
         if (value.doubleValue() >= min && value.doubleValue() <= max) {
             return value;
         }
-        throw Call.invalid("'%s' is %d to %d, not %s".formatted(name, min, max, value));
+        throw Call.invalid(
+                "'%s' must be between %d and %d, got %s".formatted(name, min, max, value));
     }
 
     private FindResult.Page find(Call call, FindInGraph request) {
@@ -202,12 +203,17 @@ public final class SearchResource {
         if (next.get("type") instanceof String type) {
             return new EntityKey.NodeKey(type, values(next, "key"));
         }
-        throw Call.invalid("'after' is no 'next' of a page: it names neither type nor edge");
+        throw Call.invalid(
+                "'after' must be the 'next' value of an earlier page, but it has neither 'type' nor 'edge'");
     }
 
     private static List<Object> values(Map<String, @Nullable Object> next, String name) {
         return switch (next.get(name)) {
-            case null -> throw Call.invalid("'after' is no 'next' of a page: no " + name);
+            case null ->
+                    throw Call.invalid(
+                            "'after' must be the 'next' value of an earlier page, but it has no '"
+                                    + name
+                                    + "'");
             case List<?> many -> List.copyOf(many);
             case Object one -> List.of(one);
         };

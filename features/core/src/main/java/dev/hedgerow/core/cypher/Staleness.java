@@ -52,7 +52,7 @@ public final class Staleness {
         catalogs.add(store.lastModified(Releases.keys()));
     }
 
-    /** Adds an upstream, before the node serves. */
+    /** Adds an upstream, before the server serves. */
     public void add(Upstream upstream) {
         upstreams.add(upstream);
         catalogs.add(store.lastModified(upstream.catalog()));

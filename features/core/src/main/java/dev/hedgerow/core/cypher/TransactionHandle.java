@@ -9,9 +9,9 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * Names a transaction of several requests, and what any node needs to find it or its commit.
+ * Names a transaction of several requests, and what any server needs to find it or its commit.
  *
- * @param member the node of a cluster that has it; empty without a cluster
+ * @param member the server of a cluster that has it; empty without a cluster
  */
 public record TransactionHandle(String random, String branch, String member) {
     private static final Pattern FORM =
@@ -27,7 +27,7 @@ public record TransactionHandle(String random, String branch, String member) {
     static TransactionHandle parse(String text) {
         Matcher parts = FORM.matcher(text);
         if (!parts.matches() || parts.group(2).length() % 4 == 1) {
-            throw Call.invalid("'%.80s' is not the id of a transaction".formatted(text));
+            throw Call.invalid("Invalid transaction id '%.80s'".formatted(text));
         }
         return new TransactionHandle(
                 parts.group(1),

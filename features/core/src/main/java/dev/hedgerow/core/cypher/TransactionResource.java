@@ -83,12 +83,14 @@ public final class TransactionResource {
         long lease = body.leaseMs().orElse(LEASE_MS);
         if (lease < LEASE_MIN_MS || lease > LEASE_MAX_MS) {
             throw Call.invalid(
-                    "'leaseMs' is %d to %d, not %d".formatted(LEASE_MIN_MS, LEASE_MAX_MS, lease));
+                    "'leaseMs' must be between %d and %d, got %d"
+                            .formatted(LEASE_MIN_MS, LEASE_MAX_MS, lease));
         }
         ViewAddress at = core.engine().past(graph, ViewAddress.parse(Parameters.branch(body.at())));
         if (!(at instanceof ViewAddress.Head(String branch))) {
             throw Call.invalid(
-                    "A transaction needs a branch, and '%s' is none. Queries at a tag or commit agree without one."
+                    ("Cannot begin a transaction on '%s': it is not a branch."
+                                    + " Queries at a tag or commit are consistent without a transaction.")
                             .formatted(Parameters.branch(body.at())));
         }
         var _ = graph.branch(branch);
@@ -192,7 +194,7 @@ public final class TransactionResource {
             throw HedgerowException.causedBy(
                     e,
                     Failure.OUTCOME_UNKNOWN,
-                    "The commit of the transaction cannot be looked up: %s. Repeat the commit to look again."
+                    "Cannot determine whether the transaction committed: %s. Repeat the commit to check again."
                             .formatted(e.failure().sentence()));
         }
         return first.orElseThrow(ifAbsent).commit();
@@ -206,7 +208,8 @@ public final class TransactionResource {
                 ? LeasedTransactions.lost()
                 : HedgerowException.of(
                         Failure.OUTCOME_UNKNOWN,
-                        "The node %s has lost the transaction or cannot be reached, and no commit of it is visible so far. Repeat the commit to look again."
+                        ("The server %s has lost the transaction or is unreachable, and its commit is not visible"
+                                        + " so far. Repeat the commit to check again.")
                                 .formatted(id.member()));
     }
 

@@ -10,7 +10,8 @@ import java.util.zip.CRC32;
 
 /**
  * A position in a stream of events. Everything in the store has the timestamp of its last change,
- * so no node keeps anything about a stream that ended, and each node of a cluster can continue it.
+ * so no server keeps anything about a stream that ended, and each server of a cluster can continue
+ * it.
  *
  * @param at the client has every change until then
  * @param branches checksum of the names of branches, because a deleted branch leaves no timestamp

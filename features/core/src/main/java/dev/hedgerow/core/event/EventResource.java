@@ -70,7 +70,8 @@ public final class EventResource {
         List<String> graphs =
                 request.graph().map(names -> List.of(names.split(",", -1))).orElse(List.of());
         if (graphs.size() > GRAPHS_MAX) {
-            throw Call.invalid("One stream watches at most %d graphs".formatted(GRAPHS_MAX));
+            throw Call.invalid(
+                    "Cannot watch more than %d graphs in one stream".formatted(GRAPHS_MAX));
         }
         // A graph that the caller cannot see is rejected before the stream begins.
         graphs.forEach(name -> changes(call.principal(), name));

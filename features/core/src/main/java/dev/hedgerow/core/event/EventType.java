@@ -60,7 +60,7 @@ public enum EventType {
                 .orElseThrow(() ->
                         HedgerowException.of(
                                 Failure.INVALID_REQUEST,
-                                "There is no event '%.64s'; the events are %s"
+                                "Unknown event '%.64s': expected one of %s"
                                         .formatted(
                                                 word,
                                                 Stream.of(values())

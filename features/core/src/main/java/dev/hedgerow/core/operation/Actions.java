@@ -19,7 +19,7 @@ import java.util.Map;
 import java.util.TreeMap;
 
 /**
- * The operations that users can queue and schedule by name. All are added before the node serves.
+ * The operations that users can queue and schedule by name. All are added before the server serves.
  */
 public final class Actions {
     public static final String COMPACT = "compact a graph";
@@ -78,7 +78,8 @@ public final class Actions {
     public static void requireMain(String action, String branch) {
         if (!branch.equals(Branch.MAIN)) {
             throw HedgerowException.of(
-                    Failure.INVALID_REQUEST, "The action '%s' takes no branch".formatted(action));
+                    Failure.INVALID_REQUEST,
+                    "The action '%s' does not accept a branch: leave it out".formatted(action));
         }
     }
 
@@ -94,8 +95,7 @@ public final class Actions {
         if (action == null) {
             throw HedgerowException.of(
                     Failure.INVALID_REQUEST,
-                    "There is no action '%.64s'; the actions are %s"
-                            .formatted(name, byName.keySet()));
+                    "Unknown action '%.64s': expected one of %s".formatted(name, byName.keySet()));
         }
         return action.job(principal, graph, branch);
     }

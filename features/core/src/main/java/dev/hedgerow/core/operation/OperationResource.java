@@ -159,7 +159,7 @@ public final class OperationResource {
             case "ended" -> Selection.ENDED;
             default ->
                     throw Call.invalid(
-                            "'%s' is not a value of 'state': expected in-flight or ended"
+                            "Invalid value '%s' for 'state': expected in-flight or ended"
                                     .formatted(word.orElseThrow()));
         };
     }
@@ -248,7 +248,7 @@ public final class OperationResource {
      * scope.
      */
     private boolean isFor(Principal principal, Operation operation) {
-        // Tables have no tenant: their operations count as those of the node's own.
+        // Tables have no tenant: their operations count as those of the server's own.
         String tenant =
                 operation.targets().getFirst().kind().equals("table")
                         ? AccessTokens.TENANT
@@ -292,7 +292,7 @@ public final class OperationResource {
         if (operation.kind().equals(Erase.KIND) && !operation.state().ended()) {
             throw HedgerowException.of(
                     Failure.WRONG_STATE,
-                    "An erasure cannot be cancelled, because it would leave half of the data");
+                    "An erasure cannot be cancelled, because the data would be left partly erased");
         }
         String actor = principal.actor() + (isFor(principal, operation) ? "" : " (operator)");
         once.execute(call, "cancel " + id, tx -> operations.cancel(tx, id, actor).id().value());

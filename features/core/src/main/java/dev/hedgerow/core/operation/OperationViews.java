@@ -157,10 +157,10 @@ public final class OperationViews {
             case GRAPH_NOT_FOUND, BRANCH_NOT_FOUND -> "It was deleted, so nothing is left to do.";
             case FORBIDDEN -> "Ask an administrator to start it.";
             case INTERNAL, INPUT_OUTPUT ->
-                    "Retry. If it fails again, the log of the node has the details.";
+                    "Retry. If it fails again, see the server log for details.";
             default ->
                     failure.kind() == Failure.Kind.UNAVAILABLE
-                            ? "Retry when the node has less to do."
+                            ? "Retry when the server is less busy."
                             : "Remove the cause, then retry.";
         };
     }

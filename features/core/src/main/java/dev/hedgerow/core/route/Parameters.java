@@ -31,7 +31,7 @@ public final class Parameters {
      */
     public static String branch(Optional<String> on) {
         if (on.filter(String::isEmpty).isPresent()) {
-            throw Call.invalid("The name of the branch is empty: leave it out for main");
+            throw Call.invalid("The branch name must not be empty: leave it out to use main");
         }
         return on.orElse(Branch.MAIN);
     }
@@ -47,7 +47,7 @@ public final class Parameters {
         String word = nonEmpty(value).orElse(first);
         if (!word.equals(first) && !word.equals(second)) {
             throw Call.invalid(
-                    "'%s' is not a value of '%s': expected %s or %s"
+                    "Invalid value '%s' for '%s': expected %s or %s"
                             .formatted(word, name, first, second));
         }
         return word.equals(second);
@@ -79,14 +79,14 @@ public final class Parameters {
             // reported below, like a number that is out of range
         }
         throw Call.invalid(
-                "'%s' is not a value of '%s': expected a number from %d to %d"
+                "Invalid value '%s' for '%s': expected a number from %d to %d"
                         .formatted(text.get(), name, min, max));
     }
 
     /** Validates the id by which the caller can cancel a query or a write. */
     public static Optional<String> queryId(Optional<String> given) {
         if (given.filter(id -> id.isBlank() || id.length() > QUERY_ID_MAX).isPresent()) {
-            throw Call.invalid("'id' has 1 to %d characters".formatted(QUERY_ID_MAX));
+            throw Call.invalid("'id' must be 1 to %d characters long".formatted(QUERY_ID_MAX));
         }
         return given;
     }

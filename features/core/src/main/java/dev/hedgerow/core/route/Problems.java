@@ -70,7 +70,7 @@ public final class Problems {
         };
     }
 
-    /** The failure in the problem document of another node; UNAVAILABLE for any other text. */
+    /** The failure in the problem document of another server; UNAVAILABLE for any other text. */
     public static HedgerowException parse(byte[] document) {
         try {
             Problem problem = JsonMapper.shared().readValue(document, Problem.class);
@@ -93,7 +93,7 @@ public final class Problems {
                     violations);
         } catch (JacksonException | IllegalArgumentException _) {
             return HedgerowException.of(
-                    Failure.UNAVAILABLE, "The answer is not that of a Hedgerow node");
+                    Failure.UNAVAILABLE, "The response did not come from a Hedgerow server");
         }
     }
 }

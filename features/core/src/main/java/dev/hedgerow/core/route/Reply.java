@@ -35,7 +35,7 @@ public sealed interface Reply {
      * client would take the write for undone.
      *
      * @param heldBytes the memory that the full response holds until the client has read it
-     * @param brief is sent if the node lacks the memory for the full response
+     * @param brief is sent if the server lacks the memory for the full response
      */
     record Committed(Reply full, long heldBytes, Reply brief) implements Reply {
         @Override
@@ -107,7 +107,7 @@ public sealed interface Reply {
     }
 
     /**
-     * The response of another node, or a file, which is passed on while it arrives. Its reader
+     * The response of another server, or a file, which is passed on while it arrives. Its reader
      * closes it.
      */
     record Relay(
@@ -126,7 +126,7 @@ public sealed interface Reply {
                 throw HedgerowException.causedBy(
                         e,
                         Failure.OUTCOME_UNKNOWN,
-                        "Another node stopped in the middle of its response");
+                        "Another server stopped in the middle of its response, so the outcome of the request is unknown");
             }
         }
 

@@ -11,10 +11,10 @@ import java.util.function.Function;
  * parameters, authenticates the caller, checks the {@link Right}, and only then reads the body.
  *
  * @param handler takes the request record of the endpoint
- * @param right by default, that to read for an endpoint that only reads. The node does not start if
- *     another one has none.
+ * @param right by default, that to read for an endpoint that only reads. The server does not start
+ *     if another one has none.
  * @param audit how a call gets into the audit log. By default a read does not, and a change that
- *     needs an administrator is announced. The node does not start if another change has none.
+ *     needs an administrator is announced. The server does not start if another change has none.
  */
 public record Route(
         Endpoint<?, ?> endpoint,

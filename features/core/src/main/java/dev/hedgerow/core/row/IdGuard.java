@@ -111,7 +111,7 @@ final class IdGuard {
         return nodeType.equals(OpenRow.RETIRED) && schema().isOpen();
     }
 
-    /** Other edges are identified by their ends and values. */
+    /** Other relationships are identified by their ends and values. */
     private boolean hasIds(String edgeType) {
         return !isFromClone
                 && schema().edge(edgeType)
@@ -224,14 +224,17 @@ final class IdGuard {
     private HedgerowException relationshipRefusal(SourceLocation place) {
         return HedgerowException.of(
                 Failure.FORBIDDEN,
-                "%s: %s@%s has no relationship with these ends, type and id, and only an administrator can choose the id of a new one: leave the id out, or bring a deleted one back with 'hedgerow revert'"
+                ("%s: %s@%s has no relationship with these endpoints, type and id, and only an"
+                                + " administrator can choose the id of a new one: leave the id out, or bring a deleted one"
+                                + " back with 'hedgerow revert'")
                         .formatted(place, graph.entry().name(), branch));
     }
 
     private HedgerowException retiredIdRefusal(SourceLocation place) {
         return HedgerowException.of(
                 Failure.FORBIDDEN,
-                "%s: rows of %s decide which entities merges take for one, so only an administrator can change them in %s@%s: leave them out, or load the export into a new graph"
+                ("%s: rows of %s determine which entities a merge treats as identical, so only an"
+                                + " administrator can change them in %s@%s: leave them out, or load the export into a new graph")
                         .formatted(place, OpenRow.RETIRED, graph.entry().name(), branch));
     }
 

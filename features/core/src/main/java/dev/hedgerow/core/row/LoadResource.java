@@ -167,13 +167,15 @@ public final class LoadResource {
             zone = ZoneId.of(name);
         } catch (DateTimeException _) {
             throw Call.invalid(
-                    "'%.100s' is not a zone: expected a name such as Europe/Berlin or UTC, or an offset such as +02:00"
+                    ("Unknown time zone '%.100s': expected a name such as Europe/Berlin or UTC, or an"
+                                    + " offset such as +02:00")
                             .formatted(name));
         }
         Schema schema = authorizer.commit(principal, LOAD_ROWS, graph, branch).schema(branch);
         if (schema.isOpen()) {
             throw Call.invalid(
-                    "The open graph %s keeps times without a zone as they are: leave the zone out"
+                    ("Cannot apply a time zone: the open graph %s stores local times unchanged."
+                                    + " Leave the time zone out")
                             .formatted(graph));
         }
         return inputs.sources().stream()
@@ -336,7 +338,7 @@ public final class LoadResource {
             case "sync" -> LoadRequest.Mode.SYNC;
             default ->
                     throw Call.invalid(
-                            "'%s' is not a mode of a load: expected merge, replace, insert or sync"
+                            "Unknown load mode '%s': expected merge, replace, insert or sync"
                                     .formatted(word));
         };
     }
@@ -345,7 +347,8 @@ public final class LoadResource {
         return switch (word) {
             case "true" -> true;
             case "false" -> false;
-            default -> throw Call.invalid("'preview' is '%s', not true or false".formatted(word));
+            default ->
+                    throw Call.invalid("'preview' must be true or false, got '%s'".formatted(word));
         };
     }
 
@@ -378,7 +381,8 @@ public final class LoadResource {
             for (String name : form.names()) {
                 if (!FIELDS.contains(name)) {
                     throw Call.invalid(
-                            "The form has no field '%s': fields are on, message, mode, preview, nulls, zone, node, edge, rows, columns, export, by, file"
+                            ("Unknown form field '%s': fields are on, message, mode, preview, nulls, zone, node,"
+                                            + " edge, rows, columns, export, by, file")
                                     .formatted(name));
                 }
             }
@@ -413,7 +417,7 @@ public final class LoadResource {
             times = hasLabels ? Times.OBJECTS : Times.TEXT;
             if (hasLabels && (form.names().contains("rows") || form.names().contains("export"))) {
                 throw Call.invalid(
-                        "JSONL has the stored rows of an open graph, and a table has labels: load them one after the other");
+                        "Cannot mix JSONL rows and tables in one load into an open graph: load them one after the other");
             }
             form.fields("by").forEach(this::addKey);
             Optional<Set<String>> nulls = form.field("nulls").map(FormInputs::words);
@@ -458,7 +462,8 @@ public final class LoadResource {
             Matcher key = KEY.matcher(text);
             if (!hasLabels) {
                 throw Call.invalid(
-                        "Only the tables of an open graph need a key, since a schema and stored rows have their own: leave '%.100s' out"
+                        ("Cannot use the key '%.100s': keys can be chosen only when loading tables into an open"
+                                        + " graph. Leave it out")
                                 .formatted(text));
             }
             if (!key.matches()
@@ -469,7 +474,7 @@ public final class LoadResource {
                                     key.group(3))
                             != null) {
                 throw Call.invalid(
-                        "'%.100s' is not a key: expected one Label=property for each label or relationship type"
+                        "Invalid key '%.100s': expected one Label=property for each label or relationship type"
                                 .formatted(text));
             }
         }

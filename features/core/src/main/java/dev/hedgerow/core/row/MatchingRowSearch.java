@@ -24,7 +24,7 @@ import java.util.Optional;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/** Replaces changes of matching rows by one row for each node or edge that matches. */
+/** Replaces changes of matching rows by one row for each node or relationship that matches. */
 final class MatchingRowSearch {
     private static final int PAGE = 1_000;
 

@@ -40,9 +40,9 @@ final class RowChanges {
                         place,
                         new Violation(
                                 place.toString(),
-                                "the change of matching rows is incomplete",
-                                "it has \"op\": \"update\" with \"data\", or \"delete\"; a \"type\" or"
-                                        + " \"edge\"; and an object \"where\"")));
+                                "the update or deletion of matching rows is incomplete",
+                                "it must have \"op\": \"update\" with \"data\", or \"delete\"; a \"type\" or \"edge\";"
+                                        + " and an object \"where\"")));
     }
 
     /** Keys of JSON objects are always texts. */

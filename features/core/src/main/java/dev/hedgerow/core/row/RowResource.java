@@ -340,7 +340,7 @@ public final class RowResource {
         if (before.isEmpty() && (changes.isEmpty() || (!isKnown && schema.isOpen()))) {
             throw HedgerowException.of(
                     Failure.ENTITY_NOT_FOUND,
-                    "There is no node %s in %s@%s, and there was none; %s"
+                    "The node %s has never existed in %s@%s; %s"
                             .formatted(
                                     node,
                                     open.entry().name(),
@@ -461,7 +461,7 @@ public final class RowResource {
             case "delete" -> Change.Kind.DELETED;
             default ->
                     throw Call.invalid(
-                            "'%s' is not a value of 'op': expected insert, update or delete"
+                            "Invalid value '%s' for 'op': expected insert, update or delete"
                                     .formatted(op));
         };
     }

@@ -25,8 +25,7 @@ public final class GqFiles {
                     Failure.INVALID_REQUEST,
                     edition == 3
                             ? "GQ 3 is not supported, only edition 2. 'hedgerow help gq' lists the differences"
-                            : "%d is not an edition of .gq that Hedgerow knows: expected 2"
-                                    .formatted(edition));
+                            : "Unknown .gq edition %d: expected 2".formatted(edition));
         }
         return Cypher.declarations(text);
     }

@@ -47,8 +47,9 @@ public final class GraphQueries {
             throw HedgerowException.of(
                     Failure.INVALID_REQUEST,
                     name.isBlank()
-                            ? "The name of the query is empty"
-                            : "The name of a query has at most %d characters".formatted(NAME_MAX));
+                            ? "A query name must not be empty"
+                            : "A query name must be at most %d characters long"
+                                    .formatted(NAME_MAX));
         }
     }
 

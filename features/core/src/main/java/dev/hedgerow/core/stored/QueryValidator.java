@@ -50,7 +50,7 @@ public final class QueryValidator {
         if (plan.isUpdate() != (query.kind() == Kind.MUTATION)) {
             throw invalid(
                     plan.isUpdate()
-                            ? "The query changes the graph, which only a query of the kind 'mutation' may"
+                            ? "The query changes the graph, so its kind must be 'mutation'"
                             : "The query only reads, so its kind cannot be 'mutation'");
         }
         checkTypes(query);
@@ -74,7 +74,7 @@ public final class QueryValidator {
             if (added > 0 && GraphQueries.count(view) + added > GraphQueries.MAX) {
                 throw HedgerowException.of(
                         Failure.LIMIT_EXCEEDED,
-                        "The graph %s would have more than %,d queries, which is the limit: delete some first"
+                        "The graph %s would exceed its limit of %,d stored queries: delete some first"
                                 .formatted(graph.entry().name(), GraphQueries.MAX));
             }
         }
@@ -84,7 +84,7 @@ public final class QueryValidator {
         Map<String, String> types = query.parameters().types();
         if (types.size() > PARAMETERS_MAX) {
             throw invalid(
-                    "The query '%s' has more than %d parameters with a type"
+                    "The query '%s' must have at most %d typed parameters"
                             .formatted(query.name(), PARAMETERS_MAX));
         }
         types.forEach((name, type) -> {
@@ -98,7 +98,7 @@ public final class QueryValidator {
         for (String name : used) {
             if (!declared.types().containsKey(name) && !declared.values().containsKey(name)) {
                 throw invalid(
-                        "The parameter $%s needs a type, so that callers give it, or a value"
+                        "The parameter $%s must have either a type, so that callers can pass it, or a fixed value"
                                 .formatted(name));
             }
         }
@@ -114,7 +114,7 @@ public final class QueryValidator {
     private static void limit(SavedQuery query, String what, String text, int max) {
         if (text.length() > max) {
             throw invalid(
-                    "The %s of the query '%s' has more than %,d characters"
+                    "The %s of the query '%s' must be at most %,d characters long"
                             .formatted(what, query.name(), max));
         }
     }

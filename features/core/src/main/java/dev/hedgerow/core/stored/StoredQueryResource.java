@@ -119,7 +119,7 @@ public final class StoredQueryResource {
         if (allowed.isPresent() && !definitions.equals(ViewAddress.MAIN)) {
             throw HedgerowException.of(
                     Failure.FORBIDDEN,
-                    "The token of %s has only the queries of main, not those of '%s'"
+                    "The token of %s may use only the stored queries of main, not those of '%s'"
                             .formatted(principal.actor(), definitions),
                     Map.of("actor", principal.actor()));
         }
@@ -163,7 +163,7 @@ public final class StoredQueryResource {
         if (allowed.filter(names -> !names.contains(name)).isPresent()) {
             throw HedgerowException.of(
                     Failure.FORBIDDEN,
-                    "The token of %s may not run the query '%s'; 'hedgerow token self' names those that it may"
+                    "The token of %s may not run the query '%s'; 'hedgerow token self' lists the allowed queries"
                             .formatted(principal.actor(), name),
                     Map.of("actor", principal.actor()));
         }
@@ -284,7 +284,7 @@ public final class StoredQueryResource {
                 .findFirst()
                 .orElseThrow(() ->
                         Call.invalid(
-                                "'%s' is not a kind of query: expected saved, mutation, watched or check"
+                                "Unknown query kind '%s': expected saved, mutation, watched or check"
                                         .formatted(word)));
     }
 

@@ -150,7 +150,7 @@ public final class Clones implements Feature {
         }
         if (request.depth().isPresent() && !Puller.isServer(request.address())) {
             throw Call.invalid(
-                    "A depth is only for an origin on a server: a publication has one snapshot");
+                    "Cannot set a depth when cloning a publication, which has only one snapshot: leave the depth out");
         }
         return Progress.reply(
                 call,

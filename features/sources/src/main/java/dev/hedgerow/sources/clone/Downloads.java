@@ -157,7 +157,7 @@ final class Downloads implements AutoCloseable {
     /** Only the code is passed on, because another host's text could be anything. */
     private static HedgerowException refusal(int status, String code) {
         String answer =
-                "it answers %d %s".formatted(status, code.replaceAll("[^a-z_]", "")).strip();
+                "it responded with %d %s".formatted(status, code.replaceAll("[^a-z_]", "")).strip();
         return switch (code) {
             case "commit_not_found" -> HedgerowException.of(Failure.COMMIT_NOT_FOUND);
             case "history_gone" -> HedgerowException.of(Failure.HISTORY_GONE);

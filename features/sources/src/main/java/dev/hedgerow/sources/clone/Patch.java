@@ -126,7 +126,7 @@ record Patch(Optional<String> schema, List<String> lines) {
                     if (bytes > BYTES_MAX) {
                         throw HedgerowException.of(
                                 Failure.LIMIT_EXCEEDED,
-                                "A push can have at most %d MiB of rows: load them into a branch of the origin"
+                                "The push exceeds the limit of %d MiB of rows: load them into a branch of the origin"
                                         .formatted(BYTES_MAX >> 20));
                     }
                     account.reserve(3L * line.length);

@@ -244,7 +244,8 @@ final class Pull {
         if (next.needsSnapshot()) {
             throw HedgerowException.of(
                     Failure.HISTORY_GONE,
-                    "The origin has converted values that its log does not list");
+                    "Cannot pull incrementally: a schema change in the origin converted values that its"
+                            + " log does not list");
         }
         if (++commits % REPORTED_COMMITS == 0) {
             progress.report(commits, 0, "commits", "");
@@ -291,7 +292,7 @@ final class Pull {
             while (!rows.hasNext() && !part.isLast()) {
                 Delta next = take();
                 if (!next.commit().equals(part.commit()) || ++parts > PARTS_MAX) {
-                    throw Untrusted.damaged("the commit %s does not end".formatted(part.commit()));
+                    throw Untrusted.damaged("the commit %s is incomplete".formatted(part.commit()));
                 }
                 part = next;
                 rows = next.rows().iterator();

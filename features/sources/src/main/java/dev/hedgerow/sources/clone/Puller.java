@@ -70,7 +70,7 @@ final class Puller {
         if (token.filter(each -> !isServer(address) || !each.matches("[!-~]{1,16000}"))
                 .isPresent()) {
             throw Call.invalid(
-                    "A token must be printable ASCII, and is only for an origin on a server");
+                    "The origin's token must be printable ASCII, and can be given only if the origin is a server");
         }
         if (Platform.isAbsolute(address) || AllowedLocations.isS3(address)) {
             return new PublishedRemote(downloads.location(address)::read, downloads);
@@ -338,7 +338,8 @@ final class Puller {
                 .filter(Checkpoint::hasErasedData)
                 .map(_ -> obstacles(reader, graph))
                 .map(names ->
-                        "its history has data that the origin has erased, until a pull finds no local branch or tag"
+                        "its history keeps data that the origin has erased, until you pull after deleting every"
+                                + " local branch and tag"
                                 + (names.isEmpty() ? "" : " such as " + String.join(", ", names)));
     }
 

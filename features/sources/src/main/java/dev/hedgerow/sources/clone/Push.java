@@ -70,8 +70,7 @@ final class Push {
 
     private PushedBranch read() {
         if (local.name().equals(Branch.MAIN)) {
-            throw Call.invalid(
-                    "The branch of a push must not be main: name your own as GRAPH@BRANCH");
+            throw Call.invalid("Cannot push main: name your own branch as GRAPH@BRANCH");
         }
         if (request.message().orElse("").length() > MESSAGE_MAX) {
             throw Call.invalid(
@@ -101,7 +100,7 @@ final class Push {
         }
         String name = own.map(PushedBranch::name).or(request::name).orElse(local.name());
         if (!request.name().orElse(name).equals(name)) {
-            throw cannot("it is '%s' in the origin, and keeps that name".formatted(name));
+            throw cannot("it was already pushed as '%s', and must keep that name".formatted(name));
         }
         return new PushedBranch(
                 local.name(),
@@ -209,8 +208,8 @@ final class Push {
         CommitTimestamp base =
                 graph.commit(
                         graph.mergeBase(local.name(), Branch.MAIN)
-                                .orElseThrow(
-                                        () -> cannot("it has no single base. Merge main into it")));
+                                .orElseThrow(() ->
+                                        cannot("it has no single merge base. Merge main into it")));
         if (!graph.head(local.name()).equals(head)) {
             throw HedgerowException.of(
                     Failure.TRANSACTION_CONFLICT,
@@ -468,7 +467,7 @@ final class Push {
                         .orElseGet(() -> cannot("its schema change was cancelled in the origin"));
             }
             if (deadline.passed(clock)) {
-                throw Untrusted.damaged("its schema change has not ended yet");
+                throw Untrusted.damaged("its schema change has not finished yet");
             }
             progress.report(rows, 0, "rows", "pushed");
             var _ =
@@ -486,7 +485,7 @@ final class Push {
                                             null)
                                     .orElseThrow(() ->
                                             cannot(
-                                                    "the origin has forgotten its schema change. Push again")));
+                                                    "the origin no longer has a record of its schema change. Push again")));
         }
     }
 

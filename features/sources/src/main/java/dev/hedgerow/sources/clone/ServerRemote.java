@@ -137,7 +137,8 @@ final class ServerRemote implements Remote {
         String advice =
                 switch (code) {
                     case "merge_conflict" ->
-                            ". Somebody has changed these rows in the review. Make your rows agree, or start a new review with --replace";
+                            ". Someone has changed these rows in the review."
+                                    + " Make your rows match, or start a new review with --replace";
                     case "history_gone", "commit_not_found" ->
                             ". Pull, merge main into your branch, and push with --replace";
                     case "already_exists" -> " (--as)";
@@ -299,14 +300,14 @@ final class ServerRemote implements Remote {
                         || files.size() == Location.FILES_MAX
                         || name.length() > 300
                         || files.containsKey(name)) {
-                    throw Untrusted.damaged("its export is not that of a Hedgerow server");
+                    throw Untrusted.damaged("its export did not come from a Hedgerow server");
                 }
                 if (name.equals(Manifest.FILE)) {
                     return verified(Manifest.parse(downloads.read(zip)), files);
                 }
                 files.put(name, downloads.save(zip, entry.getSize()));
             }
-            throw Untrusted.damaged("its export has failed or was cut");
+            throw Untrusted.damaged("its export failed or was truncated");
         } catch (IOException e) {
             throw Downloads.unreachable(e);
         }

@@ -18,7 +18,7 @@ record Untrusted(@Nullable Object value) {
     static Untrusted parse(byte[] json) {
         return new Untrusted(
                 JsonTree.parse(new String(json, StandardCharsets.UTF_8))
-                        .orElseThrow(() -> damaged("its answer is not JSON"))
+                        .orElseThrow(() -> damaged("its response is not JSON"))
                         .root());
     }
 
@@ -30,7 +30,7 @@ record Untrusted(@Nullable Object value) {
 
     <T> T as(Class<T> type) {
         if (!type.isInstance(value)) {
-            throw damaged("its answer is not that of a Hedgerow server or publication");
+            throw damaged("its response did not come from a Hedgerow server or publication");
         }
         return type.cast(value);
     }
@@ -57,7 +57,7 @@ record Untrusted(@Nullable Object value) {
         String text = as(String.class);
         if (text.length() > lengthMax) {
             throw damaged(
-                    "a text must have at most %,d characters, got %,d"
+                    "a string must have at most %,d characters, got %,d"
                             .formatted(lengthMax, text.length()));
         }
         return text;

@@ -132,7 +132,7 @@ final class AccessAdviceTest {
                                                 "validSeconds",
                                                 60))
                                 .text("detail"))
-                .contains("cannot administer");
+                .contains("cannot have the right 'administer'");
         assertThat(
                         self(ForgedProvider.signed(provider.claims("tom").audience("other")))
                                 .text("detail"))

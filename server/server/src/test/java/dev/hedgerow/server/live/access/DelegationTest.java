@@ -308,7 +308,7 @@ final class DelegationTest {
             assertThat(
                             node.ask(secrets.getFirst(), "DELETE", "/v1/tenants/default/oidc", null)
                                     .text("detail"))
-                    .contains("use the operator's token");
+                    .contains("Use the operator's token");
             var core = node.node().core();
             var running = core.accessTokens().caller(secrets.getFirst(), "");
 
@@ -363,9 +363,9 @@ final class DelegationTest {
         Map.of(
                         rule.formatted("{user}/*", "*"), "home/{user}/*",
                         rule.formatted("{user}", "*"), "home/{user}",
-                        rule.formatted("home/{user}*", "*"), "between two slashes",
-                        rule.formatted("*/{user}/*", "*"), "between two slashes",
-                        rule.formatted("*", "{user}-*"), "between two slashes")
+                        rule.formatted("home/{user}*", "*"), "a whole segment between slashes",
+                        rule.formatted("*/{user}/*", "*"), "a whole segment between slashes",
+                        rule.formatted("*", "{user}-*"), "a whole segment between slashes")
                 .forEach((text, advice) ->
                         assertThat(server.post("/v1/policy", Map.of("text", text)).body())
                                 .contains("line 2", advice));

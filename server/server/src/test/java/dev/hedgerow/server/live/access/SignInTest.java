@@ -362,7 +362,7 @@ final class SignInTest {
             String first = refused.take();
             int ofToken = self(server.token()).status();
             answers.complete(true);
-            assertThat(first).contains("Too many sign-ins wait for its keys");
+            assertThat(first).contains("Too many sign-ins are waiting for its signing keys");
             assertThat(ofToken).isEqualTo(200);
         }
     }
@@ -584,7 +584,7 @@ final class SignInTest {
                 .hasSizeBetween(1, 22 + (int) seconds / 2);
         assertThat(answers)
                 .as("refused without waiting for a core")
-                .anyMatch(each -> each.contains("This node is checking too many passwords"));
+                .anyMatch(each -> each.contains("This server is checking too many passwords"));
         assertThat(server.audit(""))
                 .containsOnlyOnce("admin|change the identity provider||done")
                 .contains("|sign in||refused")

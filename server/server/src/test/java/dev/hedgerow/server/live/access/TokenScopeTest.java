@@ -150,7 +150,9 @@ class TokenScopeTest {
             var answer = server.ask(agent, "GET", path, null);
             assertThat(answer.code()).as(path).isEqualTo("forbidden");
             assertThat(answer.text("detail"))
-                    .contains("it is restricted to 1 graph", "Use a token without");
+                    .contains(
+                            "it is restricted to 1 graph",
+                            "Use a token that is valid for all graphs");
         }
         var made = Map.of("name", "more", "schema", LiveServer.TOWNS);
         assertThat(server.ask(agent, "POST", "/v1/graphs", made).code()).isEqualTo("forbidden");

@@ -94,7 +94,7 @@ class ExportsTest {
                     .contains("id,code,people\nA,A,\n");
 
             assertThat(export(server, to, "csv", "main").at("/output/rows").asInt()).isEqualTo(3);
-            assertThat(export(server, to, "csv", "main").toString()).contains("has files already");
+            assertThat(export(server, to, "csv", "main").toString()).contains("is not empty");
             assertThat(server.counter("hedgerow.export.rows")).isEqualTo(6);
             var erasure = server.post(G + "/erase", Map.of("type", "Town", "key", List.of("A")));
             assertThat(server.ended(erasure.text("id")).toString())

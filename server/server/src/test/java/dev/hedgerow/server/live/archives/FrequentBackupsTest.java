@@ -110,7 +110,7 @@ final class FrequentBackupsTest {
             ok(server.post("/v1/graphs/staging/rename", Map.of("name", "shop")));
             done(server, server.post(SHOP + "/backup", null));
 
-            assertThat(restore(server, "then", wanted).body()).contains("the name has passed");
+            assertThat(restore(server, "then", wanted).body()).contains("the name passed");
             assertThat(server.get("/v1/backups?graph=shop").json().findValuesAsString("id"))
                     .allMatch(id -> id.endsWith("-manual"));
         }

@@ -378,7 +378,7 @@ final class CommandLineTest {
                 review show b %review --since-last-review => : Renamed.*redacted by.*> Done.*No row has changed
                 review changes b %review --since-last-review
                 review feedback b => no unanswered
-                review update b %review => exit .*already has all
+                review update b %review => exit .*already includes everything
                 review close b %review --message no
                 review list b --all => closed
                 review open b work => review (?<review>\\d+)

@@ -195,7 +195,7 @@ final class ApplyTest {
         assertThat(List.of(apply("past"), plan("past")))
                 .allMatch(text -> text.contains("has changed since"));
         files.remove("10_count.cypher");
-        assertThat(apply("past")).contains("the directory lacks it");
+        assertThat(apply("past")).contains("is missing from the directory");
         assertThat(counter("past")).isEqualTo("[[1]]");
     }
 

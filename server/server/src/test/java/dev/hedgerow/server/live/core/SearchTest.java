@@ -267,7 +267,7 @@ edge Near: Town -> Lake { why: String }
     @Test
     void requestThatCannotBeAnsweredSaysWhy() {
 
-        assertThat(search("typed", "text", " ").body()).contains("needs a 'text' or a 'vector'");
+        assertThat(search("typed", "text", " ").body()).contains("requires 'text' or 'vector'");
         assertThat(search("typed", "text", "a", "types", List.of("Nate")).body())
                 .contains("no type 'Nate'", "Note");
         assertThat(search("typed", "text", "a", "vector", List.of(1, 2)).body())
@@ -281,9 +281,9 @@ edge Near: Town -> Lake { why: String }
         assertThat(search("typed", "text", "a", "types", List.of("Memo"), "textWeight", 0).body())
                 .contains("weight of 0");
         assertThat(search("typed", "text", "a", "limit", 201).body())
-                .contains("'limit' is 1 to 200");
+                .contains("'limit' must be between 1 and 200");
         assertThat(search("typed", "text", "a", "textWeight", -1).body())
-                .contains("'textWeight' is 0 to 1000");
+                .contains("'textWeight' must be between 0 and 1000");
     }
 
     private static final String FACTS =

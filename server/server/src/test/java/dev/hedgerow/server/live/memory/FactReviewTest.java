@@ -351,7 +351,7 @@ final class FactReviewTest extends MemoryFixture {
         robin.remember("One.", "F");
         assertThat(objection()).isEqualTo("merged");
         Stream.of("3", "4", "5").forEach(robin::remember);
-        assertThat(objection()).contains("3, and the rule allows 2");
+        assertThat(objection()).contains("3, but the rule allows 2");
         robin.replace("First.", id);
         assertThat(objection()).contains("replaces");
         robin.call("forget", Map.of("facts", List.of(other)));
@@ -443,7 +443,7 @@ final class FactReviewTest extends MemoryFixture {
                                 List.of(Map.of("type", "Node", "data", twin)))));
 
         assertThat(memory.read(robin.propose()).leaveOut("PIN is", true).body())
-                .contains("shares such a node with agent/wren");
+                .contains("shares a selected node with agent/wren");
     }
 
     @Test

@@ -252,14 +252,14 @@ final class MemoryTest extends MemoryFixture {
                                                         "New.",
                                                         "replaces",
                                                         List.of(id, "abc"))))))
-                .contains("no fact abc", "Recall has");
+                .contains("no fact abc", "Use recall");
         assertThat(
                         robin.failure(
                                 "forget",
                                 Map.of("facts", List.of(id), "entities", List.of("Nobody"))))
                 .contains("no 'Nobody'");
         assertThat(robin.failure("forget", Map.of("facts", List.of("the first one"))))
-                .contains("begins with its id");
+                .contains("the id at the start of a line");
         assertThat(robin.failure("forget", Map.of())).contains("nothing to forget");
         assertThat(robin.failure("recall", Map.of("at", "agent/wren"))).contains("date or time");
         assertThat(
@@ -270,7 +270,7 @@ final class MemoryTest extends MemoryFixture {
                                         List.of(
                                                 fine,
                                                 Map.of("text", "Soon.", "when", "2026-02-30")))))
-                .contains("'when' is a day", "not '2026-02-30'");
+                .contains("'when' must be a day", "got '2026-02-30'");
         assertThat(robin.failure("recall", Map.of("when", "last week")))
                 .contains("Work out the date");
         assertThat(
@@ -458,7 +458,7 @@ final class MemoryTest extends MemoryFixture {
 
         robin.remember("Bob is new.", "Bob");
         assertThat(robin.call("recall", Map.of()).toString())
-                .contains("Anna keeps bees.", "a person decides conflicts");
+                .contains("Anna keeps bees.", "a person can resolve the conflicts");
         assertThat(robin.recall(Map.of("query", "Anna Bob")))
                 .containsExactlyInAnyOrder("Anna keeps bees.", "Bob is new.");
         Reading review = memory.read(robin.propose());

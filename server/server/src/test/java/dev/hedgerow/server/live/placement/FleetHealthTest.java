@@ -164,8 +164,7 @@ class FleetHealthTest {
     void tenantGetsNeitherAlertsNorATierThatIsNotOpenToIt() throws IOException {
         LiveServer control = fleet.control();
         String acme = control.post("/v1/tenants", Map.of("name", "acme")).text("token");
-        assertThat(subscribe(acme, "cell.silent").body())
-                .contains("only for webhooks of the operator");
+        assertThat(subscribe(acme, "cell.silent").body()).contains("must belong to the operator");
 
         control.ask(
                 control.token(), "PUT", "/v1/tiers/gold", Map.of("tenants", List.of("default")));

@@ -333,7 +333,7 @@ final class AuthorityTest {
                 .isEqualTo("forbidden");
         ok(post(seven, "/merge", Map.of("from", "main", "into", "agent/7")));
         assertThat(post(seven, "/merge", Map.of("from", "fix", "into", "agent/7")).body())
-                .contains("may merge only its parent");
+                .contains("may merge only its original parent");
     }
 
     @Test
@@ -360,7 +360,7 @@ final class AuthorityTest {
                         assertThat(answer.body())
                                 .contains(
                                         "forbidden",
-                                        "it only reads, changes its own branches and proposes"));
+                                        "it can only read, change its own branches and open reviews"));
         Stream.of(
                         "SHOW DATABASES",
                         "SHOW HOME DATABASE",
@@ -512,7 +512,7 @@ final class AuthorityTest {
                                 judged(product + "REMOVE p:Sale"),
                                 judged("MATCH (t:Tag) SET t.name = 'old'"),
                                 judged("MATCH (t:Tag) DELETE t", "MERGE (:Tag {name: 'new'})")))
-                .containsOnly("Rows deleted by it: 1, and the rule allows 0");
+                .containsOnly("Rows deleted by it: 1, but the rule allows 0");
     }
 
     @Test

@@ -137,13 +137,13 @@ final class GraphRulesTest {
         ok(server.post(graph + newestReview() + "/merge", Map.of()));
         Map.of(
                         "CREATE (:Fact), (:Fact), (:Fact)",
-                                "changed by it: 3, and the rule allows 2",
-                        "MATCH (f:Fact) DELETE f", "deleted by it: 1, and the rule allows 0",
+                                "changed by it: 3, but the rule allows 2",
+                        "MATCH (f:Fact) DELETE f", "deleted by it: 1, but the rule allows 0",
                         "MATCH (s:Secret) REMOVE s:Secret SET s:Fact", "It changes Secret",
                         "CREATE ()", "a node without a label",
                         "CREATE (:Fact {v: 10})", "It fails the checks: budget",
                         "CREATE INDEX FOR (f:Fact) ON f.v", "It changes the schema",
-                        "CREATE (:Fact), (:Fact)", "the last hour: 4, and the rule allows 3")
+                        "CREATE (:Fact), (:Fact)", "the last hour: 4, but the rule allows 3")
                 .forEach((cypher, reason) -> assertThat(ask(branch(cypher))).contains(reason));
         assertThat(count("(:Fact)")).isOne();
     }
@@ -243,7 +243,9 @@ final class GraphRulesTest {
 
         ok(asAgent("/branches", Map.of("name", "agent/fork", "from", branch)));
 
-        assertThat(ask(branch)).isEqualTo("admin has returned, trimmed or rejected this branch");
+        assertThat(ask(branch))
+                .isEqualTo(
+                        "admin has requested changes to this branch, left rows out of it or rejected it");
         assertThat(ask("agent/fork")).isEqualTo("It brings commits of another branch: " + branch);
     }
 

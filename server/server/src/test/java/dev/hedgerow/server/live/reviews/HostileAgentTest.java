@@ -696,7 +696,7 @@ final class HostileAgentTest {
         } else if (!answer.code().equals("precondition_failed")) {
             ok(post(reviewer, path + "/close", Map.of()));
             return;
-        } else if (answer.body().contains("another effect")
+        } else if (answer.body().contains("a different effect")
                 || (way < 2
                         && seen.effect().equals(proposal.first().effect())
                         && !isDecided(path))) {

@@ -117,7 +117,8 @@ final class ReviewEffectTest {
                         List.of(get(review + "/groups").at("/groups/0/id").asString()),
                         "ifFrom",
                         effect.get("fromCommit").asString());
-        assertThat(post(review + "/leave-out", leaveOut).body()).contains("by its schema");
+        assertThat(post(review + "/leave-out", leaveOut).body())
+                .contains("schema change that affects existing rows");
 
         Answer merged = ok(post(review + "/merge", Map.of()));
         assertThat(merged.json().at("/schema/0").asString()).endsWith("true in existing rows");
@@ -347,7 +348,8 @@ final class ReviewEffectTest {
         run("dev", "MATCH (a) SET a.admin = false CREATE (:Account {name: 'new'})");
         String review = open("dev");
 
-        assertThat(leaveOut(review, "mallory").body()).contains("by its schema");
+        assertThat(leaveOut(review, "mallory").body())
+                .contains("schema change that affects existing rows");
         ok(leaveOut(review, "new"));
     }
 

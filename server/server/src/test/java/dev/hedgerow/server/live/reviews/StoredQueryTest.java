@@ -180,7 +180,7 @@ class StoredQueryTest {
     void savingRefusesWhatCouldNotRun() {
         Map<Map<String, ?>, String> refusals =
                 Map.of(
-                        Map.of("cypher", CODES), "$first needs a type",
+                        Map.of("cypher", CODES), "$first must have either a type",
                         Map.of("cypher", CODES, "types", Map.of("first", "Text")),
                                 "did you mean `String`",
                         Map.of("cypher", "RETURN 1", "types", Map.of("first", "String")),
@@ -424,7 +424,7 @@ class StoredQueryTest {
                 .contains("must name their graphs");
         request.putAll(Map.of("graphs", List.of(name), "right", "administer"));
         assertThat(server.post("/v1/tokens", request).text("detail"))
-                .contains("has the right 'read'");
+                .contains("must have the right 'read'");
         assertThat(run(limited("read"), "codes", Map.of()).code()).isEqualTo("forbidden");
     }
 

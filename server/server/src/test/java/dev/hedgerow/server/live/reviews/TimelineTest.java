@@ -452,6 +452,7 @@ final class TimelineTest {
                                         "edge Needs: Item -> Item",
                                         "edge Uses: Item -> Item @rename_from(\"Needs\")"))));
 
-        assertThat(get("/reviews/1").at("/refusals/leaveOut").asString()).contains("other types");
+        assertThat(get("/reviews/1").at("/refusals/leaveOut").asString())
+                .contains("types or properties that differ");
     }
 }

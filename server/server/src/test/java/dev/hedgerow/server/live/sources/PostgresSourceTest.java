@@ -436,7 +436,7 @@ class PostgresSourceTest {
         two.awaitRows(ALL, "1|2");
 
         sql("ALTER TABLE items RENAME n TO m; DELETE FROM items WHERE id = 7");
-        assertThat(one.failure()).contains("the tenant's column is gone");
+        assertThat(one.failure()).contains("the tenant column no longer exists");
     }
 
     @Test

@@ -131,7 +131,7 @@ final class PublicationTest {
         assertRejected(
                 pair,
                 withLog(pair, good, part.formatted(commit, false, ""), 30_000),
-                "does not end");
+                "is incomplete");
         assertRejected(
                 pair,
                 withLog(

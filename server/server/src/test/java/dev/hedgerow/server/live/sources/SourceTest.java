@@ -78,7 +78,7 @@ class SourceTest {
         assertThat(server.get(graph.path("/branches")).json().get("branches")).hasSize(1);
 
         Files.move(server.files().resolve("files/orders"), server.files().resolve("files/_orders"));
-        assertThat(graph.act("touch").failure()).contains("Order is in no file");
+        assertThat(graph.act("touch").failure()).contains("Order is missing from the files");
         assertThat(graph.act("migrate").await("fresh").get("types")).hasToString("[\"Item\"]");
     }
 

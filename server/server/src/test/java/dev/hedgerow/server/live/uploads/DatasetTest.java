@@ -496,7 +496,7 @@ final class DatasetTest {
                                         "people-2.csv",
                                         "id,name\n8,Di\n")
                                 .body())
-                .contains("other columns");
+                .contains("its columns differ");
     }
 
     @Test

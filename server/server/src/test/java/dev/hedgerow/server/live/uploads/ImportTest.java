@@ -121,7 +121,7 @@ class ImportTest {
         try (var server = new LiveServer(folder);
                 var threads = Executors.newVirtualThreadPerTaskExecutor()) {
             assertThat(propose(server, "CREATE (:`UNIQUE IMPORT LABEL`)").body())
-                    .contains("a.cypher is cut off");
+                    .contains("a.cypher is truncated");
             Future<LiveServer.Answer> slow =
                     threads.submit(
                             () -> propose(server, "CREATE (:A); CALL apoc.util.sleep(600000);"));

@@ -154,9 +154,9 @@ final class OpenImportTest {
         create(Map.of(), "a.cypher", "CREATE (:P {k: 1, a: 1});");
 
         assertThat(update(Map.of(), "a.cypher", "CREATE (:P {k: 1});").body())
-                .contains("no ids that stay the same", "--by");
+                .contains("no stable ids", "--by");
         assertThat(update(Map.of("by", Map.of("Q", "k")), "a.cypher", "CREATE (:P {k: 1});").body())
-                .contains("a key for Q");
+                .contains("A key was given for Q");
         assertThat(
                         counts(
                                 update(
@@ -287,7 +287,7 @@ final class OpenImportTest {
 
         assertThat(query("MATCH (n) RETURN n.id ORDER BY n.id")).isEqualTo("[['a'],['b'],['x']]");
         assertThat(update(SYNC, "c.json", "{\"nodes\": [], \"links\": []}").body())
-                .contains("without any node");
+                .contains("contain no nodes");
     }
 
     @Test
@@ -320,7 +320,7 @@ final class OpenImportTest {
                         "(:Q) has no key")
                 .doesNotContain("uploads");
         assertThat(update(SYNC, "a.json", "{\"nodes\": [{\"a\": 1}], \"links\": []}").body())
-                .contains("no ids that stay");
+                .contains("no stable ids");
         assertThat(head()).isEqualTo(head);
     }
 
@@ -436,7 +436,8 @@ final class OpenImportTest {
                 .isEqualTo("[['main']]");
         ok(update(Map.of(), "people.csv", newer));
         assertThat(query("MATCH (p:Person) RETURN p.town")).isEqualTo("[['Bonn']]");
-        assertThat(update(Map.of(), "a.edgelist", "a b\n").body()).contains("only an open graph");
+        assertThat(update(Map.of(), "a.edgelist", "a b\n").body())
+                .contains("only into an open graph");
     }
 
     @ParameterizedTest
