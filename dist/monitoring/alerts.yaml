@@ -121,4 +121,4 @@ groups:
         expr: hedgerow_fleet_findings > 0
         for: 10m
         labels: {severity: warning}
-        annotations: {summary: "`hedgerow fleet reconcile` shows the differences."}
+        annotations: {summary: "`hedgerow fleet reconcile --dry-run` shows the differences."}

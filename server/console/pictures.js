@@ -79,14 +79,14 @@ async function start(ready, ...words) {
 function loadFlights() {
     hedgerow("graph", "create", "flights", "flights.pg");
     const routes = "Route=flights-airport.csv:from=origin,to=destination,flights=count";
-    hedgerow("load", "flights", "--null", "NA", "--node", "Airport=airports.csv", "--edge", routes, "-m", "Flights");
+    hedgerow("load", "flights", "--null", "NA", "--node", "Airport=airports.csv", "--relationship", routes, "-m", "Flights");
 }
 
 /** An agent changes, adds and deletes facts, which the rule of main leaves to a person. */
 function propose() {
     hedgerow("graph", "create", "memory");
     for (const cypher of KNOWN) {
-        hedgerow("query", "memory", cypher, "--timeout", "300");
+        hedgerow("query", "memory", cypher, "--timeout", "300s");
     }
     const cards = "MATCH (f:Fact) WHERE f.text =~ '.*([0-9]{4} ?){4}.*' RETURN f.title";
     hedgerow("check", "add", "memory", "No card numbers", cards);

@@ -62,7 +62,7 @@ def main(launcher: str, data: str, folder: Path, rows: int) -> None:
             graph = db.create_graph(f"facts-{kind}-{rows}", SCHEMA)
             mapping = f"Fact={folder}/facts.{kind}"
             load = [launcher, "--data", data, "load", graph.name, "--node", mapping]
-            subprocess.run([*load, "--zone", "+02:00"], check=True)
+            subprocess.run([*load, "--time-zone", "+02:00"], check=True)
             graph.export(folder / kind, format="parquet")
             found = pyarrow.parquet.read_table(folder / kind / "nodes" / "Fact")
             for name in table.column_names:

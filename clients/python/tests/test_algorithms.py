@@ -298,7 +298,7 @@ def test_endless_iteration_ends_at_its_deadline(graph: hedgerow.Graph) -> None:
 
 
 def test_analyze_writes_to_a_branch(graph: hedgerow.Graph, node: Node) -> None:
-    command = [str(DISTRIBUTION / "bin/hedgerow"), "analyze", "--data", str(node.data)]
+    command = [str(DISTRIBUTION / "bin/hedgerow"), "graph", "analyze", "--data", str(node.data)]
     subprocess.run([*command, f"{graph.name}@v1", "pagerank"], check=True)
 
     equal = graph.query(

@@ -30,7 +30,7 @@ async function signIn(page, user) {
     await page.locator("#kc-login").click();
 }
 
-admin("oidc", "set", "default", ISSUER, "hedgerow", url);
+admin("auth", "oidc", "set", "default", ISSUER, "hedgerow", url);
 admin("graph", "create", "shop");
 admin("branch", "protect", "shop", "main", "--approvals", "1");
 writeFileSync(
@@ -39,7 +39,7 @@ writeFileSync(
   - { id: edit, group: "oidc:sales", graphs: [shop], branches: ["{user}/*", "agent/{user}/*"], actions: [write] }
   - { id: review, group: "oidc:stewards", graphs: [shop], branches: [main], actions: [approve] }`,
 );
-admin("policy", "apply", `${HOME}/policy.yaml`);
+admin("auth", "policy", "apply", `${HOME}/policy.yaml`);
 
 // the agent knows only the address of MCP
 const callback = createServer((_, response) => response.end()).listen(0, "127.0.0.1");
@@ -88,7 +88,7 @@ await noor.getByRole("button", { name: "Send back" }).waitFor({ state: "detached
 await noor.getByText("1 of 1 approval").waitFor();
 
 // the device flow, and a command that must renew its token first
-const login = spawn(COMMAND, ["login", url]);
+const login = spawn(COMMAND, ["auth", "login", url]);
 const ended = once(login, "exit");
 let printed = "";
 for await (const part of login.stderr.iterator({ destroyOnReturn: false })) {

@@ -1,4 +1,4 @@
-"""The sign-in that ``hedgerow login`` and :func:`hedgerow.login` share, in a private file."""
+"""The sign-in that ``hedgerow auth login`` and :func:`hedgerow.login` share, in a private file."""
 
 from __future__ import annotations
 
@@ -19,7 +19,7 @@ from ._display import plain
 from .errors import AccessError, HedgerowError, UnavailableError
 
 _ENDED = "Your sign-in has ended"
-_AGAIN = "use 'hedgerow login {}' again, or 'hedgerow logout'"
+_AGAIN = "use 'hedgerow auth login {}' again, or 'hedgerow auth logout'"
 _MARGIN_SECONDS = 20
 _renewal = threading.Lock()
 

@@ -54,7 +54,7 @@ export function Users() {
                 {({ pages }) =>
                     pages[0]!.users.length === 0 ? (
                         <p className="muted">
-                            There is no user yet. <code>hedgerow user create</code> adds one.
+                            There is no user yet. <code>hedgerow auth user create</code> adds one.
                         </p>
                     ) : (
                         <DataTable

@@ -40,6 +40,7 @@ import dev.hedgerow.cli.command.ReleaseCommands;
 import dev.hedgerow.cli.command.ReviewCommands;
 import dev.hedgerow.cli.command.RowCommands;
 import dev.hedgerow.cli.command.RuleCommands;
+import dev.hedgerow.cli.command.RunningQueryCommands;
 import dev.hedgerow.cli.command.SchemaCommands;
 import dev.hedgerow.cli.command.ServerCommands;
 import dev.hedgerow.cli.command.TableCommands;
@@ -111,13 +112,9 @@ final class CommandTree {
     /** The object whose annotated methods implement a top-level command. */
     private static Object holder(String name, Options options, Session session, CommandLine root) {
         return switch (name) {
-            case "analyze" -> new AnalyzeCommand(session);
             case "apply" -> new ApplyCommand(session);
             case "audit" -> new AuditCommand(session);
-            case "login", "logout" -> new LoginCommands(session);
-            case "oidc" -> new OidcCommands();
-            case "policy" -> new PolicyCommands(session);
-            case "user" -> new UserCommands(session);
+            case "auth" -> new LoginCommands(session);
             case "backup" -> new BackupCommands(session);
             case "branch" -> new BranchCommands(session);
             case "check" -> new CheckCommands(session);
@@ -126,12 +123,11 @@ final class CommandTree {
             case "completion" -> new CompletionCommands(session, root);
             case "config", "up" -> new LauncherCommands();
             case "console" -> new ConsoleCommand(session);
-            case "dataset" -> new DatasetCommands();
             case "demo" -> new DemoCommand(session.terminal(), session.environment(), options);
             case "export" -> new ExportCommand(session);
-            case "diff", "load", "log", "mutate", "show", "update" -> new RowCommands(session);
+            case "diff", "load", "log" -> new RowCommands(session);
             case "doctor" -> new DoctorCommands(session);
-            case "find", "queries", "query", "shell" -> new QueryCommands(session);
+            case "query", "shell" -> new QueryCommands(session);
             case "fleet" -> new FleetCommands(session);
             case "graph" -> new GraphCommands(session);
             case "help" -> new HelpCommands(session, root);
@@ -145,24 +141,24 @@ final class CommandTree {
             case "release" -> new ReleaseCommands(session);
             case "review" -> new ReviewCommands(session);
             case "rule" -> new RuleCommands(session);
+            case "running-query" -> new RunningQueryCommands(session);
             case "schedule" -> new ScheduleCommands(session);
             case "schema" -> new SchemaCommands(session);
             case "source" -> new SourceCommands(session);
             case "search" -> new SearchCommand(session);
-            case "status", "version" -> new ServerCommands(session);
-            case "stored" -> new StoredCommands(session);
+            case "status" -> new ServerCommands(session);
+            case "stored-query" -> new StoredCommands(session);
             case "table" -> new TableCommands(session);
             case "tag" -> new TagCommands(session);
             case "tenant" -> new TenantCommands(session);
             case "token" -> new TokenCommands(session);
-            case "usage" -> new UsageCommand(session);
             case "use" -> new UseCommands(session);
             case "webhook" -> new WebhookCommands(session);
             default -> throw new IllegalArgumentException("no class implements " + name);
         };
     }
 
-    /** The groups of commands that a top-level command has beside its own subcommands. */
+    /** The classes that contribute further subcommands to a top-level command. */
     private static List<Object> groupsBelow(String name, Session session) {
         return switch (name) {
             case "fleet" ->
@@ -172,6 +168,16 @@ final class CommandTree {
                             new PlacementCommands(session),
                             new TierCommands(session),
                             new VolumeCommands(session));
+            case "auth" ->
+                    List.of(
+                            new OidcCommands(),
+                            new PolicyCommands(session),
+                            new UserCommands(session));
+            case "graph" ->
+                    List.of(
+                            new AnalyzeCommand(session),
+                            new DatasetCommands(session),
+                            new UsageCommand(session));
             case "release" -> List.of(new LockCommands(session));
             case "table" -> List.of(new KeyCommands(session));
             default -> List.of();

@@ -93,7 +93,8 @@ class CommandsTest {
         assertThat(run("graph", "show", "h")).isEqualTo(6);
         assertThat(err()).isEqualTo("hedgerow: d\n");
         assertThat(run("graph", "show", "g")).isEqualTo(6);
-        assertThat(err()).contains("Your sign-in has ended: use 'hedgerow login " + node.url());
+        assertThat(err())
+                .contains("Your sign-in has ended: use 'hedgerow auth login " + node.url());
     }
 
     @Test
@@ -101,7 +102,7 @@ class CommandsTest {
         node.answers("/v1/users/mia", "{\"name\": \"mia\", \"id\": \"us_1\"}");
         node.answers("/v1/audit", "{\"entries\": [], \"cursor\": \"\", \"more\": false}");
 
-        assertThat(run("user", "delete", "mia")).isZero();
+        assertThat(run("auth", "user", "delete", "mia")).isZero();
         assertThat(out()).contains("hedgerow audit --user us_1");
         assertThat(run("audit", "--user", "mai")).isZero();
         assertThat(err()).contains("No entry of a user or token 'mai'");
@@ -151,7 +152,7 @@ class CommandsTest {
                         "\"branches\":\"agent/\"",
                         "\"validSeconds\":7200");
         assertThat(run("token", "create", "agent", "--valid", "soon")).isEqualTo(2);
-        assertThat(err()).contains("'soon' is not a time: expected such as 90s");
+        assertThat(err()).contains("Invalid duration 'soon': expected an integer with a unit");
         assertThat(run("token", "create", "agent", "--right", "own")).isEqualTo(2);
     }
 
@@ -389,7 +390,14 @@ class CommandsTest {
 
     @ParameterizedTest
     @ValueSource(
-            strings = {"export g", "query g RETURN", "log g", "operation list", "version", "help"})
+            strings = {
+                "export g",
+                "query g RETURN",
+                "log g",
+                "operation list",
+                "--version",
+                "help"
+            })
     void outputOntoAFullDiskFails(String command) throws IOException {
         node.answers("/v1/graphs/g/export", "{}\n".repeat(10_000));
         node.answers("/v1/graphs/g/query", "{\"columns\": [], \"rows\": [], \"statistics\": {}}");
@@ -456,8 +464,8 @@ class CommandsTest {
         node.answers("{\"graph\": \"g\", \"branch\": \"main\", \"steps\": [], \"refusals\": []}");
 
         assertThat(run("schema", "plan", "g", schema.toString())).isZero();
-        assertThat(run("schema", "plan", "g", "--schema", schema.toString())).isZero();
-        assertThat(run("schema", "apply", "g", "--schema", schema.toString())).isZero();
+        assertThat(run("schema", "plan", "g", schema.toString())).isZero();
+        assertThat(run("schema", "apply", "g", schema.toString())).isZero();
         assertThat(run("schema", "apply", "g")).isEqualTo(2);
         assertThat(err()).contains("Name one schema file");
     }
@@ -538,7 +546,7 @@ class CommandsTest {
                  "violations": [], "truncated": false}\
                 """);
 
-        assertThat(run("merge", "g", "dev", "--preview")).isZero();
+        assertThat(run("merge", "g", "dev", "--dry-run")).isZero();
         assertThat(out())
                 .contains("Merging dev (co_2) into main (co_1): no rows changed, no conflicts")
                 .contains("schema: add A.b: I32?");
@@ -556,7 +564,7 @@ class CommandsTest {
     @Test
     void helpHasAPageAboutLoadingFiles() {
         assertThat(run("help", "loading-files")).isZero();
-        assertThat(out()).startsWith("# Loading files").contains("--mode sync", "JSONL");
+        assertThat(out()).startsWith("# Loading files").contains("--sync", "JSONL");
     }
 
     @Test

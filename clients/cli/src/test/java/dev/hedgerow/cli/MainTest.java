@@ -57,7 +57,7 @@ class MainTest {
             String[] arguments = (verb + " --help").split(" ");
             assertThat(run(arguments)).as(verb).isZero();
         }
-        assertThat(out()).contains("Usage: hedgerow load", "--edge", "--url");
+        assertThat(out()).contains("Usage: hedgerow load", "--relationship", "--url");
     }
 
     @Test
@@ -66,7 +66,7 @@ class MainTest {
 
         assertThat(out())
                 .startsWith("Usage: hedgerow merge GRAPH FROM [OPTIONS]")
-                .contains("--preview")
+                .contains("--dry-run")
                 .doesNotContain("--token", "--verbose", "--version");
     }
 
@@ -97,7 +97,7 @@ class MainTest {
                         "in quotes",
                         "query g RETURN(1) --wait",
                         "--wait is for",
-                        "stored add g name",
+                        "stored-query add g name",
                         "Give the Cypher",
                         "help query --all",
                         "leave out")
@@ -177,26 +177,6 @@ class MainTest {
     }
 
     @Test
-    void foundRowsAreATableWithEveryProperty() {
-        node.answers(
-                """
-                {"graph": "g", "branch": "main", "commit": "co_1", "rows": [
-                 {"type": "Town", "key": "A", "id": "A", "properties": {"name": "x", "people": 1}},
-                 {"type": "Town", "key": "B", "id": "B", "properties": {"name": "y"}}],
-                 "next": {"type": "Town", "key": "B"}}\
-                """);
-
-        assertThat(run("find", "g", "Town", "name=x", "people=1", "-n", "2")).isZero();
-
-        assertThat(node.asked().getLast())
-                .startsWith("POST /v1/graphs/g/find {\"type\":\"Town\",\"where\":")
-                .contains("{\"name\":\"x\",\"people\":1}", "\"limit\":2");
-        assertThat(out())
-                .contains("ROW     name  people", "Town A  x     1", "Town B  y")
-                .endsWith("2 rows, and more at co_1\n");
-    }
-
-    @Test
     void problemIsOneSentenceItsPlacesAndAnExitCode() {
         node.status(422);
         node.answers(
@@ -205,7 +185,7 @@ class MainTest {
                  "violations": [{"place": "row 1", "problem": "no iata", "fix": "add it"}]}\
                 """);
 
-        assertThat(run("mutate", "g", "{\"type\": \"Airport\", \"data\": {}}")).isEqualTo(5);
+        assertThat(run("query", "g", "CREATE (:Airport)")).isEqualTo(5);
         assertThat(out()).isEmpty();
         assertThat(err()).isEqualTo("hedgerow: 1 row is not valid\n  row 1: no iata (add it)\n");
     }
@@ -233,7 +213,7 @@ class MainTest {
                                 {"place": "a:2", "problem": "nor this", "fix": ""}]}\
                 """);
 
-        assertThat(run("mutate", "g", "{}")).isEqualTo(5);
+        assertThat(run("query", "g", "CREATE (:Airport)")).isEqualTo(5);
         assertThat(err())
                 .isEqualTo("hedgerow: 2 problems in the rows\n  a:1: no (fix)\n  a:2: nor this\n");
     }
@@ -247,7 +227,7 @@ class MainTest {
         assertThat(out()).contains("hedgerow query", "--min-commit");
         node.forget();
         assertThat(run("help", "graph", "create")).isZero();
-        assertThat(out()).contains("hedgerow graph create", "--schema");
+        assertThat(out()).contains("hedgerow graph create", "FILE.pg");
         node.forget();
         assertThat(run("help", "up")).isZero();
         assertThat(out()).contains("hedgerow up --help");
@@ -280,16 +260,14 @@ class MainTest {
         assertThat(run("load", "g", "--node", "Airport")).isEqualTo(2);
         assertThat(err()).contains("expected Type=FILE.csv");
         node.forget();
-        assertThat(run("mutate", "g", "{oops")).isEqualTo(2);
-        assertThat(err()).startsWith("hedgerow: row:1 is not a JSON object");
-        node.forget();
+
         assertThat(run("log", "@main")).isEqualTo(2);
         assertThat(err()).startsWith("hedgerow: '@main' names no graph");
     }
 
     @Test
     void missingFileIsNotFound() {
-        assertThat(run("graph", "create", "g", "--schema", "no-such.pg")).isEqualTo(3);
+        assertThat(run("graph", "create", "g", "no-such.pg")).isEqualTo(3);
         assertThat(err()).isEqualTo("hedgerow: There is no file no-such.pg\n");
         node.forget();
         assertThat(run("load", "g", "--node", "A=no-such.csv")).isEqualTo(3);

@@ -140,7 +140,7 @@ final class Providers {
                 .orElseThrow(() ->
                         HedgerowException.of(
                                 Failure.NOT_FOUND,
-                                "The tenant '%.100s' has no identity provider; its operator can set one with 'hedgerow oidc set'"
+                                "The tenant '%.100s' has no identity provider; its operator can set one with 'hedgerow auth oidc set'"
                                         .formatted(tenant)));
     }
 

@@ -253,6 +253,6 @@ final class UserResource {
     static HedgerowException missing(String name) {
         return HedgerowException.of(
                 Failure.NOT_FOUND,
-                "There is no user '%.64s'; 'hedgerow user list' lists them".formatted(name));
+                "There is no user '%.64s'; 'hedgerow auth user list' lists them".formatted(name));
     }
 }

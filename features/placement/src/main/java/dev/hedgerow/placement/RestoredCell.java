@@ -240,7 +240,7 @@ final class RestoredCell {
         giveSpareName(freed.graph());
         LOG.log(
                 System.Logger.Level.WARNING,
-                "The backup has the missing graph {0} of the tenant {1}, now named {2}. Run ''hedgerow fleet reconcile --apply'', then rename it",
+                "The backup has the missing graph {0} of the tenant {1}, now named {2}. Run ''hedgerow fleet reconcile'', then rename it",
                 freed.name(),
                 freed.tenant(),
                 spareName(freed.graph()));

@@ -65,7 +65,7 @@ record Approvals(Core core) {
         if (principal.kind() != Principal.Kind.PERSON) {
             throw HedgerowException.of(
                     Failure.FORBIDDEN,
-                    "The token of %s may not approve: sign in as a user, with 'hedgerow login'"
+                    "The token of %s may not approve: sign in as a user, with 'hedgerow auth login'"
                             .formatted(user));
         }
         if (MergeRules.isAuthor(user, graph, review)) {

@@ -59,7 +59,7 @@ import java.util.stream.Stream;
 final class DatasetMapper implements TargetGraph {
     private static final String DEFAULT = "default";
     private static final String OTHER_DATASET =
-            "Import the files into another dataset with --dataset, or remove this one with 'hedgerow dataset delete'";
+            "Import the files into another dataset with --dataset, or remove this one with 'hedgerow graph dataset delete'";
 
     /**
      * With more names than an import has files, one is always absent, so further ones tell nothing.

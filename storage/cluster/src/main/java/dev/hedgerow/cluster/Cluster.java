@@ -375,7 +375,7 @@ public final class Cluster {
         if (members().stream().noneMatch(each -> each.node().equals(node.value()))) {
             throw HedgerowException.of(
                     Failure.NOT_FOUND,
-                    "The cluster has no member %s; 'hedgerow cluster nodes' lists them"
+                    "The cluster has no member %s; 'hedgerow cluster members' lists them"
                             .formatted(node));
         }
         return upkeep().keys().rotate(node);

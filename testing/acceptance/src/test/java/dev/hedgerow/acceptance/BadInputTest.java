@@ -98,7 +98,7 @@ class BadInputTest {
         refused(failure, "schema_invalid", 422, "bad.pg:3:9");
         assertThat(failure.violations().getFirst().toString()).contains("String");
         Files.writeString(folder.resolve("bad.pg"), "node Town {\n");
-        var created = command.run(node, "graph", "create", "bad", "--schema", "bad.pg");
+        var created = command.run(node, "graph", "create", "bad", "bad.pg");
         ended(created, 5, "bad.pg:1:", "not closed", "add `}`");
     }
 
@@ -136,7 +136,8 @@ class BadInputTest {
         var missing = command.run(node, "load", "towns", "--node", "Town=none.csv");
         ended(missing, 3, "none.csv");
         Files.writeString(folder.resolve("roads.csv"), "a,b,km\nA,A,1\n");
-        var unmapped = command.run(node, "load", "towns", "--edge", "Road=roads.csv:from=x,to=b");
+        var unmapped =
+                command.run(node, "load", "towns", "--relationship", "Road=roads.csv:from=x,to=b");
         ended(unmapped, 5, "roads.csv", "x");
     }
 
@@ -169,7 +170,8 @@ class BadInputTest {
         HttpResponse<String> unknown = posted("{\"on\":\"main\",\"opps\":[]}");
         assertThat(unknown.statusCode()).isEqualTo(400);
         assertThat(unknown.body()).contains("opps");
-        ended(command.run(node, "mutate", "towns", "{\"op\":"), 2, "row:1", "JSON");
+        Path torn = Files.writeString(folder.resolve("torn-row.jsonl"), "{\"op\":");
+        ended(command.run(node, "load", "towns", torn.toString()), 5, "torn-row.jsonl:1", "JSON");
     }
 
     private static HttpResponse<String> posted(String body) throws Exception {

@@ -120,7 +120,7 @@ final class SparkTest {
 
     private static void nodeAgrees(String graph, String arguments, String property, int nodes) {
         run(
-                "```console\n$ hedgerow analyze %s %s --branch node/%s"
+                "```console\n$ hedgerow graph analyze %s %s --branch node/%s"
                         .formatted(graph, arguments, property));
         Map<String, Double> expected = values(graph + "@node/" + property, property);
         Map<String, Double> spark = values(graph + "@analysis/" + property, property);
@@ -150,10 +150,10 @@ final class SparkTest {
                 ```console
                 $ echo 'node A { k: I64 @key } node B { k: I64 @key } node C { s: String t: DateTime @key(s, t) } node D { id: I64 }
                   edge R: A -> B edge R: C -> D edge S: A -> A' > keys.pg
-                $ hedgerow graph create keys --schema keys.pg
+                $ hedgerow graph create keys keys.pg
                 $ hedgerow query keys 'CREATE (:A {k: 10})-[:S]->(:A {k: 9})-[:R]->(:B {k: 10}), (:B {k: 9}),
                   (:C {s: "a,]", t: datetime("2026-01-31T12:00:00.5Z")})-[:R]->(:D {id: 1}), (:C {s: "aB", t: datetime("2026-01-31T12:00Z")})'
-                $ hedgerow analyze keys components --types R --spark spark://127.0.0.1:7077 --staging .
+                $ hedgerow graph analyze keys components --types R --spark spark://127.0.0.1:7077 --staging .
                 """);
         nodeAgrees("keys", "components --types R", "component", 7);
     }
@@ -167,11 +167,11 @@ final class SparkTest {
                 $ hedgerow graph create open
                 $ hedgerow query open 'CREATE (a:P)-[:R {w: 1}]->(b:Q:P)-[:R {w: 0}]->(c:P), (a)-[:R {w: 2.5}]->(c), (a)-[:R {w: 1}]->(a),
                   (a)-[:R {w: 3}]->(b), (a)-[:R]->(:Q), (c)-[:S {w: "5"}]->(a)'
-                $ ! hedgerow analyze open pagerank --weight w --spark local
+                $ ! hedgerow graph analyze open pagerank --weight w --spark local
                 The weight 'w' of 2 relationships is not a number
-                $ hedgerow analyze open communities --spark local
+                $ hedgerow graph analyze open communities --spark local
                 hedgerow: GraphFrames has no Leiden or Louvain
-                $ hedgerow analyze open %s --spark local
+                $ hedgerow graph analyze open %s --spark local
                 """
                         .formatted(arguments));
         nodeAgrees("open", arguments, "pagerank", 3);

@@ -247,11 +247,11 @@ class StoryTest {
                 "Route=%s:from=origin,to=destination,flights=count"
                         .formatted(FLIGHTS.resolve("flights-airport.csv"));
         String schema = FLIGHTS.resolve("flights.pg").toString();
-        assertThat(run(0, "graph", "create", "flights", "--schema", schema).out())
+        assertThat(run(0, "graph", "create", "flights", schema).out())
                 .contains("Created graph flights");
-        run(4, "graph", "create", "flights", "--schema", schema);
+        run(4, "graph", "create", "flights", schema);
         run(3, "query", "trains", "RETURN 1");
-        JsonNode loaded = json("load", "flights", "--node", airports, "--edge", routes);
+        JsonNode loaded = json("load", "flights", "--node", airports, "--relationship", routes);
         assertThat(loaded.at("/counts/Airport/inserted").asLong()).isEqualTo(3376);
         assertThat(loaded.at("/counts/Route/inserted").asLong()).isEqualTo(5366);
         run(0, "graph", "warm", "flights");
@@ -271,8 +271,7 @@ class StoryTest {
 
     private void theCommandMerges() {
         run(0, "branch", "create", "flights", "closing");
-        String row = "{\"op\":\"delete\",\"type\":\"Airport\",\"data\":{\"iata\":\"ABI\"}}";
-        run(0, "mutate", "flights@closing", row);
+        run(0, "query", "flights@closing", "MATCH (a:Airport {iata: 'ABI'}) DETACH DELETE a");
         run(0, "merge", "flights", "closing");
         String head = json("graph", "show", "flights").at("/commit").asString();
         String count = "MATCH (a:Airport) RETURN count(*)";

@@ -3,8 +3,8 @@ package dev.hedgerow.cli.access;
 import dev.hedgerow.api.AuditEntry;
 import dev.hedgerow.api.PageRequest;
 import dev.hedgerow.api.UserEndpoints;
-import dev.hedgerow.cli.command.TokenCommands;
 import dev.hedgerow.cli.session.JsonOutput;
+import dev.hedgerow.cli.session.Quantities;
 import dev.hedgerow.cli.session.Session;
 import dev.hedgerow.kernel.Clock;
 import java.io.IOException;
@@ -63,9 +63,7 @@ public final class AuditCommand {
                 since.map(text ->
                         text.contains("-")
                                 ? text
-                                : clock.instant()
-                                        .minus(TokenCommands.Durations.parse(text))
-                                        .toString());
+                                : clock.instant().minus(Quantities.duration(text)).toString());
         return print(from, user, graph, after, follow);
     }
 
@@ -90,7 +88,7 @@ public final class AuditCommand {
                 session.terminal()
                         .err()
                         .printf(
-                                "No entry of a user or token '%s' matches. 'hedgerow user list' and 'hedgerow token list' have the names.%n",
+                                "No entry of a user or token '%s' matches. 'hedgerow auth user list' and 'hedgerow token list' have the names.%n",
                                 user.orElseThrow());
             }
             cursor = Optional.of(page.cursor()).filter(text -> !text.isEmpty());

@@ -34,6 +34,7 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
 /** The commands {@code login} and {@code logout}. */
+@Command(name = "auth", description = "Sign in, and manage users and their permissions")
 public final class LoginCommands {
     private static final Duration SLOWER = Duration.ofSeconds(5);
 

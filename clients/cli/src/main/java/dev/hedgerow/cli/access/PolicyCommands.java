@@ -42,7 +42,7 @@ public final class PolicyCommands implements PlainCommand.Group {
     @Command(name = "apply", description = "Replace the policy by a YAML file")
     int apply(
             @Parameters(paramLabel = "FILE") Path file,
-            @Option(names = "--preview", description = "Only check it, and list the changes")
+            @Option(names = "--dry-run", description = "Only check it, and list the changes")
                     boolean preview,
             @Option(
                             names = "--if-version",

@@ -74,7 +74,7 @@ public final class UserCommands implements PlainCommand.Group {
                 user,
                 _ ->
                         session.print(
-                                "Created the user %s. Give it grants with 'hedgerow policy apply'."
+                                "Created the user %s. Give it grants with 'hedgerow auth policy apply'."
                                         .formatted(name)));
     }
 

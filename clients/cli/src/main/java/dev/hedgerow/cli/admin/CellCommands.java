@@ -6,8 +6,8 @@ import dev.hedgerow.api.Cell;
 import dev.hedgerow.api.FleetEndpoints;
 import dev.hedgerow.api.FleetEndpoints.OfCell;
 import dev.hedgerow.cli.command.OperationCommands;
-import dev.hedgerow.cli.command.TokenCommands;
 import dev.hedgerow.cli.session.PlainCommand;
+import dev.hedgerow.cli.session.Quantities;
 import dev.hedgerow.cli.session.Session;
 import dev.hedgerow.cli.terminal.Table;
 import dev.hedgerow.cli.terminal.TextFormat;
@@ -136,16 +136,14 @@ public final class CellCommands implements PlainCommand.Group {
             @Parameters(paramLabel = "CELL") String name,
             @Option(
                             names = "--for",
-                            paramLabel = "TIME",
+                            paramLabel = "DURATION",
                             defaultValue = "1h",
                             description = "At most 30d; 0s ends it; default: 1h")
                     String time) {
         var body =
                 new Cell.Maintenance(
                         Math.clamp(
-                                time.equals("0s")
-                                        ? 0
-                                        : TokenCommands.Durations.parse(time).toSeconds(),
+                                time.equals("0s") ? 0 : Quantities.duration(time).toSeconds(),
                                 0,
                                 Integer.MAX_VALUE));
         return session.answer(

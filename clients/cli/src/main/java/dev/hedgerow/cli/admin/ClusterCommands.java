@@ -5,6 +5,7 @@ import dev.hedgerow.api.ClusterEndpoints;
 import dev.hedgerow.api.ClusterEndpoints.ChecksumMemberRequest;
 import dev.hedgerow.api.ClusterEndpoints.OfMember;
 import dev.hedgerow.cli.session.PlainCommand;
+import dev.hedgerow.cli.session.Quantities;
 import dev.hedgerow.cli.session.Session;
 import dev.hedgerow.cli.terminal.Table;
 import dev.hedgerow.cli.terminal.TextFormat;
@@ -39,7 +40,7 @@ public final class ClusterCommands implements PlainCommand.Group {
                                 ClusterEndpoints.SHOW_CLUSTER,
                                 "Show whether the cluster can write, and its leader")
                         .printing(this::printStatus),
-                PlainCommand.of("nodes", ClusterEndpoints.SHOW_CLUSTER, "List the members")
+                PlainCommand.of("members", ClusterEndpoints.SHOW_CLUSTER, "List the members")
                         .printing(shown -> session.table(table(shown), "")),
                 PlainCommand.of(
                                 "token",
@@ -140,14 +141,14 @@ public final class ClusterCommands implements PlainCommand.Group {
                 "A shorter retention deletes them within minutes. Graphs have 'graph retention'."
             })
     int retention(
-            @Parameters(paramLabel = "DAYS", arity = "0..1", description = "1 to 3650")
-                    Optional<Integer> days) {
+            @Parameters(paramLabel = "DURATION", arity = "0..1", description = "1 to 3650")
+                    Optional<String> days) {
         return session.answer(
                 days.isPresent()
                         ? session.node()
                                 .call(
                                         ClusterEndpoints.CHANGE_RETENTION,
-                                        new Cluster.ChangeRetention(days.get()))
+                                        new Cluster.ChangeRetention(Quantities.days(days.get())))
                         : session.node().call(ClusterEndpoints.SHOW_CLUSTER),
                 shown ->
                         session.print(
@@ -320,7 +321,7 @@ public final class ClusterCommands implements PlainCommand.Group {
                 .orElseThrow(() ->
                         HedgerowException.of(
                                 Failure.NOT_FOUND,
-                                "The cluster has no member '%s'; 'hedgerow cluster nodes' lists them"
+                                "The cluster has no member '%s'; 'hedgerow cluster members' lists them"
                                         .formatted(node)));
     }
 }

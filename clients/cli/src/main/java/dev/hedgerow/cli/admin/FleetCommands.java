@@ -3,12 +3,12 @@ package dev.hedgerow.cli.admin;
 import dev.hedgerow.api.Cell;
 import dev.hedgerow.api.FleetEndpoints;
 import dev.hedgerow.api.FleetEndpoints.PlanMovesRequest;
+import dev.hedgerow.cli.command.Confirmation;
 import dev.hedgerow.cli.command.OperationCommands;
-import dev.hedgerow.cli.session.PlainCommand;
 import dev.hedgerow.cli.session.Session;
 import dev.hedgerow.cli.terminal.Table;
 import dev.hedgerow.cli.terminal.TextFormat;
-import java.util.List;
+import java.io.IOException;
 import java.util.Optional;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
@@ -17,7 +17,7 @@ import picocli.CommandLine.Option;
 @Command(
         name = "fleet",
         description = "Manage the cells of a fleet, with their instances, volumes and tiers")
-public final class FleetCommands implements PlainCommand.Group {
+public final class FleetCommands {
     static final String DRY_RUN = "Show the plan, and move nothing";
     private final Session session;
 
@@ -25,14 +25,23 @@ public final class FleetCommands implements PlainCommand.Group {
         this.session = session;
     }
 
-    @Override
-    public List<PlainCommand> plainCommands() {
-        return List.of(
-                PlainCommand.of(
-                                "reconcile",
-                                FleetEndpoints.RECONCILE_FLEET,
-                                "Compare registry, cells and volumes, and propose repairs")
-                        .then(started -> OperationCommands.watch(session, started.id())));
+    @Command(name = "reconcile", description = "Compare the registry with the cells, and repair it")
+    int reconcile(@Option(names = "--dry-run") boolean dryRun, @Option(names = "--yes") boolean yes)
+            throws IOException {
+        if (dryRun || yes) {
+            return runReconciliation(dryRun);
+        }
+        int compared = session.json() ? 0 : runReconciliation(true);
+        if (compared != 0) {
+            return compared;
+        }
+        return Confirmation.toApply(session, () -> {}) ? runReconciliation(false) : 1;
+    }
+
+    private int runReconciliation(boolean dryRun) {
+        var request = new Cell.Reconcile(/* apply= */ Optional.of(!dryRun));
+        return OperationCommands.watch(
+                session, session.node().call(FleetEndpoints.RECONCILE_FLEET, request).id());
     }
 
     @Command(

@@ -7,6 +7,7 @@ import dev.hedgerow.cli.session.PlainCommand;
 import dev.hedgerow.cli.session.Session;
 import dev.hedgerow.cli.terminal.Table;
 import dev.hedgerow.cli.terminal.TextFormat;
+import dev.hedgerow.kernel.Units;
 import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
@@ -40,15 +41,15 @@ public final class TierCommands implements PlainCommand.Group {
                     Optional<Integer> slots,
             @Option(
                             names = "--graph-size",
-                            paramLabel = "MIB",
+                            paramLabel = "SIZE",
                             description = "Of one graph with its history; default: unlimited")
-                    Optional<Integer> size,
+                    Optional<String> size,
             @Option(
                             names = "--query-memory",
-                            paramLabel = "MIB",
+                            paramLabel = "SIZE",
                             description =
                                     "Working memory of one token on one server; default: the server's limit")
-                    Optional<Integer> memory,
+                    Optional<String> memory,
             @Option(
                             names = "--tenants",
                             paramLabel = "TENANT",
@@ -63,8 +64,8 @@ public final class TierCommands implements PlainCommand.Group {
                                         name,
                                         new Cell.PutTier(
                                                 slots,
-                                                size.map(mib -> (long) mib << 20),
-                                                memory.map(mib -> (long) mib << 20),
+                                                size.map(Units::parseSize),
+                                                memory.map(Units::parseSize),
                                                 Optional.ofNullable(tenants))));
         return session.answer(tier, _ -> print(List.of(tier)));
     }

@@ -3,6 +3,7 @@ package dev.hedgerow.cli.admin;
 import dev.hedgerow.api.FleetEndpoints;
 import dev.hedgerow.api.Volume;
 import dev.hedgerow.cli.command.OperationCommands;
+import dev.hedgerow.cli.session.Quantities;
 import dev.hedgerow.cli.session.Session;
 import dev.hedgerow.cli.terminal.Table;
 import dev.hedgerow.cli.terminal.TextFormat;
@@ -103,15 +104,16 @@ public final class VolumeCommands {
             @Option(
                             names = "--size",
                             required = true,
-                            paramLabel = "GIB",
+                            paramLabel = "SIZE",
                             description = "Its size in GiB")
-                    int size) {
+                    String size) {
         return OperationCommands.watch(
                 session,
                 session.node()
                         .call(
                                 FleetEndpoints.START_PROVIDER_TASK,
-                                Volume.ProviderTask.sized("create-volume", instance, size))
+                                Volume.ProviderTask.sized(
+                                        "create-volume", instance, Quantities.gibibytes(size)))
                         .id());
     }
 
@@ -121,15 +123,16 @@ public final class VolumeCommands {
             @Option(
                             names = "--size",
                             required = true,
-                            paramLabel = "GIB",
+                            paramLabel = "SIZE",
                             description = "Its size in GiB")
-                    int size) {
+                    String size) {
         return OperationCommands.watch(
                 session,
                 session.node()
                         .call(
                                 FleetEndpoints.START_PROVIDER_TASK,
-                                Volume.ProviderTask.sized("grow-volume", volume, size))
+                                Volume.ProviderTask.sized(
+                                        "grow-volume", volume, Quantities.gibibytes(size)))
                         .id());
     }
 

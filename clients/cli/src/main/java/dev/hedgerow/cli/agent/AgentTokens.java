@@ -13,9 +13,9 @@ import java.util.concurrent.locks.ReentrantLock;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The tokens with which an agent acts for the person of {@code hedgerow login}. The person owns
- * them, so they neither administer nor approve. They are short-lived, because a process that is
- * killed cannot revoke its token.
+ * The tokens with which an agent acts for the person of {@code hedgerow auth login}. The person
+ * owns them, so they neither administer nor approve. They are short-lived, because a process that
+ * is killed cannot revoke its token.
  */
 final class AgentTokens {
     private static final Duration VALID = Duration.ofHours(2);
@@ -47,7 +47,7 @@ final class AgentTokens {
         if (!session.isSignedIn()) {
             throw HedgerowException.of(
                     Failure.UNAUTHENTICATED,
-                    "The user of this agent has signed out: use 'hedgerow login' again");
+                    "The user of this agent has signed out: use 'hedgerow auth login' again");
         }
         lock.lock();
         try {

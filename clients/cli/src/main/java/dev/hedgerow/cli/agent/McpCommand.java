@@ -47,7 +47,7 @@ public final class McpCommand {
                 "Agents start this command themselves. For Claude Code:",
                 "  claude mcp add hedgerow -- hedgerow mcp",
                 "",
-                "After 'hedgerow login' it acts as your agent: it reads what you read, writes only below",
+                "After 'hedgerow auth login' it acts as your agent: it reads what you read, writes only below",
                 "agent/USER/, and neither merges into other branches nor approves. Each agent needs its own name:",
                 "  hedgerow mcp --as robin",
                 "",

@@ -216,7 +216,7 @@ record SparkEngine(
 
     private List<String> command(Path program, String graph, long rows, Path folder) {
         var all = new TreeMap<String, String>();
-        all.put("spark.app.name", "hedgerow analyze " + graph);
+        all.put("spark.app.name", "hedgerow graph analyze " + graph);
         all.put("spark.jars.packages", GRAPHFRAMES);
         all.put("spark.log.level", "WARN");
         all.put("spark.ui.showConsoleProgress", String.valueOf(session.terminal().live()));

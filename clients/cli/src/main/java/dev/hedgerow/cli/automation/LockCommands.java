@@ -1,8 +1,8 @@
 package dev.hedgerow.cli.automation;
 
 import dev.hedgerow.api.Release;
-import dev.hedgerow.cli.command.TokenCommands.Durations;
 import dev.hedgerow.cli.session.GraphAddress;
+import dev.hedgerow.cli.session.Quantities;
 import dev.hedgerow.cli.session.Session;
 import dev.hedgerow.cli.terminal.TextFormat;
 import dev.hedgerow.client.GraphLock;
@@ -30,12 +30,12 @@ public final class LockCommands {
             @Parameters(paramLabel = "HOLDER", description = "Names your activity") String holder,
             @Option(
                             names = "--lease",
-                            paramLabel = "TIME",
+                            paramLabel = "DURATION",
                             defaultValue = "5m",
                             description = "At most 1h; default: 5m")
                     String lease) {
         return session.answer(
-                lock(address).acquire(holder, Durations.parse(lease)),
+                lock(address).acquire(holder, Quantities.duration(lease)),
                 lock -> session.print(lock.token().orElseThrow()));
     }
 
@@ -45,11 +45,11 @@ public final class LockCommands {
             @Parameters(paramLabel = "TOKEN") String token,
             @Option(
                             names = "--lease",
-                            paramLabel = "TIME",
+                            paramLabel = "DURATION",
                             defaultValue = "5m",
                             description = "At most 1h; default: 5m")
                     String lease) {
-        return answer(lock(address).renew(token, Durations.parse(lease)));
+        return answer(lock(address).renew(token, Quantities.duration(lease)));
     }
 
     @Command(name = "release", description = "Give the lock back")

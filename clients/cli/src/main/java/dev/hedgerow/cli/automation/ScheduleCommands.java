@@ -7,9 +7,9 @@ import dev.hedgerow.api.Automation.Schedule;
 import dev.hedgerow.api.AutomationEndpoints;
 import dev.hedgerow.api.AutomationEndpoints.PutScheduleRequest;
 import dev.hedgerow.cli.command.OperationCommands;
-import dev.hedgerow.cli.command.TokenCommands.Durations;
 import dev.hedgerow.cli.session.GraphAddress;
 import dev.hedgerow.cli.session.PlainCommand;
+import dev.hedgerow.cli.session.Quantities;
 import dev.hedgerow.cli.session.Session;
 import dev.hedgerow.cli.terminal.Table;
 import dev.hedgerow.cli.terminal.TextFormat;
@@ -76,7 +76,7 @@ public final class ScheduleCommands implements PlainCommand.Group {
                     String action,
             @Option(
                             names = "--every",
-                            paramLabel = "TIME",
+                            paramLabel = "DURATION",
                             description = "Such as 90s, 30m, 12h or 7d")
                     Optional<String> every,
             @Option(
@@ -84,13 +84,16 @@ public final class ScheduleCommands implements PlainCommand.Group {
                             paramLabel = "EXPRESSION",
                             description = "Such as '0 3 * * *'")
                     Optional<String> cron,
-            @Option(names = "--zone", paramLabel = "ZONE", description = "Of --cron; default: UTC")
+            @Option(
+                            names = "--time-zone",
+                            paramLabel = "ZONE",
+                            description = "Of --cron; default: UTC")
                     Optional<String> zone) {
         var request =
                 new Automation.PutSchedule(
                         action,
                         address.at(),
-                        every.map(text -> Durations.parse(text).toMillis()),
+                        every.map(text -> Quantities.duration(text).toMillis()),
                         cron,
                         zone);
         return session.answer(

@@ -42,7 +42,7 @@ public final class BranchCommands {
                             defaultValue = GraphAddress.MAIN,
                             description = "A branch, a commit or a time")
                     String from,
-            @Option(names = "--ttl", paramLabel = "TIME", description = RuleCommands.TTL)
+            @Option(names = "--ttl", paramLabel = "DURATION", description = RuleCommands.TTL)
                     Optional<String> ttl,
             @Option(names = "--delete-on-merge", description = RuleCommands.ON_MERGE)
                     boolean onMerge) {

@@ -35,7 +35,7 @@ public final class Confirmation {
     }
 
     /** Shows a plan, and returns whether the user accepts it. Fails without a terminal. */
-    static boolean toApply(Session session, Runnable showPlan) throws IOException {
+    public static boolean toApply(Session session, Runnable showPlan) throws IOException {
         if (!session.json()) {
             showPlan.run();
         }

@@ -14,6 +14,7 @@ import dev.hedgerow.cli.imports.GraphConversion;
 import dev.hedgerow.cli.session.GraphAddress;
 import dev.hedgerow.cli.session.InputFiles;
 import dev.hedgerow.cli.session.PlainCommand;
+import dev.hedgerow.cli.session.Quantities;
 import dev.hedgerow.cli.session.Session;
 import dev.hedgerow.cli.session.UsageErrors;
 import dev.hedgerow.cli.terminal.CellFormat;
@@ -74,13 +75,11 @@ public final class GraphCommands implements PlainCommand.Group {
     int create(
             @Parameters(paramLabel = "NAME") String name,
             @Parameters(arity = "0..1", paramLabel = "FILE.pg", description = SCHEMA)
-                    Optional<Path> file,
-            @Option(names = "--schema", paramLabel = "FILE.pg", description = "The same")
-                    Optional<Path> option,
+                    Optional<Path> schema,
             @Mixin PlacementOptions where)
             throws IOException {
         var graphs = session.node().graphs();
-        Optional<Path> schema = file.or(() -> option).map(_ -> InputFiles.schema(file, option));
+
         Optional<String> text =
                 schema.isEmpty() ? Optional.empty() : Optional.of(InputFiles.text(schema.get()));
         Graph graph =
@@ -110,7 +109,7 @@ public final class GraphCommands implements PlainCommand.Group {
             @Parameters(paramLabel = "GRAPH[@VIEW]") GraphAddress graphAddress,
             @Parameters(paramLabel = "NEW") String name,
             @Option(
-                            names = "--preview",
+                            names = "--dry-run",
                             description = "Show the schema and what does not fit it; write nothing")
                     boolean preview)
             throws IOException {
@@ -243,12 +242,7 @@ public final class GraphCommands implements PlainCommand.Group {
             })
     int retention(
             @Parameters(paramLabel = "GRAPH") GraphAddress graphAddress,
-            @Parameters(arity = "0..1", paramLabel = "DAYS|unlimited") Optional<String> days) {
-        if (days.filter(text -> !text.matches("[0-9]{1,5}|unlimited")).isPresent()) {
-            throw UsageErrors.of(
-                    "'%s' is not a retention: expected a number of days, or unlimited"
-                            .formatted(days.orElseThrow()));
-        }
+            @Parameters(arity = "0..1", paramLabel = "DURATION|unlimited") Optional<String> days) {
         var graphs = session.node().graphs();
         Graph.Storage storage =
                 days.isEmpty()
@@ -256,7 +250,7 @@ public final class GraphCommands implements PlainCommand.Group {
                         : graphs.retain(
                                 graphAddress.graph(),
                                 days.filter(text -> !text.equals("unlimited"))
-                                        .map(Integer::valueOf));
+                                        .map(Quantities::days));
         return session.answer(
                 storage,
                 s -> session.print("The retention of %s is %s".formatted(s.graph(), retention(s))));

@@ -39,7 +39,7 @@ public final class HistoryCommands {
 
     /** The options of {@code revert} and {@code cherry-pick}. */
     static final class PickOptions {
-        @Option(names = "--preview", description = "Show what would change; write nothing")
+        @Option(names = "--dry-run", description = "Show what would change; write nothing")
         boolean preview;
 
         @Option(
@@ -218,7 +218,7 @@ public final class HistoryCommands {
                 "earlier schema returns too.",
                 "",
                 "Examples:",
-                "  hedgerow revert shop co_0f3k2m9x7c1ab --preview",
+                "  hedgerow revert shop co_0f3k2m9x7c1ab --dry-run",
                 "  hedgerow revert shop --to main~2",
                 "  hedgerow revert shop@trial --to '2026-01-31 12:00'"
             })
@@ -299,7 +299,7 @@ public final class HistoryCommands {
             if (Stream.of(pick.policy(), pick.resolutions(), pick.ifHead(), pick.message())
                     .anyMatch(Optional::isPresent)) {
                 throw UsageErrors.of(
-                        "--preview shows the conflicts unresolved, and makes no commit: leave out the other options");
+                        "--dry-run shows the conflicts unresolved, and makes no commit: leave out the other options");
             }
             return session.answer(
                     calls.previewPick(kind, pick.commit(), graphAddress.branch()),

@@ -3,6 +3,7 @@ package dev.hedgerow.cli.command;
 import dev.hedgerow.api.AccessKey;
 import dev.hedgerow.api.TableEndpoints;
 import dev.hedgerow.cli.session.PlainCommand;
+import dev.hedgerow.cli.session.Quantities;
 import dev.hedgerow.cli.session.Session;
 import dev.hedgerow.cli.terminal.Table;
 import dev.hedgerow.cli.terminal.TextFormat;
@@ -57,7 +58,7 @@ public final class KeyCommands implements PlainCommand.Group {
                     @Nullable List<String> actions,
             @Option(
                             names = "--valid",
-                            paramLabel = "TIME",
+                            paramLabel = "DURATION",
                             description = "How long, such as 12h or 30d; default: never expires")
                     Optional<String> valid) {
         var requested =
@@ -65,7 +66,7 @@ public final class KeyCommands implements PlainCommand.Group {
                         name,
                         Optional.ofNullable(tables),
                         Optional.ofNullable(actions),
-                        valid.map(text -> TokenCommands.Durations.parse(text).toSeconds()));
+                        valid.map(text -> Quantities.duration(text).toSeconds()));
         AccessKey made = session.node().call(TableEndpoints.CREATE_KEY, requested);
         return session.answer(
                 made,

@@ -48,7 +48,7 @@ public final class MergeCommands {
                             defaultValue = GraphAddress.MAIN,
                             description = "The branch to merge into; default: main")
                     String into,
-            @Option(names = "--preview", description = "Show what would change; write nothing")
+            @Option(names = "--dry-run", description = "Show what would change; write nothing")
                     boolean preview,
             @Option(
                             names = "--take",
@@ -74,7 +74,7 @@ public final class MergeCommands {
         if (preview) {
             if (take.isPresent() || resolve != null || message.isPresent() || reason.isPresent()) {
                 throw UsageErrors.of(
-                        "--preview shows the conflicts unresolved, and makes no commit: leave out --take, --resolve, --message and --reason");
+                        "--dry-run shows the conflicts unresolved, and makes no commit: leave out --take, --resolve, --message and --reason");
             }
             return session.answer(calls.previewMerge(from, into), this::print);
         }

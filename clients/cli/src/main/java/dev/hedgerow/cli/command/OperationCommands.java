@@ -8,6 +8,7 @@ import dev.hedgerow.api.Schema;
 import dev.hedgerow.cli.session.GraphAddress;
 import dev.hedgerow.cli.session.JsonOutput;
 import dev.hedgerow.cli.session.PlainCommand;
+import dev.hedgerow.cli.session.Quantities;
 import dev.hedgerow.cli.session.Session;
 import dev.hedgerow.cli.terminal.OperationOutputs;
 import dev.hedgerow.cli.terminal.StepProgress;
@@ -168,7 +169,7 @@ public final class OperationCommands implements PlainCommand.Group {
                     @Nullable List<String> dependsOn,
             @Option(
                             names = "--max-wait",
-                            paramLabel = "TIME",
+                            paramLabel = "DURATION",
                             description = "Such as 30m; default: 1d")
                     Optional<String> maxWait) {
         var task =
@@ -179,7 +180,7 @@ public final class OperationCommands implements PlainCommand.Group {
                         address.at(),
                         Optional.ofNullable(runsAfter),
                         Optional.ofNullable(dependsOn),
-                        maxWait.map(text -> TokenCommands.Durations.parse(text).toMillis()));
+                        maxWait.map(text -> Quantities.duration(text).toMillis()));
         return session.answer(
                 session.node().operations().start(List.of(task)).getFirst(),
                 operation -> session.print(operation.id()));

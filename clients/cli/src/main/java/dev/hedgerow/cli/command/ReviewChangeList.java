@@ -283,7 +283,7 @@ record ReviewChangeList(Session session, String graph, String review, Optional<S
                                     .formatted(review.graph(), review.id()));
         }
         if (!effect.violations().isEmpty()) {
-            return "It cannot be merged as it is: change its decisions, or return it with 'hedgerow review return'";
+            return "It cannot be merged as it is: change its decisions, or return it with 'hedgerow review request-changes'";
         }
         String merge =
                 session.command(

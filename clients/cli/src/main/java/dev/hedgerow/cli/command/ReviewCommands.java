@@ -24,6 +24,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
@@ -512,55 +513,31 @@ public final class ReviewCommands implements PlainCommand.Group {
     int comment(
             @Parameters(paramLabel = "GRAPH") GraphAddress graphAddress,
             @Parameters(paramLabel = "REVIEW") String id,
-            @Option(
-                            names = {"-m", "--message"},
-                            paramLabel = "TEXT",
-                            required = true,
-                            description = "Plain text of at most 2,000 characters")
-                    String message,
-            @Option(
-                            names = "--change",
-                            paramLabel = "ID",
-                            description = "A row or group that 'review show' lists")
-                    Optional<String> change,
-            @Option(names = "--if-from", paramLabel = "COMMIT", description = SEEN)
-                    Optional<String> ifFrom,
-            @Option(
-                            names = "--if-into",
-                            paramLabel = "COMMIT",
-                            description = "The target's commit that 'review show' printed")
-                    Optional<String> ifInto) {
+            @Option(names = "--change", paramLabel = "ID") Optional<String> change,
+            @Mixin FeedbackOptions feedback) {
         var request =
                 new ReviewEndpoints.CommentRequest(
                         graphAddress.graph(),
                         id,
-                        new Review.Comment(message, change, ifFrom, ifInto));
+                        new Review.Comment(
+                                feedback.message, change, feedback.ifFrom, feedback.ifInto));
         return session.answer(
                 session.node().call(ReviewEndpoints.COMMENT_ON_REVIEW, request),
                 r -> session.print("Commented on review " + r.id()));
     }
 
-    @Command(name = "return", description = "Return a review to its author")
-    int giveBack(
+    @Command(name = "request-changes", description = "Return a review to its author")
+    int requestChanges(
             @Parameters(paramLabel = "GRAPH") GraphAddress graphAddress,
             @Parameters(paramLabel = "REVIEW") String id,
-            @Option(
-                            names = {"-m", "--message"},
-                            paramLabel = "TEXT",
-                            required = true,
-                            description = "What the author should change")
-                    String message,
-            @Option(names = "--if-from", paramLabel = "COMMIT", description = SEEN)
-                    Optional<String> ifFrom,
-            @Option(
-                            names = "--if-into",
-                            paramLabel = "COMMIT",
-                            description = "The target's commit that 'review show' printed")
-                    Optional<String> ifInto) {
+            @Mixin FeedbackOptions feedback) {
         return session.answer(
                 session.node()
                         .graph(graphAddress.graph())
-                        .returnReview(id, new Review.ReturnReview(message, ifFrom, ifInto)),
+                        .returnReview(
+                                id,
+                                new Review.ReturnReview(
+                                        feedback.message, feedback.ifFrom, feedback.ifInto)),
                 r -> session.print("Returned review %s to %s".formatted(r.id(), r.author())));
     }
 
@@ -622,5 +599,20 @@ public final class ReviewCommands implements PlainCommand.Group {
                         .graph(graphAddress.graph())
                         .closeReview(id, new Review.CloseReview(Optional.of(reason), ifFrom)),
                 r -> session.print("Closed review %s of %s".formatted(r.id(), r.graph())));
+    }
+
+    /** The options that {@code comment} and {@code request-changes} share. */
+    static final class FeedbackOptions {
+        @Option(
+                names = {"-m", "--message"},
+                paramLabel = "TEXT",
+                required = true)
+        String message = "";
+
+        @Option(names = "--if-from", paramLabel = "COMMIT", description = SEEN)
+        Optional<String> ifFrom = Optional.empty();
+
+        @Option(names = "--if-into", paramLabel = "COMMIT")
+        Optional<String> ifInto = Optional.empty();
     }
 }

@@ -77,6 +77,6 @@ record ReviewTimeline(Session session) {
                 "%s --if-from %s --if-into %s -m TEXT"
                         .formatted(name, effect.fromCommit(), effect.intoCommit());
         session.print("Comment: " + session.command("review comment " + seen) + " [--change ID]");
-        session.print("Request changes: " + session.command("review return " + seen));
+        session.print("Request changes: " + session.command("review request-changes " + seen));
     }
 }

@@ -1,20 +1,16 @@
 package dev.hedgerow.cli.command;
 
 import dev.hedgerow.api.Counts;
-import dev.hedgerow.api.FindResult;
 import dev.hedgerow.api.History;
 import dev.hedgerow.api.Operation;
 import dev.hedgerow.api.WriteResult;
 import dev.hedgerow.cli.session.GraphAddress;
-import dev.hedgerow.cli.session.InputFiles;
-import dev.hedgerow.cli.session.JsonOutput;
 import dev.hedgerow.cli.session.Session;
 import dev.hedgerow.cli.session.UsageErrors;
 import dev.hedgerow.cli.terminal.CellFormat;
 import dev.hedgerow.cli.terminal.ChangeTable;
 import dev.hedgerow.cli.terminal.CommitTable;
 import dev.hedgerow.cli.terminal.ProgressBar;
-import dev.hedgerow.cli.terminal.Table;
 import dev.hedgerow.cli.terminal.TextFormat;
 import dev.hedgerow.client.ClientException;
 import dev.hedgerow.client.GraphClient;
@@ -25,7 +21,6 @@ import dev.hedgerow.kernel.Violation;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -34,9 +29,8 @@ import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
-import tools.jackson.core.JacksonException;
 
-/** Commands that read and write rows, and say what changed. */
+/** The commands {@code load}, {@code log} and {@code diff}. */
 @Command
 public final class RowCommands {
     private static final String LOAD_FOOTER =
@@ -49,9 +43,9 @@ public final class RowCommands {
             Examples:
               hedgerow load shop --node Customer=customers.csv
               hedgerow load shop --node Customer=customers.csv:name=full_name,_=internal_note
-              hedgerow load shop --edge Ordered=orders.csv:from=customer,to=product
-              hedgerow load shop --node Customer=today.csv --mode sync --preview
-              hedgerow load notes --edge Person:WROTE:Note=wrote.csv --by Person=mail
+              hedgerow load shop --relationship Ordered=orders.csv:from=customer,to=product
+              hedgerow load shop --node Customer=today.csv --sync --dry-run
+              hedgerow load notes --relationship Person:WROTE:Note=wrote.csv --by Person=mail
               hedgerow load shop export.jsonl
               hedgerow load shop exported-directory
 
@@ -82,32 +76,24 @@ public final class RowCommands {
             @Parameters(arity = "0..*", paramLabel = "FILE.jsonl|EXPORT") List<Path> files,
             @Option(
                             names = "--node",
-                            paramLabel = "TYPE=FILE.csv[:property=column,…]",
+                            paramLabel = "TYPE=FILE[:property=column,…]",
                             description = "Load nodes from a CSV or Parquet file")
                     List<String> nodes,
             @Option(
-                            names = "--edge",
-                            paramLabel = "TYPE=FILE.csv:from=column,to=column[,…]",
+                            names = "--relationship",
+                            paramLabel = "TYPE=FILE:from=column,to=column[,…]",
                             description = "Load edges from a CSV or Parquet file")
                     List<String> edges,
-            @Option(
-                            names = "--mode",
-                            paramLabel = "MODE",
-                            defaultValue = "merge",
-                            description = {
-                                "merge: keep the properties that a row does not name (default)",
-                                "replace: write whole rows",
-                                "insert: reject rows that exist",
-                                "sync: merge, and delete the rows that the files lack"
-                            })
+            @Option(names = "--mode", paramLabel = "merge|replace|insert", defaultValue = "merge")
                     String mode,
-            @Option(names = "--preview", description = "Show what would change; write nothing")
+            @Option(names = "--sync") boolean sync,
+            @Option(names = "--dry-run", description = "Show what would change; write nothing")
                     boolean preview,
             @Option(names = "--null", paramLabel = "WORD", description = NULL_HELP)
                     List<String> nulls,
             @Option(names = "--by", paramLabel = "LABEL=PROPERTY", description = BY_HELP)
                     List<String> by,
-            @Option(names = "--zone", paramLabel = "ZONE", description = ZONE_HELP)
+            @Option(names = "--time-zone", paramLabel = "ZONE", description = ZONE_HELP)
                     Optional<String> zone,
             @Option(names = "--errors", paramLabel = "FILE", description = ERRORS_HELP)
                     Optional<Path> errors,
@@ -115,7 +101,10 @@ public final class RowCommands {
                             names = {"-m", "--message"},
                             paramLabel = "TEXT")
                     Optional<String> message,
-            @Option(names = "--key", paramLabel = "KEY", description = "The idempotency key")
+            @Option(
+                            names = "--idempotency-key",
+                            paramLabel = "KEY",
+                            description = "The idempotency key")
                     Optional<String> key)
             throws IOException {
         Load load =
@@ -126,8 +115,20 @@ public final class RowCommands {
                         orNone(files),
                         message.orElse(""),
                         key.orElse(null),
-                        new Load.Options(mode, orNone(nulls), preview, zone, orNone(by)));
+                        new Load.Options(
+                                mode(mode, sync), orNone(nulls), preview, zone, orNone(by)));
         return load(graphAddress, load, errors);
+    }
+
+    private static String mode(String mode, boolean sync) {
+        if (!List.of("merge", "replace", "insert").contains(mode)) {
+            throw UsageErrors.of(
+                    "--mode must be merge, replace or insert, got '%s'".formatted(mode));
+        }
+        if (sync && !mode.equals("merge")) {
+            throw UsageErrors.of("Cannot combine --sync with --mode " + mode);
+        }
+        return sync ? "sync" : mode;
     }
 
     private int load(GraphAddress graphAddress, Load load, Optional<Path> errors) {
@@ -135,13 +136,13 @@ public final class RowCommands {
             throw HedgerowException.of(
                     Failure.INVALID_REQUEST,
                     "There is nothing to load: name JSONL files, or CSV files with --node and"
-                            + " --edge");
+                            + " --relationship");
         }
         for (Path file : load.rows()) {
             String name = file.toString().replaceFirst("\\.gz$", "");
             if (name.endsWith(".csv")) {
                 throw UsageErrors.of(
-                        "%s is a CSV file: name the type of its rows with --node TYPE=%s or --edge TYPE=%s"
+                        "%s is a CSV file: name the type of its rows with --node TYPE=%s or --relationship TYPE=%s"
                                 .formatted(file, plain(file), plain(file)));
             }
         }
@@ -225,122 +226,6 @@ public final class RowCommands {
         };
     }
 
-    @Command(
-            name = "mutate",
-            description = "Insert, upsert, merge, update and delete rows as one commit, or none")
-    int mutate(
-            @Parameters(paramLabel = "GRAPH[@BRANCH]") GraphAddress graphAddress,
-            @Parameters(
-                            arity = "0..*",
-                            paramLabel = "ROW",
-                            description = "A row as JSON; without any, lines of standard input")
-                    List<String> rows,
-            @Option(
-                            names = {"-f", "--file"},
-                            paramLabel = "FILE.jsonl")
-                    Optional<Path> file,
-            @Option(
-                            names = {"-m", "--message"},
-                            paramLabel = "TEXT")
-                    Optional<String> message)
-            throws IOException {
-        List<Object> parsed = new ArrayList<>();
-        List<String> texts = texts(orNone(rows), file);
-        for (int i = 0; i < texts.size(); i++) {
-            if (!texts.get(i).isBlank()) {
-                parsed.add(row(texts.get(i), file.map(Path::toString).orElse("row"), i + 1));
-            }
-        }
-        if (parsed.isEmpty()) {
-            throw UsageErrors.of(
-                    "There is nothing to write: give rows as arguments, in a --file, or on the"
-                            + " standard input");
-        }
-        GraphClient calls = session.node().graph(graphAddress.graph());
-        WriteResult writeResult = calls.mutate(graphAddress.branch(), parsed, message, null);
-        return session.answer(writeResult, w -> written(summary("Wrote", w), w));
-    }
-
-    @Command(
-            name = "update",
-            description = "Set properties of all rows that have some values, as one commit",
-            footer = {
-                "",
-                "Examples:",
-                "  hedgerow update shop Customer --where country=UK --set country=GB --preview",
-                "  hedgerow update shop@cleanup Customer --where email=null --set status=closed"
-            })
-    int update(
-            @Parameters(paramLabel = "GRAPH[@BRANCH]") GraphAddress graphAddress,
-            @Parameters(paramLabel = "TYPE", description = "A node type or an edge type")
-                    String type,
-            @Option(
-                            names = "--where",
-                            paramLabel = "PROPERTY=VALUE",
-                            description =
-                                    "Only rows with this value; all rows of the type if absent")
-                    List<String> where,
-            @Option(
-                            names = "--set",
-                            required = true,
-                            paramLabel = "PROPERTY=VALUE",
-                            description = "What they get; null clears a property")
-                    List<String> set,
-            @Option(names = "--preview", description = "Show what would change; write nothing")
-                    boolean preview,
-            @Option(
-                            names = {"-m", "--message"},
-                            paramLabel = "TEXT")
-                    Optional<String> message)
-            throws IOException {
-        GraphClient calls = session.node().graph(graphAddress.graph());
-        var options = new Load.Options("merge", List.of(), preview);
-        Optional<WriteResult> written =
-                new RowUpdate(calls, graphAddress.branch(), type, orNone(where), set)
-                        .run(file ->
-                                sent(
-                                        graphAddress,
-                                        new Load(
-                                                graphAddress.branch(),
-                                                List.of(),
-                                                List.of(),
-                                                List.of(file),
-                                                message.orElse(""),
-                                                null,
-                                                options)));
-        if (written.isEmpty()) {
-            session.print("No %s has these values; nothing changed".formatted(type));
-            return 0;
-        }
-        return session.answer(written.get(), w -> printWritten(summary("Changed", w), w, preview));
-    }
-
-    private static List<String> texts(List<String> rows, Optional<Path> file) throws IOException {
-        if (!rows.isEmpty()) {
-            return rows;
-        }
-        if (file.isPresent()) {
-            return InputFiles.text(file.orElseThrow()).lines().toList();
-        }
-        return InputFiles.standard().lines().toList();
-    }
-
-    private static Object row(String text, String name, int line) {
-        String problem = "";
-        try {
-            if (JsonOutput.MAPPER.readValue(text, Object.class) instanceof Map<?, ?> row) {
-                return row;
-            }
-        } catch (JacksonException e) {
-            String message = String.valueOf(e.getOriginalMessage());
-            int source = message.indexOf(" (start marker");
-            problem = ": " + (source < 0 ? message : message.substring(0, source));
-        }
-        throw UsageErrors.of(
-                "%s:%d is not a JSON object such as {\"type\": …, \"data\": {…}}%s"
-                        .formatted(name, line, problem));
-    }
-
     private static String summary(String verb, WriteResult result) {
         return "%s %s in 1 commit: %s@%s at %s"
                 .formatted(
@@ -369,23 +254,6 @@ public final class RowCommands {
                 .queries()
                 .orElse(List.of())
                 .forEach(step -> session.print("  queries: " + step));
-    }
-
-    @Command(name = "show", description = "Show a node of a graph by its key")
-    int show(
-            @Parameters(paramLabel = "GRAPH[@VIEW]") GraphAddress graphAddress,
-            @Parameters(paramLabel = "TYPE") String type,
-            @Parameters(paramLabel = "KEY") String key) {
-        FindResult.NodeAt found =
-                session.node().graph(graphAddress.graph()).node(type, key, graphAddress.at());
-        return session.answer(
-                found,
-                f -> {
-                    Table table = Table.of("PROPERTY", "VALUE");
-                    f.node().properties().forEach((name, v) -> table.row(name, CellFormat.text(v)));
-                    table.print(session.terminal());
-                    session.print("%s %s of %s at %s".formatted(type, key, f.graph(), f.commit()));
-                });
     }
 
     @Command(name = "log", description = "List the commits of a branch, newest first")

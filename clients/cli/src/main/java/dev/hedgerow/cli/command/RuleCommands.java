@@ -4,6 +4,7 @@ import dev.hedgerow.api.ReviewEndpoints;
 import dev.hedgerow.api.Rules;
 import dev.hedgerow.cli.session.GraphAddress;
 import dev.hedgerow.cli.session.PlainCommand;
+import dev.hedgerow.cli.session.Quantities;
 import dev.hedgerow.cli.session.Session;
 import dev.hedgerow.cli.session.UsageErrors;
 import dev.hedgerow.cli.terminal.Table;
@@ -203,7 +204,8 @@ public final class RuleCommands implements PlainCommand.Group {
     int lifetime(
             @Parameters(paramLabel = "GRAPH") GraphAddress graphAddress,
             @Parameters(paramLabel = "PREFIX") String prefix,
-            @Option(names = "--ttl", paramLabel = "TIME", description = TTL) Optional<String> ttl,
+            @Option(names = "--ttl", paramLabel = "DURATION", description = TTL)
+                    Optional<String> ttl,
             @Option(names = "--delete-on-merge", description = ON_MERGE) boolean onMerge,
             @Option(names = "--off", description = "Remove the rule") boolean off) {
         return change(
@@ -217,10 +219,7 @@ public final class RuleCommands implements PlainCommand.Group {
     static Optional<Rules.Lifetime> lifetime(Optional<String> ttl, boolean onMerge) {
         Optional<Integer> seconds =
                 ttl.map(text ->
-                        Math.clamp(
-                                TokenCommands.Durations.parse(text).toSeconds(),
-                                0,
-                                Integer.MAX_VALUE));
+                        Math.clamp(Quantities.duration(text).toSeconds(), 0, Integer.MAX_VALUE));
         return Optional.of(
                         new Rules.Lifetime(seconds, onMerge ? Optional.of(true) : Optional.empty()))
                 .filter(_ -> ttl.isPresent() || onMerge);

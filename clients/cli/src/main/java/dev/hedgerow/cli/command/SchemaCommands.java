@@ -102,16 +102,10 @@ public final class SchemaCommands {
     int plan(
             @Parameters(paramLabel = "GRAPH[@BRANCH]", description = PATTERN)
                     GraphAddress graphAddress,
-            @Parameters(arity = "0..1", paramLabel = "FILE.pg", description = GraphCommands.SCHEMA)
-                    Optional<Path> file,
-            @Option(
-                            names = "--schema",
-                            paramLabel = "FILE.pg",
-                            description = "Alternative to the argument")
-                    Optional<Path> option,
+            @Parameters(paramLabel = "FILE.pg") Path file,
             @Option(names = "--allow-data-loss", description = ERASES) boolean erases)
             throws IOException {
-        SchemaFile schema = SchemaFile.read(InputFiles.schema(file, option), erases);
+        SchemaFile schema = SchemaFile.read(file, erases);
         if (isPattern(graphAddress)) {
             return planGraphs(ofGraphs(graphAddress, schema));
         }
@@ -127,19 +121,13 @@ public final class SchemaCommands {
     int apply(
             @Parameters(paramLabel = "GRAPH[@BRANCH]", description = PATTERN)
                     GraphAddress graphAddress,
-            @Parameters(arity = "0..1", paramLabel = "FILE.pg", description = GraphCommands.SCHEMA)
-                    Optional<Path> file,
-            @Option(
-                            names = "--schema",
-                            paramLabel = "FILE.pg",
-                            description = "Alternative to the argument")
-                    Optional<Path> option,
+            @Parameters(paramLabel = "FILE.pg") Path file,
             @Option(names = "--yes", description = "Do not show the plan and ask first")
                     boolean yes,
             @Option(names = "--no-wait", description = "Only start it") boolean noWait,
             @Option(names = "--allow-data-loss", description = ERASES) boolean erases)
             throws IOException {
-        SchemaFile schema = SchemaFile.read(InputFiles.schema(file, option), erases);
+        SchemaFile schema = SchemaFile.read(file, erases);
         return isPattern(graphAddress)
                 ? applyToGraphs(ofGraphs(graphAddress, schema), yes, noWait)
                 : apply(graphAddress, schema, yes, noWait);

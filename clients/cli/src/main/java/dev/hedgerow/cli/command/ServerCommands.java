@@ -5,7 +5,6 @@ import dev.hedgerow.api.Operation;
 import dev.hedgerow.api.ServerEndpoints;
 import dev.hedgerow.api.ServerStatus;
 import dev.hedgerow.cli.session.Session;
-import dev.hedgerow.cli.session.Versions;
 import dev.hedgerow.cli.terminal.TextFormat;
 import dev.hedgerow.client.ClientException;
 import dev.hedgerow.client.HedgerowClient;
@@ -15,7 +14,7 @@ import java.util.Map;
 import java.util.Optional;
 import picocli.CommandLine.Command;
 
-/** The commands {@code status} and {@code version}. */
+/** The command {@code status}. */
 @Command
 public final class ServerCommands {
     private static final int IN_FLIGHT = 20;
@@ -89,22 +88,5 @@ public final class ServerCommands {
                     "and more; %s lists them"
                             .formatted(session.quotedCommand("operation list --in-flight")));
         }
-    }
-
-    @Command(name = "version", description = "Show the version of this command and of the server")
-    int version() {
-        Map<String, String> versions = new LinkedHashMap<>();
-        versions.put("command", Versions.own());
-        try {
-            ServerStatus.Version version = session.node().call(ServerEndpoints.VERSION);
-            versions.put("node", version.version());
-            versions.put("java", version.java());
-            versions.put("storage", version.storage());
-        } catch (ClientException e) {
-            versions.put("node", "not reached");
-        }
-        return session.answer(
-                versions,
-                v -> v.forEach((name, value) -> session.print("%-8s %s".formatted(name, value))));
     }
 }

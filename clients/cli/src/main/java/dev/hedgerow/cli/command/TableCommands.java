@@ -57,7 +57,7 @@ public final class TableCommands {
                 });
     }
 
-    @Command(name = "describe", description = "Show the state, keys and indexes of a table")
+    @Command(name = "show", description = "Show the state, keys and indexes of a table")
     int describe(@Parameters(paramLabel = "TABLE", description = "Its name") String name) {
         JsonNode table = ask("DescribeTable", Map.of("TableName", name)).path("Table");
         return session.answer(

@@ -7,7 +7,6 @@ import dev.hedgerow.api.History;
 import dev.hedgerow.cli.session.GraphAddress;
 import dev.hedgerow.cli.session.PlainCommand;
 import dev.hedgerow.cli.session.Session;
-import dev.hedgerow.cli.session.UsageErrors;
 import dev.hedgerow.cli.terminal.Table;
 import dev.hedgerow.cli.terminal.TextFormat;
 import java.util.List;
@@ -62,21 +61,14 @@ public final class TagCommands implements PlainCommand.Group {
             @Parameters(paramLabel = "GRAPH[@VIEW]") GraphAddress graphAddress,
             @Parameters(paramLabel = "NAME") String name,
             @Option(
-                            names = "--at",
-                            paramLabel = "VIEW",
-                            description = "A branch, a commit or a time; default: main")
-                    Optional<String> at,
-            @Option(
                             names = {"-m", "--message"},
                             paramLabel = "TEXT")
                     Optional<String> message) {
-        if (at.isPresent() && graphAddress.at().isPresent()) {
-            throw UsageErrors.of("Give either GRAPH@VIEW or --at");
-        }
+
         return session.answer(
                 session.node()
                         .graph(graphAddress.graph())
-                        .createTag(new History.CreateTag(name, at.or(graphAddress::at), message)),
+                        .createTag(new History.CreateTag(name, graphAddress.at(), message)),
                 tag ->
                         session.print(
                                 "Tagged %s of %s as %s"

@@ -3,11 +3,10 @@ package dev.hedgerow.cli.command;
 import dev.hedgerow.api.AccessEndpoints;
 import dev.hedgerow.api.Token;
 import dev.hedgerow.cli.session.PlainCommand;
+import dev.hedgerow.cli.session.Quantities;
 import dev.hedgerow.cli.session.Session;
-import dev.hedgerow.cli.session.UsageErrors;
 import dev.hedgerow.cli.terminal.Table;
 import dev.hedgerow.cli.terminal.TextFormat;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -103,7 +102,7 @@ public final class TokenCommands implements PlainCommand.Group {
                     @Nullable List<String> queries,
             @Option(
                             names = "--valid",
-                            paramLabel = "TIME",
+                            paramLabel = "DURATION",
                             description =
                                     "How long, such as 12h or 30d; default: never expires; a user's token needs it")
                     Optional<String> valid,
@@ -119,7 +118,7 @@ public final class TokenCommands implements PlainCommand.Group {
                         Optional.ofNullable(graphs),
                         branches,
                         Optional.ofNullable(queries),
-                        valid.map(text -> Durations.parse(text).toSeconds()),
+                        valid.map(text -> Quantities.duration(text).toSeconds()),
                         Optional.of(true).filter(_ -> ownerless),
                         memory.graph,
                         memory.scope);
@@ -239,30 +238,5 @@ public final class TokenCommands implements PlainCommand.Group {
                                         ? ", no query"
                                         : ", only the queries " + String.join(", ", names))
                         .orElse("");
-    }
-
-    /** {@code 90s}, {@code 30m}, {@code 12h}, {@code 30d}. */
-    public static final class Durations {
-        private Durations() {}
-
-        public static Duration parse(String text) {
-            String number = text.substring(0, Math.max(0, text.length() - 1));
-            if (!number.matches("[1-9][0-9]{0,8}")) {
-                throw invalid(text);
-            }
-            long count = Long.parseLong(number);
-            return switch (text.charAt(text.length() - 1)) {
-                case 's' -> Duration.ofSeconds(count);
-                case 'm' -> Duration.ofMinutes(count);
-                case 'h' -> Duration.ofHours(count);
-                case 'd' -> Duration.ofDays(count);
-                default -> throw invalid(text);
-            };
-        }
-
-        private static RuntimeException invalid(String text) {
-            return UsageErrors.of(
-                    "'%s' is not a time: expected such as 90s, 30m, 12h or 30d".formatted(text));
-        }
     }
 }

@@ -49,7 +49,7 @@ public final class DemoCommand {
                             description = "The server's port; default: any free port")
                     int port,
             @Option(
-                            names = "--nodes",
+                            names = "--servers",
                             paramLabel = "N",
                             defaultValue = "1",
                             description =
@@ -68,12 +68,12 @@ public final class DemoCommand {
             throws IOException {
         if (fleet && count != 1) {
             throw HedgerowException.of(
-                    Failure.INVALID_REQUEST, "--fleet has cells of one node: leave --nodes out");
+                    Failure.INVALID_REQUEST, "--fleet has cells of one node: leave --servers out");
         }
         if (agent && (fleet || count != 1)) {
             throw HedgerowException.of(
                     Failure.INVALID_REQUEST,
-                    "--agent runs on one node: leave --nodes and --fleet out");
+                    "--agent runs on one node: leave --servers and --fleet out");
         }
         if (count != 1 && count != CLUSTER) {
             throw HedgerowException.of(

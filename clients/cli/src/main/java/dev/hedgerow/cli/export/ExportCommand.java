@@ -60,7 +60,7 @@ public final class ExportCommand {
                             description =
                                     "A file for JSONL (default: the standard output); else an empty directory or s3://BUCKET/PREFIX")
                     Optional<String> to,
-            @Option(names = "--on-node", description = "The directory is on the server's machine")
+            @Option(names = "--on-server", description = "The directory is on the server's machine")
                     boolean onNode)
             throws IOException {
         boolean isRemote = onNode || to.filter(place -> place.contains("://")).isPresent();

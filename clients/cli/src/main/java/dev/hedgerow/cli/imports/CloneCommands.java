@@ -6,8 +6,8 @@ import dev.hedgerow.api.Operation;
 import dev.hedgerow.api.Source;
 import dev.hedgerow.api.SourceEndpoints;
 import dev.hedgerow.cli.command.OperationCommands;
-import dev.hedgerow.cli.command.TokenCommands;
 import dev.hedgerow.cli.session.GraphAddress;
+import dev.hedgerow.cli.session.Quantities;
 import dev.hedgerow.cli.session.Session;
 import dev.hedgerow.cli.terminal.CellFormat;
 import dev.hedgerow.cli.terminal.ProgressBar;
@@ -150,7 +150,7 @@ public final class CloneCommands {
                     String location,
             @Option(
                             names = "--every",
-                            paramLabel = "TIME",
+                            paramLabel = "DURATION",
                             description = "Also set a schedule that repeats this, such as 10s")
                     Optional<String> every,
             @Option(
@@ -161,7 +161,7 @@ public final class CloneCommands {
         var body =
                 new ArchiveEndpoints.Publish(
                         absolute(location),
-                        every.map(text -> TokenCommands.Durations.parse(text).toMillis()),
+                        every.map(text -> Quantities.duration(text).toMillis()),
                         Optional.of(replace));
         int code =
                 OperationCommands.watch(

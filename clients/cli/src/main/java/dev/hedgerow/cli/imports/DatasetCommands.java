@@ -2,30 +2,40 @@ package dev.hedgerow.cli.imports;
 
 import dev.hedgerow.api.Import;
 import dev.hedgerow.api.ImportEndpoints;
-import dev.hedgerow.cli.session.PlainCommand;
+import dev.hedgerow.cli.session.GraphAddress;
+import dev.hedgerow.cli.session.Session;
 import dev.hedgerow.cli.terminal.Table;
 import java.util.List;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Parameters;
 
-/** The commands {@code dataset list|delete}. */
+/** The commands {@code graph dataset list|delete}. */
 @Command(name = "dataset", description = "List or delete what a graph remembers of its imports")
-public final class DatasetCommands implements PlainCommand.Group {
-    @Override
-    public List<PlainCommand> plainCommands() {
-        return List.of(
-                PlainCommand.of(
-                                "list",
-                                ImportEndpoints.LIST_DATASETS,
-                                "List the datasets of a branch")
-                        .listing(
-                                Import.Datasets::datasets,
-                                DatasetCommands::table,
-                                "There are no datasets."),
-                PlainCommand.of(
-                                "delete",
-                                ImportEndpoints.DELETE_DATASET,
-                                "Delete a dataset's mapping and baseline; its rows stay")
-                        .saying(written ->
+public final class DatasetCommands {
+    private final Session session;
+
+    public DatasetCommands(Session session) {
+        this.session = session;
+    }
+
+    @Command(name = "list", description = "List the datasets of a branch")
+    int list(@Parameters(paramLabel = "GRAPH[@BRANCH]") GraphAddress address) {
+        var request = new ImportEndpoints.ListDatasetsRequest(address.graph(), address.at());
+        return session.answer(
+                session.node().call(ImportEndpoints.LIST_DATASETS, request).datasets(),
+                all -> session.table(table(all), "There are no datasets."));
+    }
+
+    @Command(name = "delete", description = "Delete a dataset")
+    int delete(
+            @Parameters(paramLabel = "GRAPH[@BRANCH]") GraphAddress address,
+            @Parameters(paramLabel = "DATASET") String dataset) {
+        var request =
+                new ImportEndpoints.DeleteDatasetRequest(address.graph(), dataset, address.at());
+        return session.answer(
+                session.node().call(ImportEndpoints.DELETE_DATASET, request),
+                written ->
+                        session.print(
                                 "Deleted the dataset from %s@%s at %s; its rows stay"
                                         .formatted(
                                                 written.graph(),

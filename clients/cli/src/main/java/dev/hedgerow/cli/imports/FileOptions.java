@@ -42,14 +42,14 @@ final class FileOptions {
     List<String> keys = new ArrayList<>();
 
     @Option(
-            names = "--edge",
-            paramLabel = "FILE=FROM,TO",
+            names = "--relationship",
+            paramLabel = "TYPE=FILE:from=column,to=column[,…]",
             description = "Make the rows of a file relationships between two columns")
     List<String> edges = new ArrayList<>();
 
     @Option(
             names = "--node",
-            paramLabel = "FILE",
+            paramLabel = "TYPE=FILE[:property=column,…]",
             description = "Make the rows of a file nodes, also if each connects two others")
     List<String> nodes = new ArrayList<>();
 
@@ -102,6 +102,13 @@ final class FileOptions {
             paramLabel = "TYPE=PROPERTY",
             description = "The property that names the rows of a type in drawings and reviews")
     Map<String, String> captions = new LinkedHashMap<>();
+
+    List<TypedFile> typedFiles() {
+        return Stream.concat(
+                        nodes.stream().map(each -> TypedFile.parse(true, each)),
+                        edges.stream().map(each -> TypedFile.parse(false, each)))
+                .toList();
+    }
 
     boolean isGiven() {
         return !by.isEmpty() || separator != null || isGivenBesidesSeparator();
@@ -179,21 +186,9 @@ final class FileOptions {
     }
 
     private TableChoice choice(InputFile file, List<InputFile> files) {
-        boolean isNode =
-                nodes.stream()
-                                .filter(name ->
-                                        means(new TableColumn(name, Optional.empty()), file, files))
-                                .count()
-                        > 0;
-        return new TableChoice(
-                Optional.empty(),
-                isNode,
-                columns(keys, file, files),
-                columns(edges, file, files),
-                Map.of(),
-                Map.of(),
-                references(file, files),
-                false);
+        return file.choice()
+                .withKey(columns(keys, file, files))
+                .withReferences(references(file, files));
     }
 
     private static List<String> columns(
@@ -228,7 +223,7 @@ final class FileOptions {
     }
 
     private Map<String, TableColumn> references(InputFile file, List<InputFile> files) {
-        var chosen = new HashMap<String, TableColumn>();
+        var chosen = new HashMap<>(file.choice().references());
         for (String option : references) {
             String[] sides = option.split("=", 2);
             TableColumn source = TableColumn.parse(sides[0]);

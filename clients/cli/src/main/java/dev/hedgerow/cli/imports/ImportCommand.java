@@ -75,7 +75,8 @@ public final class ImportCommand {
             footer = FOOTER)
     int run(
             @Parameters(paramLabel = "GRAPH[@BRANCH]") GraphAddress graphAddress,
-            @Parameters(arity = "1..*", paramLabel = "FILE[:property=column,…]") List<String> files,
+            @Parameters(arity = "0..*", paramLabel = "FILE[:property=column,…]")
+                    @Nullable List<String> arguments,
             @Option(names = "--yes", description = "Do not ask for confirmation") boolean yes,
             @Option(
                             names = "--missing",
@@ -106,7 +107,12 @@ public final class ImportCommand {
             @Mixin DatabaseOptions database,
             @Mixin FileOptions fileOptions)
             throws IOException {
-        database.requireFor(files.getFirst());
+        List<String> files = arguments == null ? List.of() : arguments;
+        List<TypedFile> typed = fileOptions.typedFiles();
+        if (files.isEmpty() && typed.isEmpty()) {
+            throw UsageErrors.of("Nothing to import: specify files or a database URL");
+        }
+        database.requireFor(files.isEmpty() ? typed.getFirst().file() : files.getFirst());
         boolean hasOptions = repeated.isPresent() || mark != null || nulls != null;
         hasOptions |= missing.isPresent() || fileOptions.isGivenBesidesSeparator();
         if (files.stream().anyMatch(ImportCommand::isDatabase)) {
@@ -116,7 +122,7 @@ public final class ImportCommand {
         try (var folder = new TemporaryFolder();
                 var bar = new ProgressBar(session.terminal(), session.environment().clock())) {
             List<String> paths = unpacked(expanded(files), folder.path());
-            List<InputFile> inputs = inputs(paths, nulls == null ? List.of() : nulls, mark);
+            List<InputFile> inputs = inputs(paths, typed, nulls == null ? List.of() : nulls, mark);
             var rules =
                     new ImportContext.Rules(
                             yes, merge, missing, repeated, fileOptions.by, fileOptions.captions);
@@ -202,7 +208,7 @@ public final class ImportCommand {
                         .forEach(files::add);
             }
         }
-        if (files.isEmpty()) {
+        if (files.isEmpty() && !arguments.isEmpty()) {
             throw UsageErrors.of("%s has no files".formatted(arguments.getFirst()));
         }
         return files;
@@ -224,10 +230,15 @@ public final class ImportCommand {
     }
 
     private static List<InputFile> inputs(
-            List<String> files, List<String> nulls, @Nullable DecimalMark mark) {
-
-        return files.stream()
-                .map(file -> InputFile.parse(file, nulls, InputFile.Progress.NONE))
+            List<String> files,
+            List<TypedFile> typed,
+            List<String> nulls,
+            @Nullable DecimalMark mark) {
+        Function<String, InputFile> parser =
+                file -> InputFile.parse(file, nulls, InputFile.Progress.NONE);
+        var inputs = new ArrayList<>(files.stream().map(parser).toList());
+        typed.forEach(each -> each.addTo(inputs, parser.apply(each.file())));
+        return inputs.stream()
                 .map(file ->
                         mark == null
                                 ? file

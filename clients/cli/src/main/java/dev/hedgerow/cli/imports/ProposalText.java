@@ -66,7 +66,7 @@ final class ProposalText {
         }
         if (!proposal.tables().stream().allMatch(ProposedTable::declared)) {
             session.paragraph(
-                    "To decide otherwise: --key FILE=COLUMN, --ref FILE.COLUMN=Type, --edge FILE=FROM,TO, --node FILE");
+                    "To decide otherwise: --key FILE=COLUMN, --ref FILE.COLUMN=Type, --node TYPE=FILE, --relationship TYPE=FILE:from=A,to=B");
         }
     }
 

@@ -14,6 +14,7 @@ import dev.hedgerow.cli.terminal.TextFormat;
 import dev.hedgerow.client.ClientException;
 import dev.hedgerow.kernel.Failure;
 import dev.hedgerow.kernel.HedgerowException;
+import dev.hedgerow.kernel.Units;
 import dev.hedgerow.schema.Schemas;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -48,14 +49,14 @@ public final class SourceCommands implements PlainCommand.Group {
         Optional<String> mode = Optional.empty();
 
         @Option(
-                names = "--tenant",
+                names = "--where",
                 paramLabel = "COLUMN=VALUE",
                 description = "Only these rows of the tables that have the column")
         Optional<String> tenant = Optional.empty();
 
         Source.Upstream of(Session session, String address) throws IOException {
             if (tenant.filter(each -> !each.contains("=")).isPresent()) {
-                throw UsageErrors.of("--tenant takes COLUMN=VALUE");
+                throw UsageErrors.of("--where takes COLUMN=VALUE");
             }
             return new Source.Upstream(
                     address,
@@ -122,17 +123,17 @@ public final class SourceCommands implements PlainCommand.Group {
             @Parameters(paramLabel = "GRAPH") String graph,
             @Parameters(paramLabel = "ADDRESS", description = ADDRESS) String address,
             @Option(
-                            names = "--quiet-seconds",
-                            paramLabel = "N",
+                            names = "--quiet-period",
+                            paramLabel = "DURATION",
                             description =
                                     "Refresh and promote after this time without a change. Default: 5")
-                    Optional<Integer> quiet,
+                    Optional<String> quiet,
             @Option(
-                            names = "--limit-seconds",
-                            paramLabel = "N",
+                            names = "--max-delay",
+                            paramLabel = "DURATION",
                             description =
                                     "Refresh and promote at the latest after this time. Default: 60")
-                    Optional<Integer> limit,
+                    Optional<String> limit,
             @Option(names = "--allow-protected", description = "Let it commit to a protected main")
                     boolean allowProtected,
             @Option(
@@ -145,8 +146,8 @@ public final class SourceCommands implements PlainCommand.Group {
         var request =
                 new Source.AddSource(
                         options.of(session, address),
-                        quiet.map(each -> each * 1000L),
-                        limit.map(each -> each * 1000L),
+                        quiet.map(each -> Units.parseDuration(each).toMillis()),
+                        limit.map(each -> Units.parseDuration(each).toMillis()),
                         Optional.of(allowProtected),
                         Optional.of(replace));
         try {
@@ -280,7 +281,7 @@ public final class SourceCommands implements PlainCommand.Group {
         Table table = Table.of("GRAPH", source.graph());
         table.row("address", source.address());
         table.row("mode", source.mode());
-        source.tenant().ifPresent(each -> table.row("tenant", each.column() + "=" + each.value()));
+        source.tenant().ifPresent(each -> table.row("where", each.column() + "=" + each.value()));
         table.row("state", state(source));
         if (!source.types().isEmpty()) {
             table.row("types", String.join(", ", source.types()));

@@ -90,7 +90,7 @@ final class TableUpload implements AutoCloseable {
                                                 .filter(_ -> file.leftOut().contains(column)))));
         InputFile.Dialect dialect = file.dialect();
         return new FileChoice(
-                Optional.empty(),
+                file.choice().type(),
                 Optional.of(true).filter(_ -> file.choice().isNode()),
                 Optional.of(file.choice().key()).filter(key -> !key.isEmpty()),
                 Optional.of(file.choice().ends()).filter(ends -> !ends.isEmpty()),

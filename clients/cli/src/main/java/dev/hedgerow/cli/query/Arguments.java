@@ -2,6 +2,7 @@ package dev.hedgerow.cli.query;
 
 import dev.hedgerow.cli.session.JsonOutput;
 import dev.hedgerow.cli.session.UsageErrors;
+import dev.hedgerow.kernel.Units;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -56,7 +57,7 @@ public final class Arguments {
         }
     }
 
-    static Optional<Long> milliseconds(Optional<Double> seconds) {
-        return seconds.map(each -> (long) (each * 1000));
+    static Optional<Long> milliseconds(Optional<String> duration) {
+        return duration.map(text -> Units.parseDuration(text).toMillis());
     }
 }

@@ -44,9 +44,9 @@ public final class QueryOptions {
 
     @Option(
             names = "--timeout",
-            paramLabel = "SECONDS",
+            paramLabel = "DURATION",
             description = "Cancel the query after this time; default: 10")
-    private Optional<Double> timeout = Optional.empty();
+    private Optional<String> timeout = Optional.empty();
 
     @Option(
             names = "--max-rows",

@@ -18,9 +18,9 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/** The commands {@code stored add|list|run|delete}. */
+/** The commands {@code stored-query add|list|run|delete}. */
 @Command(
-        name = "stored",
+        name = "stored-query",
         description = {
             "Add, list, run and delete stored queries",
             "A stored query has a name and typed parameters. It is versioned with its branch."
@@ -167,8 +167,8 @@ public final class StoredCommands {
                             paramLabel = "TEXT",
                             description = "The message of the commit, if there is one")
                     Optional<String> message,
-            @Option(names = "--timeout", paramLabel = "SECONDS", description = "Default: 10")
-                    Optional<Double> timeout,
+            @Option(names = "--timeout", paramLabel = "DURATION", description = "Default: 10")
+                    Optional<String> timeout,
             @Option(names = "--max-rows", paramLabel = "N", description = "As for 'query'")
                     Optional<Integer> maxRows,
             @Option(names = "--wait", description = "First wait for the vectors of @embed")

@@ -20,29 +20,19 @@ public final class HelpLayout {
     /** Every top-level command: one that is missing here does not exist. */
     public static final List<Section> SECTIONS =
             List.of(
+                    new Section("Getting started", "demo up import status use help", "completion"),
                     new Section(
-                            "Getting started",
-                            "demo up import status use help",
-                            "version completion"),
-                    new Section(
-                            "Graphs and data",
-                            "graph schema load export backup",
-                            "apply mutate update dataset erase"),
-                    new Section(
-                            "Queries", "query shell search show", "find stored analyze queries"),
+                            "Graphs and data", "graph schema load export backup", "apply erase"),
+                    new Section("Queries", "query shell search", "stored-query running-query"),
                     new Section(
                             "Versions",
                             "branch diff merge review log revert tag",
                             "cherry-pick check rule release history blame"),
                     new Section(
                             "Automation", "", "clone pull push publish source schedule webhook"),
-                    new Section(
-                            "Agents and access",
-                            "mcp memory console token",
-                            "login logout user policy oidc audit"),
+                    new Section("Agents and access", "mcp memory console token", "auth audit"),
                     new Section("DynamoDB API", "", "table"),
-                    new Section(
-                            "Servers", "", "doctor config operation cluster fleet tenant usage"));
+                    new Section("Servers", "", "doctor config operation cluster fleet tenant"));
 
     private static final String FIRST_STEPS =
             """

@@ -23,8 +23,8 @@ import java.util.Optional;
 import tools.jackson.core.JacksonException;
 
 /**
- * What {@code hedgerow login} leaves in a file that only its user can read. The Python client reads
- * and renews it too.
+ * What {@code hedgerow auth login} leaves in a file that only its user can read. The Python client
+ * reads and renews it too.
  *
  * @param url of the node
  * @param expires of the token, in seconds since 1970
@@ -52,7 +52,7 @@ public record SavedLogin(String url, String token, long expires, Optional<Refres
         } catch (JacksonException _) {
             throw HedgerowException.of(
                     Failure.UNAUTHENTICATED,
-                    "%s is damaged: delete it, and use 'hedgerow login'".formatted(file));
+                    "%s is damaged: delete it, and use 'hedgerow auth login'".formatted(file));
         }
     }
 
@@ -135,7 +135,7 @@ public record SavedLogin(String url, String token, long expires, Optional<Refres
     static HedgerowException ended(String url) {
         return HedgerowException.of(
                 Failure.UNAUTHENTICATED,
-                "Your sign-in has ended: use 'hedgerow login %s' again, or 'hedgerow logout'"
+                "Your sign-in has ended: use 'hedgerow auth login %s' again, or 'hedgerow auth logout'"
                         .formatted(url));
     }
 

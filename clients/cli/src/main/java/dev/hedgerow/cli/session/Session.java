@@ -87,7 +87,7 @@ public final class Session {
                 .orElse(client);
     }
 
-    /** Whether {@link #node} acts as the person of {@code hedgerow login}. */
+    /** Whether {@link #node} acts as the person of {@code hedgerow auth login}. */
     public boolean isSignedIn() {
         return options.open.isEmpty() && login().isPresent();
     }
@@ -107,7 +107,9 @@ public final class Session {
                 : failure;
     }
 
-    /** The node of {@code hedgerow login}, unless the command names a token or another node. */
+    /**
+     * The node of {@code hedgerow auth login}, unless the command names a token or another node.
+     */
     private Optional<String> login() {
         Address.AddressOptions wish = options.wish();
         if (wish.data().isPresent()
@@ -125,7 +127,7 @@ public final class Session {
                         named.isEmpty() || Address.urls(named.get()).contains(Address.url(url)));
     }
 
-    /** The token of {@code hedgerow login}, if an address is on exactly that server. */
+    /** The token of {@code hedgerow auth login}, if an address is on exactly that server. */
     public Optional<String> loginFor(String address) {
         Path file = SavedLogin.file(this);
         return SavedLogin.read(file)

@@ -48,11 +48,12 @@ public final class SubcommandBinder {
         return Objects.requireNonNull(root.getSubcommands().get(name));
     }
 
-    /** Adds the command that the holder's class names, with its methods as subcommands. */
+    /**
+     * Adds the holder's commands: below the name of its class if it has one, otherwise directly.
+     */
     public void addGroup(CommandLine parent, Object holder) {
         Command noun = holder.getClass().getAnnotation(Command.class);
-        CommandSpec spec = withHelp(CommandSpec.create());
-        spec.usageMessage().description(noun.description());
+
         var commands = new TreeMap<String, CommandSpec>();
         for (Method method : CommandLine.getCommandMethods(holder.getClass(), null)) {
             commands.put(nameOf(method), bound(holder, method));
@@ -60,6 +61,12 @@ public final class SubcommandBinder {
         if (holder instanceof PlainCommand.Group group) {
             group.plainCommands().forEach(plain -> commands.put(plain.name(), bound(plain)));
         }
+        if (noun.name().equals(CommandSpec.DEFAULT_COMMAND_NAME)) {
+            commands.forEach(parent::addSubcommand);
+            return;
+        }
+        CommandSpec spec = withHelp(CommandSpec.create());
+        spec.usageMessage().description(noun.description());
         commands.forEach(spec::addSubcommand);
         parent.addSubcommand(noun.name(), spec);
     }

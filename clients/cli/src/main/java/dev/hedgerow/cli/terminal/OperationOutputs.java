@@ -105,9 +105,7 @@ public final class OperationOutputs {
                             terminal.out()
                                     .printf(
                                             "  %s %s%n",
-                                            finding.path("applied").asBoolean()
-                                                    ? "done:"
-                                                    : "--apply would",
+                                            finding.path("applied").asBoolean() ? "done:" : "would",
                                             repair));
         }
         terminal.out()

@@ -1,4 +1,4 @@
-"""The Spark job of `hedgerow analyze --spark`. Its argument is a file that SparkEngine writes.
+"""The Spark job of `hedgerow graph analyze --spark`. Its argument is a file that SparkEngine writes.
 
 It reads an export, and writes a JSON line [type, key, value] for each node on the driver.
 GraphFrames' own PageRank has no weights, and its label propagation breaks ties arbitrarily.

@@ -92,8 +92,7 @@ class RowCommandsTest {
         Path file = Files.writeString(folder.resolve("c.csv"), "id\nC1\n");
         node.answers("/v1/graphs/shop/load", written(", \"read\": 9000"));
 
-        int code =
-                run("load", "shop", "--node", "Customer=" + file, "--mode", "sync", "--null", "NA");
+        int code = run("load", "shop", "--node", "Customer=" + file, "--sync", "--null", "NA");
 
         assertThat(code).isZero();
         assertThat(node.asked().getLast())
@@ -137,7 +136,7 @@ class RowCommandsTest {
         Path file = Files.writeString(folder.resolve("c.csv"), "id\nC1\n");
         node.answers("/v1/graphs/shop/load", written(", \"read\": 2, \"diff\": " + CHANGES));
 
-        assertThat(run("load", "shop", "--node", "Customer=" + file, "--preview")).isZero();
+        assertThat(run("load", "shop", "--node", "Customer=" + file, "--dry-run")).isZero();
 
         assertThat(node.asked().getLast()).contains("name=\"preview\"\r\n\r\ntrue");
         assertThat(node.out() + node.err())
@@ -198,109 +197,11 @@ class RowCommandsTest {
     }
 
     @Test
-    void updateFindsRowsAndWritesThemWithTheirVersions() {
-        node.answers(
-                "/v1/graphs/shop/schema",
-                """
-                {"graph": "shop", "branch": "b", "commit": "co_1", "version": 1, "text": "",
-                 "nodes": [{"name": "Customer", "key": ["id"], "properties": [
-                   {"name": "id", "type": "String"}, {"name": "zip", "type": "String"}]}],
-                 "edges": []}\
-                """);
-        hasNoRelease();
-        node.answers(
-                "/v1/graphs/shop/find",
-                """
-                {"graph": "shop", "branch": "b", "commit": "co_1", "rows": [
-                  {"type": "Customer", "key": "C1", "version": "co_0",
-                   "properties": {"id": "C1", "zip": "1"}}]}\
-                """);
-        node.answers("/v1/graphs/shop/load", written(", \"read\": 1"));
-
-        int code = run("update", "shop@b", "Customer", "--where", "zip=1", "--set", "zip=02134");
-
-        assertThat(code).isZero();
-        assertThat(node.asked().get(2)).contains("\"where\":{\"zip\":\"1\"}", "\"at\":\"b\"");
-        assertThat(node.asked().getLast())
-                .contains(
-                        """
-                        {"op":"update","type":"Customer","ifVersion":"co_0",\
-                        "data":{"id":"C1","zip":"02134"}}\
-                        """);
-        assertThat(node.err() + node.out()).contains("Changed 8,226 Customer updated");
-
-        assertThat(run("update", "shop", "Customer", "--set", "id=C2")).isEqualTo(2);
-        assertThat(node.err()).contains("id is the key of Customer and cannot change");
-        node.forget();
-        assertThat(run("update", "shop", "Customer", "--where", "zip=0", "--set", "zpi=1"))
-                .isEqualTo(2);
-        assertThat(node.err()).contains("Customer has no property 'zpi': did you mean `zip`?");
-    }
-
-    @Test
     void csvFileNeedsTheTypeOfItsRows() {
         assertThat(run("load", "shop", "books.csv")).isEqualTo(2);
         assertThat(node.err()).contains("books.csv is a CSV file", "--node TYPE=books.csv");
         assertThat(run("load", "shop", "Book=books.csv.gz")).isEqualTo(2);
         assertThat(node.err()).contains("--node TYPE=books.csv.gz");
         assertThat(node.asked()).isEmpty();
-    }
-
-    @Test
-    void updateWithAnInvalidValueNamesNoTemporaryFile() {
-        node.answers(
-                "/v1/graphs/shop/schema",
-                """
-                {"graph": "shop", "branch": "main", "commit": "co_1", "version": 1, "text": "",
-                 "nodes": [{"name": "Book", "key": ["id"], "properties": []}], "edges": []}\
-                """);
-        hasNoRelease();
-        node.answers(
-                "/v1/graphs/shop/find",
-                """
-                {"graph": "shop", "branch": "main", "commit": "co_1", "rows": [
-                  {"type": "Book", "key": "C1", "version": "co_0", "properties": {"id": "C1"}}]}\
-                """);
-        node.answers(
-                "/v1/graphs/shop/load",
-                422,
-                """
-                {"code": "rows_invalid", "detail": "1 problem: /tmp/x.jsonl:1: shelf: 'a' is unknown",
-                 "violations": [{"place": "/tmp/x.jsonl:1", "problem": "shelf: 'a' is unknown",
-                                 "fix": "use b"}]}\
-                """);
-
-        assertThat(run("update", "shop", "Book", "--set", "shelf=a")).isEqualTo(5);
-
-        assertThat(node.err())
-                .isEqualTo("hedgerow: Nothing was changed: shelf: 'a' is unknown (use b)\n");
-    }
-
-    @Test
-    void updateWithoutAnyRowWritesNothing() {
-        node.answers(
-                "/v1/graphs/shop/schema",
-                """
-                {"graph": "shop", "branch": "main", "commit": "co_1", "version": 1, "text": "",
-                 "nodes": [], "edges": []}\
-                """);
-        hasNoRelease();
-        node.answers(
-                "/v1/graphs/shop/find",
-                "{\"graph\": \"shop\", \"branch\": \"main\", \"commit\": \"co_1\", \"rows\": []}");
-
-        assertThat(run("update", "shop", "Customer", "--where", "a=1", "--set", "a=2")).isZero();
-
-        assertThat(node.err() + node.out()).contains("No Customer has these values");
-        assertThat(node.asked()).noneMatch(each -> each.contains("/load"));
-    }
-
-    private void hasNoRelease() {
-        node.answers(
-                "/v1/graphs/shop/release",
-                """
-                {"graph": "shop", "branch": "main", "freshness": {"state": "fresh", "commits": 0, "lagMs": 0,
-                 "head": "co_1", "headAt": "2026-01-01T00:00:00Z", "visible": "co_1", "visibleAt": "2026-01-01T00:00:00Z"}}\
-                """);
     }
 }

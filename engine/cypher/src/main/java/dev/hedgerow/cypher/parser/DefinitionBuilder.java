@@ -104,7 +104,7 @@ final class DefinitionBuilder {
             case null, default ->
                     throw CypherError.UNSUPPORTED_COMMAND.at(
                             SourcePositions.of(context),
-                            "This administration command is not supported. Manage graphs and tokens with the command line or REST. The policy replaces roles and privileges: see 'hedgerow policy'.");
+                            "This administration command is not supported. Manage graphs and tokens with the command line or REST. The policy replaces roles and privileges: see 'hedgerow auth policy'.");
         };
     }
 

@@ -94,7 +94,7 @@ final class ShowBuilder {
             case null, default ->
                     throw CypherError.UNSUPPORTED_COMMAND.at(
                             SourcePositions.of(context),
-                            "This command is not supported. SHOW lists INDEXES, CONSTRAINTS, PROCEDURES, FUNCTIONS, DATABASES, TRANSACTIONS, USERS and the CURRENT USER. For roles and privileges, see 'hedgerow policy'.");
+                            "This command is not supported. SHOW lists INDEXES, CONSTRAINTS, PROCEDURES, FUNCTIONS, DATABASES, TRANSACTIONS, USERS and the CURRENT USER. For roles and privileges, see 'hedgerow auth policy'.");
         };
     }
 

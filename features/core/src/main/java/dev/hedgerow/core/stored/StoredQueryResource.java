@@ -179,7 +179,7 @@ public final class StoredQueryResource {
                             .orElseThrow(() ->
                                     HedgerowException.of(
                                             Failure.NOT_FOUND,
-                                            "The graph %s has no query '%s' at %s; 'hedgerow stored list' shows its queries"
+                                            "The graph %s has no query '%s' at %s; 'hedgerow stored-query list' shows its queries"
                                                     .formatted(
                                                             open.entry().name(),
                                                             name,

@@ -290,7 +290,7 @@ public final class DatasetChanges implements AutoCloseable {
         sentences.addAll(mappings);
         if (tables > TABLES_LISTED) {
             sentences.add(
-                    "%,d more mappings change, which can make a later sync delete rows: compare 'hedgerow dataset list' of both branches."
+                    "%,d more mappings change, which can make a later sync delete rows: compare 'hedgerow graph dataset list' of both branches."
                             .formatted(tables - mappings.size()));
         }
         var all = new ArrayList<Dataset.Consequence>();

@@ -184,7 +184,7 @@ final class ImportMappings implements AutoCloseable {
                         : HedgerowException.causedBy(
                                 e,
                                 Failure.HISTORY_GONE,
-                                "Cannot read the baseline of dataset '%s': its first commit is older than the retention. Remove it with 'hedgerow dataset delete'"
+                                "Cannot read the baseline of dataset '%s': its first commit is older than the retention. Remove it with 'hedgerow graph dataset delete'"
                                         .formatted(dataset));
             }
         }
@@ -216,7 +216,7 @@ final class ImportMappings implements AutoCloseable {
         if (all.size() > DATASETS_MAX || bytes > MAPPINGS_BYTES_MAX) {
             throw HedgerowException.of(
                     Failure.LIMIT_EXCEEDED,
-                    "A branch must have at most %d datasets with %,d bytes of mappings, got %d with %,d: remove some with 'hedgerow dataset delete'"
+                    "A branch must have at most %d datasets with %,d bytes of mappings, got %d with %,d: remove some with 'hedgerow graph dataset delete'"
                             .formatted(DATASETS_MAX, MAPPINGS_BYTES_MAX, all.size(), bytes));
         }
         clear(Schema.DATASET, dataset.name(), out);

@@ -193,7 +193,7 @@ public final class Importer {
             if (!datasets.baseline(dataset).exists()) {
                 throw HedgerowException.of(
                         Failure.NOT_FOUND,
-                        "Unknown dataset '%s' on branch '%s': see 'hedgerow dataset list'"
+                        "Unknown dataset '%s' on branch '%s': see 'hedgerow graph dataset list'"
                                 .formatted(dataset, branch.branch().name()));
             }
             isInitial = datasets.baseline(dataset).isInitial();

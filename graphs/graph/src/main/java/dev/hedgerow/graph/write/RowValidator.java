@@ -186,7 +186,7 @@ public final class RowValidator {
             violations.add(
                     row.place().toString(),
                     "the graph is open, so it has no %s type '%s'".formatted(kind, type),
-                    "load a CSV or Parquet file with --node or --edge, or write the rows with Cypher");
+                    "load a CSV or Parquet file with --node or --relationship, or write the rows with Cypher");
             return;
         }
         List<EdgeType> pairs = rowMapper.schema().edges(type);

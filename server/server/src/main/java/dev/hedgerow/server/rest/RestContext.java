@@ -309,7 +309,7 @@ public final class RestContext {
         return token.orElseThrow(() ->
                 HedgerowException.of(
                         Failure.UNAUTHENTICATED,
-                        "The request has no bearer token. Sign in with 'hedgerow login', or as the administrator send the one in the file 'token' of the node's data directory, in a fleet that of the control cell"));
+                        "The request has no bearer token. Sign in with 'hedgerow auth login', or as the administrator send the one in the file 'token' of the node's data directory, in a fleet that of the control cell"));
     }
 
     private final class RouteCall implements Call {

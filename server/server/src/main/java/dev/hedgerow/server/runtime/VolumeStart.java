@@ -57,7 +57,7 @@ public final class VolumeStart {
         report.accept("the instance %s waits for a volume".formatted(host.id()));
         if (host.wantsEmptyVolume()) {
             report.accept(
-                    "give it one with: hedgerow fleet volume create %s --size GIB"
+                    "give it one with: hedgerow fleet volume create %s --size 100GiB"
                             .formatted(host.id()));
         }
         VolumeHost.Mount mount = host.await();

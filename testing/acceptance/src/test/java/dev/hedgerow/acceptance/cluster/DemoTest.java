@@ -19,7 +19,7 @@ class DemoTest {
                         .run(
                                 Map.of(),
                                 "demo",
-                                "--nodes",
+                                "--servers",
                                 "3",
                                 "--exit",
                                 "--data",

@@ -84,7 +84,7 @@ class RecoveryTest {
             cluster.start();
             PackagedServer survivor = cluster.nodes().getLast();
             HedgerowClient client = cluster.client(2, PATIENCE);
-            assertThat(command().run(survivor, "cluster", "retention", "30").out())
+            assertThat(command().run(survivor, "cluster", "retention", "30d").out())
                     .contains("30 days");
             assertThat(
                             cluster.client(0, PATIENCE)

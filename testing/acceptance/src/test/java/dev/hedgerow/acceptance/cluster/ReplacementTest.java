@@ -256,7 +256,7 @@ final class ReplacementTest {
         String id = volume().id();
         assertThat(client.call(FleetEndpoints.LIST_CELLS).cells().getLast().freeBytes())
                 .isLessThanOrEqualTo(1L << 30);
-        run("fleet", "volume", "grow", id, "--size", "3");
+        run("fleet", "volume", "grow", id, "--size", "3GiB");
         Programs.await(() ->
                 client.call(FleetEndpoints.LIST_CELLS).cells().getLast().freeBytes() > 1L << 30);
         assertThatThrownBy(() ->

@@ -148,7 +148,7 @@ class ReplicationTest {
 
     private void assertCommandsListAndTransfer() {
         var command = new PackagedCommand(PackagedServer.distribution(), folder);
-        assertThat(command.run(node(2), "cluster", "nodes").out())
+        assertThat(command.run(node(2), "cluster", "members").out())
                 .contains(cluster.id(0), cluster.id(1), cluster.id(2));
         PackagedCommand.Result transferred =
                 command.run(node(2), "cluster", "transfer", cluster.id(1), "--group", "1");

@@ -475,7 +475,7 @@ final class SignInTest {
             assertThat(refused.body()).doesNotContain(PASSWORD);
         }
         assertThatThrownBy(() -> rows(admin, "GRANT ROLE reader TO mia"))
-                .hasMessageContaining("hedgerow policy");
+                .hasMessageContaining("hedgerow auth policy");
         assertThat(
                         rows(
                                 admin,

@@ -291,26 +291,26 @@ final class CommandLineTest {
         script(
                 """
                 graph create g %dir/towns.pg
-                load g --node Town=%dir/towns.csv.gz --message first --key once => 2 Town
-                mutate g --file %dir/rows.jsonl --message second => (?<second>co_\\w+)
-                update g Town --set people=5 --where code=A --message third => (?<third>co_\\w+)
+                load g --node Town=%dir/towns.csv.gz --message first --idempotency-key once => 2 Town
+                load g %dir/rows.jsonl --message second => (?<second>co_\\w+)
+                query g `MATCH (t:Town {code: 'A'}) SET t.people = 5` --message third => (?<third>co_\\w+)
                 log g --no-fold => third.*second.*first
                 history g Town A --limit 1 => third
-                tag create g v1 --at %second --message tagged
+                tag create g@%second v1 --message tagged
                 tag list g => v1.*%second.*tagged
                 graph fork g@v1 forked
-                query forked `MATCH (t) RETURN t.people ORDER BY t.code` --max-rows 1 --timeout 30 --format csv => ^t.people\\s+1\\s
+                query forked `MATCH (t) RETURN t.people ORDER BY t.code` --max-rows 1 --timeout 30s --format csv => ^t.people\\s+1\\s
                 revert g --to v1 --if-head %second => exit \\d
                 revert g --to v1 --if-head %third --message back
                 schema apply g %dir/unique.pg --yes
-                revert g --to v1 --preview => Would drop
+                revert g --to v1 --dry-run => Would drop
                 revert g --to v1 => Reverted g@main to v1.*no row written.*schema: drop
                 tag delete g v1
                 graph dump g %dir/g.dump
                 graph load-dump loaded %dir/g.dump
                 graph rename loaded renamed
                 log renamed => back.*third
-                graph retention renamed 30 => 30
+                graph retention renamed 30d => 30
                 graph compact renamed
                 graph wake renamed
                 graph warm renamed --no-wait
@@ -336,9 +336,9 @@ final class CommandLineTest {
                 query loose `CREATE FULLTEXT INDEX words FOR (p:P) ON EACH [p.text]`
                 query loose `MATCH (p) SET p.text = 'bees'`
                 search loose bees --limit 1 --vector-weight 2 => bees
-                analyze loose pagerank --property weight --branch ranks
+                graph analyze loose pagerank --property weight --branch ranks
                 query loose@ranks `MATCH (p) RETURN count(p.weight)` --format csv => \\n2
-                graph convert loose typed --preview => node P
+                graph convert loose typed --dry-run => node P
                 graph convert loose typed
                 query typed `MATCH (:P)-[:R]->(p) RETURN p.id` --format csv => \\n2
                 """);
@@ -355,11 +355,11 @@ final class CommandLineTest {
                 branch create b stage
                 query b@dev `MATCH (t) SET t.people = 2` => (?<two>co_\\w+)
                 query b `MATCH (t) RETURN t.people` --merge dev --format csv => \\n2
-                cherry-pick b %two --preview => people
+                cherry-pick b %two --dry-run => people
                 cherry-pick b %two --if-head %first --message picked => at (?<picked>co_\\w+)
                 query b `MATCH (t) SET t.people = 3`
                 revert b %picked => exit 4
-                revert b %picked --preview => people
+                revert b %picked --dry-run => people
                 revert b %picked --resolve Town[A].people=theirs --message undone
                 query b `MATCH (t) RETURN t.people` --format csv => \\n1
                 cherry-pick b %two --take theirs
@@ -372,7 +372,7 @@ final class CommandLineTest {
                 review open b work --into stage => review (?<review>\\d+)
                 review show b %review => --if-into (?<target>\\w+)
                 review comment b %review --message so --if-into %target
-                review return b %review --message again --if-from %work --if-into %target
+                review request-changes b %review --message again --if-from %work --if-into %target
                 review open b work --into stage --title Renamed --message Done => Updated review
                 review redact b %review 2
                 review show b %review --since-last-review => : Renamed.*redacted by.*> Done.*No row has changed
@@ -384,10 +384,10 @@ final class CommandLineTest {
                 review open b work => review (?<review>\\d+)
                 review merge b %review --if-from %work --message reviewed
                 review undo b %review
-                stored add b put `CREATE (:Town {code: $code})` --mutation --parameter code=Z
-                stored run b put --defined-at main --message stored --max-rows 1 --timeout 30 --wait
-                stored delete b put
-                query b %dir/b.gq add --edition 2 -p c=Y --message added --max-rows 1 --timeout 30 --wait
+                stored-query add b put `CREATE (:Town {code: $code})` --mutation --parameter code=Z
+                stored-query run b put --defined-at main --message stored --max-rows 1 --timeout 30s --wait
+                stored-query delete b put
+                query b %dir/b.gq add --edition 2 -p c=Y --message added --max-rows 1 --timeout 30s --wait
                 log b => added.*stored
                 release lock acquire b ann -o json => "token" ?: ?"?(?<lock>[\\w-]+)
                 release lock show b => ann
@@ -449,15 +449,15 @@ final class CommandLineTest {
                 table key list => app
                 table key revoke %key
                 table put things `{"id": {"S": "a"}, "n": {"N": "1"}}`
-                table describe things => things
+                table show things => things
                 table scan things --limit 1 --filter `#n = :n` --names `{"#n": "n"}` --values `{":n": {"N": "1"}}` => \\ba\\b
-                source add hives %dir/lake --mode refresh --quiet-seconds 1 --limit-seconds 60 --allow-protected
+                source add hives %dir/lake --mode refresh --quiet-period 1s --max-delay 60s --allow-protected
                 source list => hives
                 source show hives => lake
                 source rebuild hives
                 source migrate hives
                 webhook test none => exit 3
-                queries --cancel none => exit 3
+                running-query cancel none => exit 3
                 backup create --cell
                 fleet tier list
                 tenant create acme
@@ -466,7 +466,11 @@ final class CommandLineTest {
                 fleet placement explain some --cell control --tier standard
                 fleet cell list
                 fleet cell graphs control
-                fleet reconcile --apply
+                fleet reconcile --dry-run => Compared
+                fleet reconcile => exit 2 .*Compared.*--yes
+                fleet reconcile --yes => Compared
+                fleet tier set small --graph-size 100 => exit 2 .*Invalid size
+                fleet volume grow none --size 1500MiB => exit 2 .*multiple of 1GiB
                 """);
     }
 
@@ -501,6 +505,8 @@ final class CommandLineTest {
     @Test
     void errorsPrintTheCommandThatMakesTheWriteSucceed() throws IOException {
         write("grow.pg", "node A { k: I64 @key }\nnode B { k: I64 @key }");
+        write("property.jsonl", "{\"type\":\"A\",\"data\":{\"k\":1,\"--x\":\"5\"}}");
+        write("relationship.jsonl", "{\"edge\":\"A:R:B\",\"from\":1,\"to\":1}");
         write("grow.csv", "k,size\n1,25\n");
         script(
                 "graph create grow %dir/grow.pg\nquery grow `CREATE (:A {k: 1}), (:B {k: 1})`\nbranch create grow b");
@@ -513,8 +519,8 @@ final class CommandLineTest {
                 query grow@b `MATCH (a:A) CREATE (a)-[:$('S' + '')]->(a)` | relationship | S A A
                 query grow@b `MATCH ()-[r:R]->() SET r += {n: 1}` | property | R n I64
                 load grow@b --node A=%dir/grow.csv | property | A size I64
-                mutate grow@b {"type":"A","data":{"k":1,"--x":"5"}} | property | -- A '--x' String
-                mutate grow@b {"edge":"A:R:B","from":1,"to":1} | relationship | R A B
+                load grow@b %dir/property.jsonl | property | -- A '--x' String
+                load grow@b %dir/relationship.jsonl | relationship | R A B
                 """;
         for (String line : cases.lines().toList()) {
             String[] parts = line.split(" \\| ", -1);
@@ -544,6 +550,31 @@ query cycles `MATCH p = (:Bike {bike_id: 2})-->()<--() RETURN p` => 2 → 1 ← 
 """);
         } finally {
             Files.deleteIfExists(Path.of("cycles.pg"));
+        }
+    }
+
+    @Test
+    void importAndLoadShareTheirFileOptions() throws IOException {
+        write("club/a.csv", "id,full\n1,Ann\n2,Bob\n");
+        write("club/b.csv", "x,y\n1,2\n");
+        String files =
+                "--node Member=%dir/club/a.csv:name=full --relationship Member:Knows:Member=%dir/club/b.csv:from=y,to=x";
+        try {
+            script(
+                    """
+                    import club %files --yes => 2 Member
+                    query club `MATCH (a:Member)-[:Knows]->(b) RETURN a.name, b.name` --format csv => Bob,Ann
+                    import club %dir/club %files --sync --yes
+                    query club `MATCH (n) RETURN count(n)` --format csv => \\n2
+                    load club %files --sync => Nothing changed
+                    load club %files --sync --mode insert => exit 2 .*Cannot combine
+                    import club --node a => exit 2 .*Type=FILE
+                    import club => exit 2 .*Nothing to import
+                    graph dataset list club@main => Knows
+                    """
+                            .replace("%files", files));
+        } finally {
+            Files.deleteIfExists(Path.of("club.pg"));
         }
     }
 }

@@ -54,15 +54,15 @@ final class EscapeSequencesTest {
                     "shell",
                     "mcp",
                     "console",
-                    "login",
-                    "user create",
-                    "user password",
+                    "auth login",
+                    "auth user create",
+                    "auth user password",
                     "cluster init",
                     "cluster recover");
 
     private static final Pattern READS =
             Pattern.compile(
-                    "(.* )?(list|show|changes|run|plan|explain|self|status|log|diff|history|audit|find|search|query|queries|export|doctor|scan|get)");
+                    "(.* )?(list|show|changes|run|plan|explain|self|status|log|diff|history|audit|search|query|export|doctor|scan|get)");
 
     /** Every command rejects a hostile value of these in the same way. */
     private static final Pattern UNIFORM = Pattern.compile("--yes|GRAPH.*|REVIEW|.*=(N|COMMIT)");
@@ -206,7 +206,7 @@ final class EscapeSequencesTest {
         ok("query", "g", hostile("CREATE FULLTEXT INDEX `%s` FOR (n:Note) ON EACH [n.text]"));
         ok("query", "g", hostile("CREATE CONSTRAINT `c%s` FOR (n:`u%l`) REQUIRE n.`%l` IS UNIQUE"));
         ok(
-                "stored",
+                "stored-query",
                 "add",
                 "g",
                 "q",
@@ -221,14 +221,15 @@ final class EscapeSequencesTest {
                 "node `%s` @description(%s) { `%1$s`: String @key  v: String @default(%2$s) }"
                         .formatted(BIDI, quoted));
         ok("graph", "create", "typed", schema.toString());
-        ok(
-                "mutate",
-                "typed",
-                "{\"type\": \"%s\", \"data\": {\"%1$s\": %s}}".formatted(BIDI, quoted));
+        Path row =
+                Files.writeString(
+                        folder.resolve("row.jsonl"),
+                        "{\"type\": \"%s\", \"data\": {\"%1$s\": %s}}".formatted(BIDI, quoted));
+        ok("load", "typed", row.toString());
         Path table =
                 Files.writeString(
                         folder.resolve("rows.csv"), "id,\"%s\"\n1,\"%1$s\"\n".formatted(HOSTILE));
-        run(List.of("import", "imported", table.toString(), "--preview"));
+        run(List.of("import", "imported", table.toString()));
         ok("query", "g", hostile("MATCH (n:`a%s`) RETURN n.`b%s`"));
         ok("query", "g", hostile("MATCH (n) RETURN n.name AS `%s`"), "--format", "markdown");
         values.putAll(
@@ -273,7 +274,7 @@ final class EscapeSequencesTest {
         String value =
                 isHostile
                         ? HOSTILE
-                        : command.text().equals("stored run") && kind.equals("NAME")
+                        : command.text().equals("stored-query run") && kind.equals("NAME")
                                 ? "q"
                                 : values.getOrDefault(
                                         isSpare ? "" : kind,
@@ -291,7 +292,7 @@ final class EscapeSequencesTest {
                         label.equals(hostile)
                                 || (command.parameters().contains(label)
                                         && (!label.startsWith("[")
-                                                || label.matches("\\[(ROW|FILE.jsonl).*"))))
+                                                || label.matches("\\[FILE(.jsonl|\\[).*"))))
                 .forEach(label -> words.add(argument(command, label, label.equals(hostile))));
         command.options().stream().filter("--yes"::equals).forEach(words::add);
         return words;
@@ -381,7 +382,7 @@ final class EscapeSequencesTest {
                             .toList()) {
                 if (!UNIFORM.matcher(label).matches()
                         && run(words(command, label)).code() == 0
-                        && command.text().matches("review (close|return|merge)|merge")) {
+                        && command.text().matches("review (close|request-changes|merge)|merge")) {
                     readAll(
                             commands.stream()
                                     .filter(each -> each.text().startsWith("review"))
@@ -412,9 +413,9 @@ final class EscapeSequencesTest {
                         "log",
                         "diff",
                         "check run",
-                        "stored list",
+                        "stored-query list",
                         "search",
-                        "show",
+                        "query",
                         "history",
                         "export",
                         "tag list");

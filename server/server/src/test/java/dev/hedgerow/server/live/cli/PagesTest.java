@@ -124,7 +124,7 @@ final class PagesTest {
                         () -> client.graph("g").reviews()),
                 new Kind(
                         StoredQueryEndpoints.LIST_GRAPH_QUERIES,
-                        "stored list g",
+                        "stored-query list g",
                         () -> client.graph("g").stored().list(none)),
                 new Kind(
                         OperationEndpoints.LIST_OPERATIONS,
@@ -141,7 +141,7 @@ final class PagesTest {
                         page -> new FleetEndpoints.ListCellGraphsRequest("control", page)),
                 Kind.of(
                         GraphEndpoints.LIST_USAGE,
-                        "usage",
+                        "graph usage",
                         page ->
                                 new GraphEndpoints.ListUsageRequest(
                                         none, none, none, none, false, page)),
@@ -153,7 +153,7 @@ final class PagesTest {
                 Kind.of(FleetEndpoints.LIST_VOLUMES, "fleet volume list", page -> page),
                 Kind.of(AccessEndpoints.LIST_TENANTS, "tenant list", page -> page),
                 Kind.of(AccessEndpoints.LIST_TOKENS, "token list", page -> page),
-                Kind.of(UserEndpoints.LIST_USERS, "user list", page -> page),
+                Kind.of(UserEndpoints.LIST_USERS, "auth user list", page -> page),
                 Kind.of(TableEndpoints.LIST_KEYS, "table key list", page -> page));
     }
 
@@ -201,7 +201,7 @@ final class PagesTest {
                 .forEach(list -> created(name, list));
         Path files = Files.createDirectories(server.files().resolve(name));
         Files.writeString(files.resolve("items.csv"), "id\n1\n");
-        command("source add %s %s --quiet-seconds=0".formatted(name, files));
+        command("source add %s %s --quiet-period=0s".formatted(name, files));
         post(
                 "/graphs",
                 Map.of("name", "gone" + name, "schema", LiveServer.TOWNS),

@@ -99,14 +99,20 @@ final class ReimportCasesTest {
                     JsonNode written =
                             isRest
                                     ? server.delete(path + "/datasets/" + words.get(1)).json()
-                                    : command(List.of("dataset", "delete", graph, words.get(1)));
+                                    : command(
+                                            List.of(
+                                                    "graph",
+                                                    "dataset",
+                                                    "delete",
+                                                    graph,
+                                                    words.get(1)));
                     assertThat(written.has("commit")).as("%s: %s", where, written).isTrue();
                 }
                 case "datasets" -> {
                     JsonNode all =
                             isRest
                                     ? server.get(path + "/datasets").json().path("datasets")
-                                    : command(List.of("dataset", "list", graph));
+                                    : command(List.of("graph", "dataset", "list", graph));
                     assertThat(all.valueStream().map(each -> each.path("name").asString()))
                             .as(where)
                             .containsExactly(expected.split(",", -1));

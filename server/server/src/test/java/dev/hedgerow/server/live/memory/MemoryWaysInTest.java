@@ -227,7 +227,7 @@ final class MemoryWaysInTest {
         ok(server.post("/v1/users", Map.of("name", "lou", "password", "a long password")));
         server.policy(
                 "rules: [{id: a, user: lou, graphs: ['*'], actions: [write], branches: ['*']}]");
-        run("", "login %s --user lou".formatted(server.url("")), "a long password");
+        run("", "auth login %s --user lou".formatted(server.url("")), "a long password");
 
         assertThat(
                         run(
