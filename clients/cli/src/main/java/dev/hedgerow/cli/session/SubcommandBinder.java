@@ -61,7 +61,7 @@ public final class SubcommandBinder {
         if (holder instanceof PlainCommand.Group group) {
             group.plainCommands().forEach(plain -> commands.put(plain.name(), bound(plain)));
         }
-        if (noun.name().equals(CommandSpec.DEFAULT_COMMAND_NAME)) {
+        if (noun == null || noun.name().equals(CommandSpec.DEFAULT_COMMAND_NAME)) {
             commands.forEach(parent::addSubcommand);
             return;
         }
