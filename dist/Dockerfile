@@ -21,7 +21,7 @@ USER 7420
 WORKDIR /var/lib/hedgerow
 # Commands convert files in /tmp, which must be writable also under a read-only root.
 VOLUME /var/lib/hedgerow /tmp
-# A node that listens beyond loopback needs TLS or HEDGEROW_INSECURE=true; the operator has to choose.
+# A server that listens beyond loopback needs TLS or HEDGEROW_INSECURE=true; the operator has to choose.
 ENV PATH=/opt/hedgerow/bin:$PATH HEDGEROW_DATA=/var/lib/hedgerow HEDGEROW_BIND=0.0.0.0
 EXPOSE 7420 7421 7687
 # server.json has the scheme and the port, however they were set. The check sends no token, so it need not verify the certificate.

@@ -1,4 +1,4 @@
-# Runs one node for clients on this machine: docker compose --file dist/compose.yaml up --wait
+# Runs one server for clients on this machine: docker compose --file dist/compose.yaml up --wait
 name: hedgerow
 
 services:

@@ -32,7 +32,7 @@ tests:
         eval_time: 7m
         exp_samples:
           - {labels: '{job="minutely"}', value: 1}
-  - name: a crash loop is an alert although the node is never down for long
+  - name: a crash loop is an alert although the server is never down for long
     interval: 1m
     input_series:
       - {series: 'up{job="hedgerow-loop"}', values: 0 0 1 0 0 1 0 0 1 0 0 1 0 0 1}

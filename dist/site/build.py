@@ -40,7 +40,7 @@ def copy_linked(pages):
         for link in RELATIVE_LINK.findall(CODE.sub("", text)):
             target = (file.parent / link).resolve()
             if not target.is_file() or not target.is_relative_to(ROOT):
-                sys.exit(f"hedgerow: {name} links to {link}, which is no file of the repository: correct the link")
+                sys.exit(f"hedgerow: {name} links to {link}, which is not a file in the repository: correct the link")
             waiting.append(target)
         # A search should not answer with a decision that a later one has superseded.
         front = "---\nsearch: {exclude: true}\n---\n" if "decisions" in name.parts else ""

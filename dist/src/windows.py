@@ -26,7 +26,7 @@ _JOB_KILL_ON_CLOSE = 0x2000
 def command_line(
     arguments: Sequence[str], environment: Mapping[str, str], properties: Sequence[str] = ()
 ) -> str:
-    """The JVM for these arguments of ``hedgerow``. A ValueError has the launcher's refusal."""
+    """The JVM for these arguments of ``hedgerow``. A ValueError carries the launcher's error."""
     words = [rf"{_HOME}\runtime\bin\java.exe", f"-Dhedgerow.home={_HOME}", *properties]
     words += ["-cp", rf"{_HOME}\lib\hedgerow-cli.jar", rf"@{_HOME}\lib\launcher.options"]
     own = dict(environment)
@@ -60,7 +60,7 @@ def run(arguments: Sequence[str]) -> int:
         except (ValueError, OSError) as error:
             sys.exit(f"hedgerow: {error}")
         signal.signal(signal.SIGINT, lambda *_: None)
-        # What the JVM starts leaves the job, because other programs may hold a managed node.
+        # What the JVM starts leaves the job, because other programs may hold a managed server.
         limits = struct.pack("16xI124x", _JOB_KILL_ON_CLOSE | _JOB_SILENT_BREAKAWAY_OK)
         job = wintypes.HANDLE(_kernel.CreateJobObjectW(None, None))
         _kernel.SetInformationJobObject(job, _JOB_EXTENDED_LIMIT_INFORMATION, limits, len(limits))

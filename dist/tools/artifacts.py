@@ -29,7 +29,7 @@ ROOT = Path(__file__).resolve().parents[2]
 POM = (ROOT / "pom.xml").read_text("utf-8")
 VERSION = re.findall(r"^  <version>(.*)</version>", POM, re.MULTILINE)[0]
 TIME = datetime.fromisoformat(re.findall(r"outputTimestamp>(.*)Z<", POM)[0] + "+00:00")
-# PyPI refuses local versions, so no package of a stranger can satisfy a dependency on ours.
+# PyPI rejects local versions, so no third-party package can satisfy a dependency on ours.
 WHEEL_VERSION = VERSION.replace("-SNAPSHOT", "+snapshot")
 #: PyPI's limit.
 WHEEL_BYTES_MAX = 100_000_000
@@ -91,7 +91,7 @@ def java_runtime(staging: Path, linked: Path | None) -> Files:
     if IS_WINDOWS:
         java = runtime / "bin/java.exe"
         java.write_bytes(with_utf8_code_page(java.read_bytes()))
-    # The class archives of the JDK, for commands and for a node. Unlike those that build on them,
+    # The class archives of the JDK, for commands and for a server. Unlike those that build on them,
     # they are reproducible.
     run(runtime / "bin/java", "-Xshare:dump")
     run(runtime / "bin/java", "-XX:+UseCompactObjectHeaders", "-Xshare:dump")
@@ -195,7 +195,7 @@ def write_wheel(folder: Path, name: str, tag: str, files: Files, metadata: list[
     path = f"{stem}.dist-info/RECORD"
     wheel = zipped([*entries, (path, (f"{record}{path},,\n".encode(), False))])
     if len(wheel) > WHEEL_BYTES_MAX:
-        sys.exit(f"hedgerow: the wheel {name} has {len(wheel):,} bytes, more than PyPI takes")
+        sys.exit(f"hedgerow: the wheel {name} has {len(wheel):,} bytes, above PyPI's limit")
     folder.mkdir(exist_ok=True)
     (folder / f"{stem}-py3-none-{tag}.whl").write_bytes(wheel)
 
@@ -217,7 +217,7 @@ def write_wheels(folder: Path, node: Files, runtime: Files) -> None:
         del own["bin/hedgerow"]
         own["windows.py"] = ((ROOT / "dist/src/windows.py").read_bytes(), False)
     metadata = [
-        "Summary: A graph database with branches: the node and the command",
+        "Summary: A graph database with branches: the server and the command",
         "License-Expression: Apache-2.0",
         f"Requires-Dist: hedgerow-client=={WHEEL_VERSION}",
         f"Requires-Dist: hedgerow-runtime=={WHEEL_VERSION}",

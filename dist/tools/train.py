@@ -1,6 +1,6 @@
 """Writes the AOT cache of the installation HOME into HOME/cache (decision 0127): train.py HOME.
 
-A node serves what programs usually do first, and the JVM records its classes and hot methods.
+A server serves what programs usually do first, and the JVM records its classes and hot methods.
 """
 
 import os
@@ -117,9 +117,9 @@ def main(home: Path, scratch: Path) -> None:
     try:
         while not (data / "server.json").exists():
             if node.poll() is not None:
-                sys.exit("hedgerow: the node for the training did not start")
+                sys.exit("hedgerow: the training server did not start")
             time.sleep(0.05)
-        (data / "logs/server.out").touch()  # a holder expects the output of the node there
+        (data / "logs/server.out").touch()  # a holder expects the output of the server there
         work(data)
         node.wait(600)
     finally:

@@ -200,7 +200,7 @@ class Windows(unittest.TestCase):
                 self.assertEqual(column(graph, cypher(url)), ["x"])
             outside = (self.folder / "a.csv").as_uri().removeprefix("file:///")
             for path in [outside, "..%5Ca.csv", "%5C%5Chost%5Cshare%5Ca.csv", "a.csv::$DATA"]:
-                with self.assertRaisesRegex(hedgerow.HedgerowError, "no folder of the setting"):
+                with self.assertRaisesRegex(hedgerow.HedgerowError, "not found in the directories allowed"):
                     graph.query(cypher("file:///" + path))
 
     def test_what_cannot_run_says_so(self) -> None:

@@ -460,11 +460,11 @@ def test_directory_remembers_a_model_that_works(tmp_path: Path) -> None:
             return subprocess.run(command, input="", capture_output=True, text=True, check=False)
 
         assert choose(url + "m").returncode == 0
-        assert "does not remember it" in choose(url + "unknown").stderr
+        assert "model choice was not saved" in choose(url + "unknown").stderr
         with hedgerow.open(tmp_path) as db:
             assert db.create_graph("g").query(embed).scalar() == 2
             assert choose(url + "m").returncode == 0
-            assert "runs with another embedding-model" in choose("none").stderr
+            assert "running with a different embedding-model" in choose("none").stderr
         assert choose("none").returncode == 0
         assert not (tmp_path / "embedding-model").exists()
         server.shutdown()

@@ -388,7 +388,7 @@ await step("a signed-out browser sees nothing", async () => {
     await page.getByRole("heading", { name: "Sign in to Hedgerow" }).waitFor();
     await checkView("sign-in");
     await page.goto(SERVER_LINK);
-    await page.getByText("The link was used already").waitFor();
+    await page.getByText("The sign-in link was already used").waitFor();
 });
 
 await end();

@@ -558,7 +558,8 @@ class CommandsTest {
 
         assertThat(node.run(Map.of("HEDGEROW_URL", ""), "status", "--data", data)).isEqualTo(7);
         assertThat(err())
-                .contains("No server runs on the data directory " + data, "hedgerow up --data");
+                .contains(
+                        "No server is running on the data directory " + data, "hedgerow up --data");
     }
 
     @Test

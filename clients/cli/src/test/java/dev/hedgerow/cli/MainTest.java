@@ -271,7 +271,9 @@ class MainTest {
         assertThat(err()).isEqualTo("hedgerow: There is no file no-such.pg\n");
         node.forget();
         assertThat(run("load", "g", "--node", "A=no-such.csv")).isEqualTo(3);
-        assertThat(err()).isEqualTo("hedgerow: There is no file no-such.csv to load\n");
+        assertThat(err())
+                .isEqualTo(
+                        "hedgerow: Cannot load no-such.csv: the file is missing or unreadable\n");
     }
 
     @Test

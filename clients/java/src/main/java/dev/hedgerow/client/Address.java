@@ -15,12 +15,12 @@ import java.util.Optional;
 /**
  * Where a client finds Hedgerow, and its access token.
  *
- * @param urls of one node, or of several nodes of one cluster. If a node does not answer, the
+ * @param urls of one server, or of several servers of one cluster. If a server does not answer, the
  *     client continues with the next one.
  * @param trust the certificates that the client accepts
  */
 public record Address(List<URI> urls, Optional<String> token, TrustedCertificates trust) {
-    /** The default URL of a node. */
+    /** The default URL of a server. */
     public static final URI DEFAULT_URL = URI.create("http://127.0.0.1:7420");
 
     /** Fails with {@link Failure#INVALID_REQUEST} if a URL is not an HTTP URL. */
@@ -30,7 +30,7 @@ public record Address(List<URI> urls, Optional<String> token, TrustedCertificate
         token = token.map(String::strip).filter(text -> !text.isEmpty());
     }
 
-    /** The address of one node. */
+    /** The address of one server. */
     public Address(URI url, Optional<String> token) {
         this(List.of(url), token);
     }
@@ -50,7 +50,7 @@ public record Address(List<URI> urls, Optional<String> token, TrustedCertificate
         if (url.getHost() == null || !("http".equals(scheme) || "https".equals(scheme))) {
             throw ClientException.local(
                     Failure.INVALID_REQUEST,
-                    "'%s' is not the URL of a node: expected http://HOST:PORT".formatted(url));
+                    "Invalid server URL '%s': expected http://HOST:PORT".formatted(url));
         }
     }
 
@@ -71,18 +71,18 @@ public record Address(List<URI> urls, Optional<String> token, TrustedCertificate
         } catch (IllegalArgumentException e) {
             throw ClientException.local(
                     Failure.INVALID_REQUEST,
-                    "'%s' is not the URL of a node: expected http://HOST:PORT".formatted(text),
+                    "Invalid server URL '%s': expected http://HOST:PORT".formatted(text),
                     e);
         }
     }
 
     /**
-     * Finds the address of a node: from the options, then from {@code HEDGEROW_URL} and {@code
-     * HEDGEROW_TOKEN}, then of the node of the data folder, then the one node that runs on this
-     * machine, or the nodes of one cluster, then {@link #DEFAULT_URL}. Fails with {@link
-     * Failure#UNAVAILABLE} when a data folder is named on which no node runs. The token of a node
-     * on this machine is read from its data folder, and its certificate is trusted. {@code
-     * HEDGEROW_CA} names a file with other authorities.
+     * Finds the address of a server: from the options, then from {@code HEDGEROW_URL} and {@code
+     * HEDGEROW_TOKEN}, then of the server of the data directory, then the one server that runs on
+     * this machine, or the servers of one cluster, then {@link #DEFAULT_URL}. Fails with {@link
+     * Failure#UNAVAILABLE} when a data directory is named on which no server runs. The token of a
+     * server on this machine is read from its data directory, and its certificate is trusted.
+     * {@code HEDGEROW_CA} names a file with other authorities.
      */
     public static Address find(AddressOptions addressOptions, Map<String, String> environment) {
         Optional<String> token =
@@ -142,14 +142,14 @@ public record Address(List<URI> urls, Optional<String> token, TrustedCertificate
             String urls = String.join(", ", running.stream().map(RunningServer::url).toList());
             throw ClientException.local(
                     Failure.INVALID_REQUEST,
-                    "Several nodes run on this machine (%s): say which with --url or HEDGEROW_URL"
+                    "Several servers are running on this machine (%s): choose one with --url or HEDGEROW_URL"
                             .formatted(urls));
         }
         if (running.isEmpty() && data.isPresent()) {
-            // another node may listen at the default address, with other data
+            // another server may listen at the default address, with other data
             throw ClientException.local(
                     Failure.UNAVAILABLE,
-                    "No server runs on the data directory %1$s: start it with 'hedgerow up --data %1$s', or use --open %1$s. Only servers of the same user and HOME are found"
+                    "No server is running on the data directory %1$s: start it with 'hedgerow up --data %1$s', or use --open %1$s. Only servers with the same user and HOME are detected"
                             .formatted(data.orElseThrow()));
         }
         if (running.isEmpty()) {
@@ -165,7 +165,7 @@ public record Address(List<URI> urls, Optional<String> token, TrustedCertificate
                 && nodes.stream().allMatch(node -> node.cluster().equals(cluster));
     }
 
-    /** The administrator's token of a data folder, if this user can read it. */
+    /** The administrator's token of a data directory, if this user can read it. */
     public static Optional<String> tokenIn(Path data) {
         try {
             return Optional.of(Files.readString(data.resolve("token")).strip());

@@ -9,7 +9,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/** A failed call: an error of the node, or a node that could not be reached. */
+/** A failed call: an error of the server, or a server that could not be reached. */
 public final class ClientException extends RuntimeException {
     private static final long serialVersionUID = 1;
 
@@ -52,7 +52,7 @@ public final class ClientException extends RuntimeException {
         return code;
     }
 
-    /** The failure; empty when a newer node names one this client does not know. */
+    /** The failure; empty when a newer server names one this client does not know. */
     public Optional<Failure> failure() {
         return Arrays.stream(Failure.values()).filter(f -> f.code().equals(code)).findFirst();
     }

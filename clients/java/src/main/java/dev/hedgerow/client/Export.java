@@ -7,7 +7,7 @@ import java.io.InputStream;
 import java.net.http.HttpResponse;
 import java.util.Optional;
 
-/** The rows of a view as lines of JSON, nodes before edges. Not thread-safe. */
+/** The rows of a view as lines of JSON, nodes before relationships. Not thread-safe. */
 public final class Export implements AutoCloseable {
     private final String commit;
     private final ResponseLines lines;
@@ -30,7 +30,7 @@ public final class Export implements AutoCloseable {
         return commit;
     }
 
-    /** The next row; empty after the last. Fails if the node could not continue. */
+    /** The next row; empty after the last. Fails if the server could not continue. */
     public Optional<String> next() {
         return lines.next();
     }

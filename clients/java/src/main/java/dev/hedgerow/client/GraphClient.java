@@ -200,7 +200,7 @@ public final class GraphClient {
                 RowEndpoints.FIND, new FindInGraph(graph, Optional.empty(), requested));
     }
 
-    /** The nodes and edges that best match some words, or their meaning. */
+    /** The nodes and relationships that best match some words, or their meaning. */
     public FindResult.SearchResult search(FindResult.SearchRequest requested) {
         return transport.call(
                 RowEndpoints.SEARCH, new SearchInGraph(graph, ValueForm.PLAIN, requested));
@@ -232,7 +232,7 @@ public final class GraphClient {
         return load.send(transport, graph, listener);
     }
 
-    /** Exports all nodes and edges of a view. The caller closes the stream. */
+    /** Exports all nodes and relationships of a view. The caller closes the stream. */
     public Export export(Optional<String> at) {
         return Export.open(
                 transport, ArchiveEndpoints.EXPORT, new ExportRequest(graph, at, Optional.empty()));
@@ -250,7 +250,7 @@ public final class GraphClient {
         return ExportArchive.download(transport, request, folder, progress);
     }
 
-    /** Starts an export that the node writes to S3, or to a directory of its machine. */
+    /** Starts an export that the server writes to S3, or to a directory of its machine. */
     public Operation startExport(Graph.StartExport export) {
         return transport.call(ArchiveEndpoints.START_EXPORT, new StartExportRequest(graph, export));
     }
@@ -260,7 +260,7 @@ public final class GraphClient {
                 QueryEndpoints.QUERY, new QueryInGraph(graph, ValueForm.PLAIN, query));
     }
 
-    /** Runs a query whose rows are read while the node computes them; the caller closes it. */
+    /** Runs a query whose rows are read while the server computes them; the caller closes it. */
     public QueryRows rows(Query query) {
         return QueryRows.open(
                 transport, QueryEndpoints.QUERY, new QueryInGraph(graph, ValueForm.PLAIN, query));
@@ -300,8 +300,8 @@ public final class GraphClient {
     }
 
     /**
-     * Reverts a branch to the nodes and edges that it had earlier, as one commit. A preview writes
-     * nothing and lists the first changes.
+     * Reverts a branch to the nodes and relationships that it had earlier, as one commit. A preview
+     * writes nothing and lists the first changes.
      */
     public WriteResult revertTo(History.RevertTo revert, Consumer<Operation.Progress> progress) {
         return LongRunningCall.await(

@@ -31,12 +31,13 @@ import java.util.zip.CRC32C;
 import java.util.zip.CheckedInputStream;
 
 /**
- * An import of files, which the node reads. Closing it cancels the work, and deletes the files
+ * An import of files, which the server reads. Closing it cancels the work, and deletes the files
  * there.
  *
- * <p>Only the node that has received the files knows the import. If a request reaches another one,
- * after a failover or because a new graph was placed in another cell, the files are sent again. If
- * one has changed since the proposal, the request fails, because nobody has seen its rows.
+ * <p>Only the server that has received the files knows the import. If a request reaches another
+ * one, after a failover or because a new graph was placed in another cell, the files are sent
+ * again. If one has changed since the proposal, the request fails, because nobody has seen its
+ * rows.
  */
 public final class GraphImport implements AutoCloseable {
     private static final int ATTEMPTS = 3;
@@ -82,7 +83,7 @@ public final class GraphImport implements AutoCloseable {
     }
 
     /**
-     * Sends the files, and lets the node read them. It writes nothing.
+     * Sends the files, and lets the server read them. It writes nothing.
      *
      * @param result a record with the fields of the proposal that the caller needs
      */
@@ -144,7 +145,7 @@ public final class GraphImport implements AutoCloseable {
         }
     }
 
-    /** Repeats a call for which the node lacks the files. */
+    /** Repeats a call for which the server lacks the files. */
     private static <T> T persistently(Supplier<T> call, Runnable restore) {
         for (int attempt = 1; ; attempt++) {
             try {
@@ -166,7 +167,7 @@ public final class GraphImport implements AutoCloseable {
             if (!Objects.equals(proposed.get(file), checksums.get(file))) {
                 throw ClientException.local(
                         Failure.WRONG_STATE,
-                        "%s has changed since the proposal, and the node has lost its copy: import it again"
+                        "%s has changed since the proposal, and the server has lost its copy: import it again"
                                 .formatted(file.content()));
             }
         }
@@ -210,7 +211,7 @@ public final class GraphImport implements AutoCloseable {
             try {
                 var _ = transport.call(ImportEndpoints.END_IMPORT, new OfImport(id, graph));
             } catch (ClientException _) {
-                // the graph can be committed already, and the node deletes idle imports by itself
+                // the graph can be committed already, and the server deletes idle imports by itself
             }
         }
     }

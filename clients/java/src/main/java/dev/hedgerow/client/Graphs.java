@@ -26,7 +26,7 @@ import java.util.Optional;
 import java.util.function.LongConsumer;
 import org.jspecify.annotations.Nullable;
 
-/** Creates, finds and deletes graphs of a node. */
+/** Creates, finds and deletes graphs of a server. */
 public final class Graphs {
 
     private final Transport transport;
@@ -84,7 +84,7 @@ public final class Graphs {
         if (whole.offline().isPresent()) {
             throw ClientException.local(
                     Failure.UNAVAILABLE,
-                    "The list would lack graphs of the cells %s; try again"
+                    "Cannot list all graphs: the cells %s are unreachable; try again"
                             .formatted(
                                     whole.offline().get().stream()
                                             .map(Graph.Offline::cell)
@@ -168,7 +168,7 @@ public final class Graphs {
         return transport.call(StorageEndpoints.COMPACT_GRAPH, new OfGraph(name));
     }
 
-    /** Starts to erase a node with its edges from all history and all files. */
+    /** Starts to erase a node with its relationships from all history and all files. */
     public Operation erase(String name, String type, List<String> key) {
         return transport.call(
                 StorageEndpoints.ERASE_NODE,
@@ -233,12 +233,12 @@ public final class Graphs {
         return transport.call(ArchiveEndpoints.BACK_UP_GRAPH, new OfGraph(name));
     }
 
-    /** The backups of the graphs that have had a name, or else those of the node's cell. */
+    /** The backups of the graphs that have had a name, or else those of the server's cell. */
     public Graph.ArchivedBackups backups(Optional<String> name) {
         return transport.call(ArchiveEndpoints.LIST_BACKUPS, new ListBackupsRequest(name));
     }
 
-    /** Starts to read an archived backup completely: of a graph, or else of the node's cell. */
+    /** Starts to read an archived backup completely: of a graph, or else of the server's cell. */
     public Operation checkBackup(Optional<String> graph, Optional<String> backup) {
         return graph.isPresent()
                 ? transport.call(
@@ -262,7 +262,7 @@ public final class Graphs {
                 new ArchiveEndpoints.RestoreInPlaceRequest(graph, request));
     }
 
-    /** Starts an incremental backup of the node's cell in the archive location. */
+    /** Starts an incremental backup of the server's cell in the archive location. */
     public Operation backUpCell() {
         return transport.call(ArchiveEndpoints.BACK_UP_CELL, NoParameters.NONE);
     }

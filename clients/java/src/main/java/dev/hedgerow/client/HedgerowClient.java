@@ -21,7 +21,7 @@ import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Supplier;
 
-/** Client for a node. Calls block. It is thread-safe. */
+/** Client for a server. Calls block. It is thread-safe. */
 public final class HedgerowClient implements AutoCloseable {
     static final Duration PATIENCE = Duration.ofSeconds(10);
 
@@ -40,7 +40,7 @@ public final class HedgerowClient implements AutoCloseable {
 
     /**
      * @param patience how long a call is repeated after its first failure: a lost connection or a
-     *     temporary error of the node
+     *     temporary error of the server
      */
     public static HedgerowClient connect(
             Address address, Environment environment, Duration patience) {
@@ -58,7 +58,7 @@ public final class HedgerowClient implements AutoCloseable {
      * Cell cell = client.call(FleetEndpoints.CORDON_CELL, new FleetEndpoints.OfCell("east"));
      * }</pre>
      *
-     * @throws ClientException if the node rejects the request, or does not answer
+     * @throws ClientException if the server rejects the request, or does not answer
      * @throws IllegalArgumentException if the endpoint takes an upload, or answers with a stream
      */
     public <Q, R> R call(Endpoint<Q, R> endpoint, Q request) {
@@ -85,7 +85,7 @@ public final class HedgerowClient implements AutoCloseable {
         return transport.pages(endpoint, request);
     }
 
-    /** The graphs of the node. */
+    /** The graphs of the server. */
     public Graphs graphs() {
         return new Graphs(transport);
     }
@@ -151,7 +151,7 @@ public final class HedgerowClient implements AutoCloseable {
                 progress);
     }
 
-    /** The operations of the node. */
+    /** The operations of the server. */
     public Operations operations() {
         return new Operations(transport, environment);
     }

@@ -38,7 +38,7 @@ import org.jspecify.annotations.Nullable;
  *
  * @param nodes CSV or Parquet files of nodes, as {@code Airport=airports.csv}, with renamed columns
  *     after a colon
- * @param edges CSV or Parquet files of edges, as {@code
+ * @param edges CSV or Parquet files of relationships, as {@code
  *     Route=flights.csv:from=origin,to=destination}
  * @param rows JSONL files, or the directories of Parquet or CSV exports
  * @param message of the commit, may be empty
@@ -83,7 +83,7 @@ public record Load(
      *
      * @param mode {@code merge}, {@code replace}, {@code insert} or {@code sync}
      * @param nulls words that mean null in CSV files, besides the empty field
-     * @param preview whether the node only reports the changes and writes nothing
+     * @param preview whether the server only reports the changes and writes nothing
      * @param zone of the times without an offset, such as {@code Europe/Berlin}; else they are
      *     refused
      * @param by in an open graph, the key properties of labels and relationship types, as {@code
@@ -135,7 +135,7 @@ public record Load(
         if (equals < 1 || equals == mapping.length() - 1) {
             throw ClientException.local(
                     Failure.INVALID_REQUEST,
-                    "'%s' does not say what the file is: expected Type=FILE.csv".formatted(mapping)
+                    "Invalid file mapping '%s': expected Type=FILE.csv".formatted(mapping)
                             + " or Type=FILE.csv:property=column,…");
         }
         String rest = mapping.substring(equals + 1);
@@ -257,7 +257,7 @@ public record Load(
             }
             if (Files.exists(file) && !Files.isReadable(file)) {
                 throw ClientException.local(
-                        Failure.INPUT_OUTPUT, "%s may not be read".formatted(file));
+                        Failure.INPUT_OUTPUT, "Cannot read %s: permission denied".formatted(file));
             }
             String name = given.replace("\"", "%22");
             try {
@@ -275,7 +275,9 @@ public record Load(
                         Failure.INPUT_OUTPUT, "%s is not a gzip file".formatted(file), e);
             } catch (IOException e) {
                 throw ClientException.local(
-                        Failure.NOT_FOUND, "There is no file %s to load".formatted(file), e);
+                        Failure.NOT_FOUND,
+                        "Cannot load %s: the file is missing or unreadable".formatted(file),
+                        e);
             }
         }
 

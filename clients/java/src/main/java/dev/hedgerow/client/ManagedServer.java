@@ -26,7 +26,7 @@ import java.util.concurrent.locks.ReentrantLock;
 import java.util.stream.Stream;
 
 /**
- * Starts the node of a directory, or joins the one that runs, and holds it until {@link #close}
+ * Starts the server of a directory, or joins the one that runs, and holds it until {@link #close}
  * (decision 0100). After a crash, the next request starts it again. Thread-safe.
  */
 public final class ManagedServer implements AutoCloseable {
@@ -51,9 +51,10 @@ public final class ManagedServer implements AutoCloseable {
     /**
      * @param launcher {@code bin/hedgerow} of a distribution
      * @param version of that distribution
-     * @param settings of the node, and {@code heap}; a node that runs must have them
+     * @param settings of the server, and {@code heap}; a server that runs must have them
      * @throws ClientException INVALID_REQUEST for a file or a directory of something else;
-     *     FORBIDDEN; WRONG_STATE if its node differs; UNAVAILABLE with the reason of a failed start
+     *     FORBIDDEN; WRONG_STATE if its server differs; UNAVAILABLE with the reason of a failed
+     *     start
      */
     public ManagedServer(
             Path launcher,
@@ -82,7 +83,7 @@ public final class ManagedServer implements AutoCloseable {
         return directory;
     }
 
-    /** The address of the node, which is started again if it has ended. */
+    /** The address of the server, which is started again if it has ended. */
     public URI url() {
         return held().url();
     }
@@ -97,7 +98,7 @@ public final class ManagedServer implements AutoCloseable {
                 }
                 restarts.removeIf(each -> each.passed(environment.clock()));
                 if (restarts.size() == RESTARTS_A_MINUTE) {
-                    throw ended("has ended repeatedly, and rests for a minute");
+                    throw ended("exited repeatedly and will not be restarted for a minute");
                 }
                 if (printed().contains("OutOfMemoryError")) {
                     outputFrom = output.toFile().length();
@@ -120,12 +121,13 @@ public final class ManagedServer implements AutoCloseable {
         } catch (AccessDeniedException e) {
             throw ClientException.local(
                     Failure.FORBIDDEN,
-                    "You may not use %s: choose a directory of your own".formatted(e.getFile()),
+                    "Cannot access %s: permission denied. Choose a directory that you own"
+                            .formatted(e.getFile()),
                     e);
         } catch (IOException e) {
             throw ClientException.local(
                     Failure.INPUT_OUTPUT,
-                    "%s cannot be used: %s".formatted(directory, e.getMessage()),
+                    "Cannot use the data directory %s: %s".formatted(directory, e.getMessage()),
                     e);
         }
         outputFrom = output.toFile().length();
@@ -138,7 +140,7 @@ public final class ManagedServer implements AutoCloseable {
             taken.close();
             throw ClientException.local(
                     Failure.WRONG_STATE,
-                    "The node of %s runs with another %s: use the same, or close it in all other processes first"
+                    "The server for %s is already running with a different %s: use the same value, or close the database in all other processes first"
                             .formatted(directory, String.join(", ", differing)));
         }
         return taken;
@@ -170,17 +172,17 @@ public final class ManagedServer implements AutoCloseable {
         if (!isOurs) {
             throw ClientException.local(
                     Failure.INVALID_REQUEST,
-                    "%s is a file, or has other files and no database: name a new or empty directory"
+                    "Cannot open %s: it is a file, or a directory with other files and no database. Use a new or empty directory"
                             .formatted(directory));
         }
-        // The node would warn that others could read a directory with the usual permissions.
+        // The server would warn that others could read a directory with the usual permissions.
         if (!Files.exists(directory)) {
             var _ = PrivateFolders.make(directory);
         }
         Files.createDirectories(directory.resolve("logs"));
     }
 
-    /** Of several nodes that start at once, one gets the lock of the directory. */
+    /** Of several servers that start at once, one gets the lock of the directory. */
     private Hold joinOrStart(Map<String, String> settings) throws IOException {
         Deadline deadline = environment.clock().deadline(START_MAX);
         Deadline locked = environment.clock().deadline(Duration.ofMinutes(1));
@@ -220,7 +222,7 @@ public final class ManagedServer implements AutoCloseable {
     private Process start(Map<String, String> settings) throws IOException {
         var command = new ArrayList<>(List.of(launcher.toString(), "up", "--managed"));
         command.addAll(List.of("--data", directory.toString()));
-        // With 0, the node takes its former ports if they are free.
+        // With 0, the server takes its former ports if they are free.
         command.addAll(List.of("--port", "0", "--bolt-port", "0"));
         if (output.toFile().length() > OUTPUT_MAX) {
             Files.writeString(output, "");
@@ -252,22 +254,22 @@ public final class ManagedServer implements AutoCloseable {
         if (Files.exists(directory) && directory.toFile().getUsableSpace() < FREE_MIN) {
             return ClientException.local(
                     Failure.DISK_FULL,
-                    "The node of %s %s, and its disk is full: free some space"
+                    "The server for %s %s, and its disk is full: free some space"
                             .formatted(directory, how));
         }
         return ClientException.local(
                 Failure.UNAVAILABLE,
-                "The node of %s %s. See %s. %s".formatted(directory, how, output, cause()));
+                "The server for %s %s. See %s. %s".formatted(directory, how, output, cause()));
     }
 
-    /** The node's own last word, without the log before it and the shell's report after it. */
+    /** The server's own last word, without the log before it and the shell's report after it. */
     private String cause() {
         String all = printed().replaceAll("(?m)^\\[\\d+]\\+ +Exit .*", "").strip();
         int own = all.lastIndexOf("\nhedgerow: ");
         return own < 0 ? all : all.substring(own + "\nhedgerow: ".length());
     }
 
-    /** Whether the node runs, so that a request would not have to start it. */
+    /** Whether the server runs, so that a request would not have to start it. */
     public boolean isRunning() {
         lock.lock();
         try {
@@ -277,7 +279,7 @@ public final class ManagedServer implements AutoCloseable {
         }
     }
 
-    /** Ends the hold. The last holder returns when the node has exited. */
+    /** Ends the hold. The last holder returns when the server has exited. */
     @Override
     public void close() {
         lock.lock();

@@ -13,7 +13,7 @@ import java.util.Optional;
 import tools.jackson.databind.JsonNode;
 
 /**
- * Messages of the Model Context Protocol to the node. A message that was lost is repeated, and a
+ * Messages of the Model Context Protocol to the server. A message that was lost is repeated, and a
  * tool that writes then writes once.
  */
 public final class McpMessages {
@@ -38,7 +38,7 @@ public final class McpMessages {
      *
      * @param message one JSON object of JSON-RPC 2.0
      * @return the response; empty for a notification
-     * @throws ClientException if the node refuses the token or does not answer
+     * @throws ClientException if the server rejects the token or does not answer
      */
     public Optional<String> send(String message) {
         JsonNode json = Json.MAPPER.readTree(message);
@@ -56,7 +56,9 @@ public final class McpMessages {
             return response.isEmpty() ? Optional.empty() : Optional.of(response);
         } catch (IOException e) {
             throw ClientException.local(
-                    Failure.OUTCOME_UNKNOWN, "The response of the node is incomplete", e);
+                    Failure.OUTCOME_UNKNOWN,
+                    "The server's response was cut off, so the request may or may not have taken effect",
+                    e);
         }
     }
 

@@ -11,7 +11,7 @@ import org.jspecify.annotations.Nullable;
 import tools.jackson.core.JacksonException;
 import tools.jackson.core.type.TypeReference;
 
-/** The rows of a query, read while the node computes them. Not thread-safe. */
+/** The rows of a query, read while the server computes them. Not thread-safe. */
 public final class QueryRows implements AutoCloseable {
     private static final TypeReference<List<@Nullable Object>> ROW = new TypeReference<>() {};
 
@@ -47,7 +47,7 @@ public final class QueryRows implements AutoCloseable {
         return header;
     }
 
-    /** The next row; empty after the last. Fails if the node could not continue. */
+    /** The next row; empty after the last. Fails if the server could not continue. */
     public Optional<List<@Nullable Object>> row() {
         if (summary.isPresent()) {
             return Optional.empty();

@@ -22,7 +22,7 @@ import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A node as a child process, started with {@code hedgerow up}. It can be restarted after it was
+ * A server as a child process, started with {@code hedgerow up}. It can be restarted after it was
  * stopped or killed, and it outlives this process unless it is closed. Its output goes to a log
  * file next to the data directory. Not thread-safe.
  */
@@ -65,7 +65,7 @@ public class ServerProcess implements AutoCloseable {
     }
 
     /**
-     * Makes the node the first member of a cluster, before its first start.
+     * Makes the server the first member of a cluster, before its first start.
      *
      * @param options of {@code hedgerow cluster init}
      */
@@ -77,7 +77,7 @@ public class ServerProcess implements AutoCloseable {
         }
     }
 
-    /** Starts the node and waits until it is ready. Returns its {@link #client}. */
+    /** Starts the server and waits until it is ready. Returns its {@link #client}. */
     public HedgerowClient startReady(Duration patience) {
         start();
         HedgerowClient client = client(patience);
@@ -101,7 +101,7 @@ public class ServerProcess implements AutoCloseable {
     }
 
     /**
-     * Starts the node and waits until it listens. If it does not, the error contains its output.
+     * Starts the server and waits until it listens. If it does not, the error contains its output.
      */
     public void start() {
         begin();
@@ -128,7 +128,7 @@ public class ServerProcess implements AutoCloseable {
 
     /** Starts the process and does not wait until it listens. */
     public Process begin() {
-        // several nodes run on one machine; a later flag replaces this one
+        // several servers run on one machine; a later flag replaces this one
         Process started =
                 launch(
                         List.of("up", "--port", Integer.toString(port), "--bolt-port", "off"),
@@ -160,7 +160,7 @@ public class ServerProcess implements AutoCloseable {
     private HedgerowException failure(String what) {
         return HedgerowException.of(
                 Failure.UNAVAILABLE,
-                "The node %s; %s ends with:\n%s".formatted(what, log, logTail()));
+                "The server %s; %s ends with:\n%s".formatted(what, log, logTail()));
     }
 
     /** Kills the process with {@code kill -9} and waits until it has ended. */
@@ -222,13 +222,13 @@ public class ServerProcess implements AutoCloseable {
         return HedgerowClient.connect(address, world, patience);
     }
 
-    /** The authority of the node's cluster, if it has one. */
+    /** The authority of the server's cluster, if it has one. */
     public TrustedCertificates trust() {
         Path authority = data.resolve("cluster/authority.pem");
         return new TrustedCertificates(Optional.of(authority).filter(Files::exists), List.of());
     }
 
-    /** The administrator's token, which the node creates at its first start. */
+    /** The administrator's token, which the server creates at its first start. */
     public Optional<String> token() {
         return Address.tokenIn(data);
     }
@@ -258,7 +258,7 @@ public class ServerProcess implements AutoCloseable {
                 .findFirst();
     }
 
-    /** The URL of the node since its last start. */
+    /** The URL of the server since its last start. */
     public String url() {
         return url;
     }

@@ -73,7 +73,7 @@ public final class StoredQueries {
                 new RunGraphQueryRequest(graph, name, ValueForm.PLAIN, run));
     }
 
-    /** The same with rows that are read while the node computes them; the caller closes it. */
+    /** The same with rows that are read while the server computes them; the caller closes it. */
     public QueryRows rows(String name, GraphQuery.RunGraphQuery run) {
         return QueryRows.open(
                 transport,
@@ -87,7 +87,7 @@ public final class StoredQueries {
                 StoredQueryEndpoints.RUN_GQ, new RunGqRequest(graph, ValueForm.PLAIN, run));
     }
 
-    /** The same with rows that are read while the node computes them; the caller closes it. */
+    /** The same with rows that are read while the server computes them; the caller closes it. */
     public QueryRows rows(GraphQuery.RunGq run) {
         return QueryRows.open(
                 transport,

@@ -9,8 +9,8 @@ import java.util.Optional;
  *
  * @param authorities a PEM file with authorities, whose certificates must have the host name of the
  *     URL; the public authorities of Java if empty
- * @param nodes files with the certificates of nodes on this machine, which are accepted for every
- *     host name. They are read for each connection, because nodes replace them.
+ * @param nodes files with the certificates of servers on this machine, which are accepted for every
+ *     host name. They are read for each connection, because servers replace them.
  */
 public record TrustedCertificates(Optional<Path> authorities, List<Path> nodes) {
     /** The public authorities of Java. */

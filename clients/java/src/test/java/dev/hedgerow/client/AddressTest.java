@@ -94,7 +94,7 @@ class AddressTest {
                 List.of(Files.readString(data.resolve("server.json")), "null", "{}", "[")) {
             Files.writeString(cloned.resolve("server.json"), text);
 
-            assertThatThrownBy(() -> of(cloned)).hasMessageContaining("No server runs");
+            assertThatThrownBy(() -> of(cloned)).hasMessageContaining("No server is running");
         }
     }
 

@@ -17,7 +17,7 @@ import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
-/** A client with the addresses of two nodes, of which the first one fails. */
+/** A client with the addresses of two servers, of which the first one fails. */
 @Timeout(30)
 @SystemTier
 class FailoverTest {

@@ -190,7 +190,7 @@ class HedgerowTest {
                 catchThrowableOfType(
                         ClientException.class, () -> node.call(ServerEndpoints.VERSION));
 
-        assertThat(failure.detail()).contains("is it one?");
+        assertThat(failure.detail()).contains("points to a Hedgerow server");
     }
 
     @Test

@@ -12,7 +12,7 @@ import java.time.Duration;
  * @param idle of an open transaction between two requests, after which it is rolled back
  * @param transfer for the next chunk of a request, and for the client to read the next 32 KiB of a
  *     response
- * @param silence after which a driver gives up on this node. While a request is executed,
+ * @param silence after which a driver gives up on this server. While a request is executed,
  *     keep-alive chunks are sent at a quarter of it.
  */
 public record BoltLimits(

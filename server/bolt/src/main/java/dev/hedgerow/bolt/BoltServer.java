@@ -57,7 +57,7 @@ public final class BoltServer implements AutoCloseable {
     /**
      * Starts to listen.
      *
-     * @param cluster empty if the node runs alone
+     * @param cluster empty if the server runs alone
      * @throws dev.hedgerow.kernel.HedgerowException INVALID_CONFIGURATION if the port is in use
      */
     public static BoltServer start(

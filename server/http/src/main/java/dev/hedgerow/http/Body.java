@@ -77,7 +77,7 @@ final class Body extends FilterInputStream {
         } else if (waitedNanos > minimumRate.time().toNanos()) {
             throw HedgerowException.of(
                     Failure.DEADLINE_EXCEEDED,
-                    "The body did not arrive within %d seconds: try again, or send it in parts"
+                    "The request body did not arrive within %d seconds: try again, or send it in parts"
                             .formatted(minimumRate.time().toSeconds()));
         }
     }
@@ -85,7 +85,7 @@ final class Body extends FilterInputStream {
     static HedgerowException tooLarge(long bytesMax) {
         return HedgerowException.of(
                 Failure.REQUEST_TOO_LARGE,
-                "The body is longer than the %,d bytes that are allowed here".formatted(bytesMax),
+                "The request body exceeds this route's limit of %,d bytes".formatted(bytesMax),
                 Map.of("bytesMax", bytesMax));
     }
 }

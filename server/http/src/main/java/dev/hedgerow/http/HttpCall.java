@@ -45,12 +45,12 @@ public final class HttpCall {
                 .orElseThrow(() -> new IllegalArgumentException("the route has no " + name));
     }
 
-    /** Refuses query parameters that the route does not know. */
+    /** Rejects query parameters that the route does not know. */
     public HttpCall allowQueryParameters(String... known) {
         for (String name : query.keySet()) {
             if (!List.of(known).contains(name)) {
                 throw Call.invalid(
-                        "There is no query parameter '%s' here, only: %s"
+                        "Unknown query parameter '%s', expected one of: %s"
                                 .formatted(name, String.join(", ", known)));
             }
         }
@@ -136,7 +136,7 @@ public final class HttpCall {
     }
 
     /**
-     * Scheme, host and port as the client has named this node; empty for a call from the node
+     * Scheme, host and port as the client has named this server; empty for a call from the server
      * itself.
      */
     public String origin() {
@@ -155,12 +155,12 @@ public final class HttpCall {
     /** Parses the JSON body. Unknown fields are refused with line and column. */
     public <T> T body(Class<T> type) {
         if (!hasBody()) {
-            throw Call.invalid("The request needs a body of JSON");
+            throw Call.invalid("The request requires a JSON body");
         }
         return content.json(type);
     }
 
-    /** Refuses a body other than an empty object, for a route that takes none. */
+    /** Rejects a body other than an empty object, for a route that takes none. */
     public void requireNoFields() {
         if (hasBody()) {
             var _ = content.json(NoFields.class);
@@ -252,7 +252,8 @@ public final class HttpCall {
         try {
             return URLDecoder.decode(text, StandardCharsets.UTF_8);
         } catch (IllegalArgumentException e) {
-            throw Call.invalid("'%s' in the query is not encoded as a URL is".formatted(text));
+            throw Call.invalid(
+                    "Invalid percent-encoding in the query string: '%s'".formatted(text));
         }
     }
 }

@@ -181,7 +181,7 @@ public final class HttpServer implements AutoCloseable {
             throw HedgerowException.causedBy(
                     e,
                     Failure.INVALID_CONFIGURATION,
-                    "Cannot listen at %s:%d (%s): choose another port with --port, 0 for any"
+                    "Cannot listen at %s:%d (%s): choose another port with --port, or 0 for any free port"
                             .formatted(address.getHostString(), address.getPort(), cause(e)));
         } catch (Exception e) {
             stop();
@@ -205,7 +205,7 @@ public final class HttpServer implements AutoCloseable {
     }
 
     /**
-     * Refuses new calls, waits for the running ones until the end of the grace period, and stops to
+     * Rejects new calls, waits for the running ones until the end of the grace period, and stops to
      * listen.
      */
     @Override
@@ -214,7 +214,7 @@ public final class HttpServer implements AutoCloseable {
         if (left > 0) {
             LOG.log(
                     Level.WARNING,
-                    "%s requests did not finish within %s and are broken off"
+                    "%s requests did not finish within %s and were aborted"
                             .formatted(left, limits.timeouts().grace()));
         }
         stop();
@@ -245,7 +245,7 @@ public final class HttpServer implements AutoCloseable {
         }
     }
 
-    /** The host names that requests to a node on the loopback address can use. */
+    /** The host names that requests to a server on the loopback address can use. */
     public static Set<String> loopbackHosts() {
         return Set.copyOf(List.of("localhost", "127.0.0.1", "[::1]"));
     }

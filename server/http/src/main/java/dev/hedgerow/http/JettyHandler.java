@@ -63,7 +63,7 @@ final class JettyHandler extends Handler.Abstract.NonBlocking {
         this.admissionControl = admissionControl;
         this.connections = connections;
         Limits.Bodies bodies = settings.limits().bodies();
-        this.memory = new Quota("the node", Integer.MAX_VALUE, bodies.memoryMax());
+        this.memory = new Quota("the server", Integer.MAX_VALUE, bodies.memoryMax());
         this.json = new JsonBodies(bodies.depthMax());
         this.meters =
                 new Meters(registry, admissionControl::running, connections::count, memory::bytes);
@@ -200,14 +200,14 @@ final class JettyHandler extends Handler.Abstract.NonBlocking {
         boolean isSecure = request.getConnectionMetaData().isSecure();
         if (settings.tls().isPresent() && !isSecure) {
             throw HedgerowException.of(
-                    Failure.INVALID_REQUEST,
-                    "This port uses TLS: the address begins with https://");
+                    Failure.INVALID_REQUEST, "This port uses TLS: use an https:// URL");
         }
         String host = Request.getServerName(request);
         if (!settings.hosts().isEmpty() && !settings.hosts().contains(host)) {
             throw HedgerowException.of(
                     Failure.FORBIDDEN,
-                    "Requests for the host '%s' are not answered here".formatted(host));
+                    "The host '%s' is not allowed: connect to this server through localhost or its loopback address"
+                            .formatted(host));
         }
     }
 
@@ -217,7 +217,7 @@ final class JettyHandler extends Handler.Abstract.NonBlocking {
             String allowed = String.join(", ", other.allowed());
             HedgerowException e =
                     Call.invalid(
-                            "%s is not possible at %s, only %s"
+                            "Method %s is not allowed for %s; use %s"
                                     .formatted(request.getMethod(), path, allowed));
             var document = Problems.document(e).withStatus(405);
             return new Reply.Json(405, document, Problems.TYPE, Map.of("Allow", allowed));
@@ -225,7 +225,7 @@ final class JettyHandler extends Handler.Abstract.NonBlocking {
         return Problems.reply(
                 HedgerowException.of(
                         Failure.NOT_FOUND,
-                        "There is no route %s: /openapi.yaml lists all routes".formatted(path)));
+                        "Unknown route %s: /openapi.yaml lists all routes".formatted(path)));
     }
 
     private HttpCall call(Request request, Routes.Match.Found found, Reservation reservation) {
@@ -258,7 +258,8 @@ final class JettyHandler extends Handler.Abstract.NonBlocking {
         LOG.log(Level.ERROR, "request %s %s failed: %s".formatted(id, line(request), e), e);
         return HedgerowException.of(
                 Failure.INTERNAL,
-                "An unexpected error, which is a bug in the node; its log has it as " + id,
+                "Internal server error. Please report this bug; the server log has details under the id "
+                        + id,
                 Map.of("request", id));
     }
 
@@ -272,7 +273,7 @@ final class JettyHandler extends Handler.Abstract.NonBlocking {
     }
 
     private void log(Request request, int status, Outcome outcome, Duration took) {
-        String end = outcome.disconnected ? " (reader gone)" : "";
+        String end = outcome.disconnected ? " (client disconnected)" : "";
         if (status == 500) {
             LOG.log(
                     Level.WARNING,

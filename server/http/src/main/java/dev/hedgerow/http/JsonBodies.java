@@ -171,7 +171,7 @@ final class JsonBodies {
     private static HedgerowException refused(String place, String problem, String fix) {
         return HedgerowException.refused(
                 Failure.INVALID_REQUEST,
-                "The body is not valid at %s: %s%s"
+                "Invalid request body at %s: %s%s"
                         .formatted(place, problem, fix.isEmpty() ? "" : "; " + fix),
                 List.of(new Violation("body:" + place, problem, fix)));
     }
@@ -202,7 +202,7 @@ final class JsonBodies {
                 known == null ? List.of() : known.stream().map(Object::toString).toList();
         return SpellingSuggester.word(e.getPropertyName(), fields)
                 .map("did you mean `%s`?"::formatted)
-                .orElse("leave it out");
+                .orElse("remove it");
     }
 
     private static String mismatch(MismatchedInputException e) {

@@ -41,7 +41,7 @@ public record Limits(
      *     also the maximum time without progress in a read or write
      * @param transfer for a complete JSON body, for each 64 KiB of an upload, and for each 64 KiB
      *     of a response
-     * @param grace for running calls when the node shuts down
+     * @param grace for running calls when the server shuts down
      */
     public record Timeouts(Duration idle, Duration transfer, Duration grace) {
         /** 30 s, 30 s, 20 s. */

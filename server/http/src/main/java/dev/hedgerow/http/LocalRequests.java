@@ -29,7 +29,7 @@ public final class LocalRequests {
 
     private final Quota tenants =
             new Quota(
-                    "the tool calls of the tenant",
+                    "tool calls by the tenant",
                     Integer.MAX_VALUE,
                     HeapBudget.TOOLS.bytes() / 4 * 3);
 
@@ -81,7 +81,7 @@ public final class LocalRequests {
         if (routes.match(endpoint.method(), request.path()) instanceof Routes.Match.Found found) {
             return found;
         }
-        throw Call.invalid("A name in the path %s is empty".formatted(request.path()));
+        throw Call.invalid("Invalid path %s: names must not be empty".formatted(request.path()));
     }
 
     private HttpCall call(
@@ -98,7 +98,7 @@ public final class LocalRequests {
     }
 
     /**
-     * The JSON of a reply of this node or of another one.
+     * The JSON of a reply of this server or of another one.
      *
      * @throws HedgerowException if it is a problem document
      */

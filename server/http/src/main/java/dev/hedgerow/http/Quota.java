@@ -8,7 +8,7 @@ import java.util.concurrent.locks.ReentrantLock;
 
 /**
  * Running calls, and memory for their bodies and responses, limited for each owner. An owner is a
- * token or a tenant; the node's own quota has one owner.
+ * token or a tenant; the server's own quota has one owner.
  *
  * <p>Only owners with running calls have an entry.
  */
@@ -46,7 +46,7 @@ public final class Quota {
             if (usage.calls() >= callsMax) {
                 throw HedgerowException.of(
                         Failure.OVERLOADED,
-                        "%d requests of %s are running, which is the limit: try again when one has ended"
+                        "Reached the limit of %d concurrent requests for %s: try again when one has finished"
                                 .formatted(usage.calls(), named(owner)),
                         Map.of("requestsMax", callsMax));
             }
@@ -70,14 +70,14 @@ public final class Quota {
             if (held + more > bytesMax) {
                 throw HedgerowException.of(
                         Failure.REQUEST_TOO_LARGE,
-                        "The request needs more than the %,d MiB of memory that %s may use: send or ask for less at a time"
+                        "The request needs more than the %,d MiB of memory available to %s: send or request less data at a time"
                                 .formatted(bytesMax >> 20, named(owner)),
                         Map.of("memoryMax", bytesMax));
             }
             if (usage.bytes() + more > bytesMax) {
                 throw HedgerowException.of(
                         Failure.OVERLOADED,
-                        "Other requests take the %,d MiB of memory that %s may use: try again"
+                        "Other requests are using the %,d MiB of memory available to %s: try again"
                                 .formatted(bytesMax >> 20, named(owner)),
                         Map.of("memoryMax", bytesMax));
             }

@@ -62,7 +62,7 @@ final class ReplyWriter {
             case Reply.Json body -> later(body, body.type(), json.bytes(body.value()), callback);
             case Reply.Bytes body -> later(body, body.type(), body.bytes(), callback);
             case Reply.Lines _, Reply.Relay _, Reply.Archive _, Reply.Events _, Reply.Committed _ ->
-                    throw new IllegalArgumentException("a probe has no stream to answer with");
+                    throw new IllegalArgumentException("a probe cannot return a stream");
         }
     }
 
@@ -153,7 +153,7 @@ final class ReplyWriter {
     }
 
     /**
-     * If the other node fails, so does this connection: the client must not take a part for the
+     * If the other server fails, so does this connection: the client must not take a part for the
      * whole.
      */
     private void relay(Reply.Relay relay) throws IOException {

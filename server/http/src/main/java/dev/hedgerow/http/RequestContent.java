@@ -83,7 +83,7 @@ final class RequestContent implements HttpCall.Content {
         if (values > limits.valuesMax()) {
             throw HedgerowException.of(
                     Failure.REQUEST_TOO_LARGE,
-                    "The body has more than %,d values: send it in parts"
+                    "The request body has more than %,d values: split it into several requests"
                             .formatted(limits.valuesMax()),
                     Map.of("valuesMax", limits.valuesMax()));
         }
@@ -112,7 +112,9 @@ final class RequestContent implements HttpCall.Content {
             return body.toByteArray();
         } catch (IOException e) {
             throw HedgerowException.causedBy(
-                    e, Failure.INVALID_REQUEST, "The body ended before it was complete");
+                    e,
+                    Failure.INVALID_REQUEST,
+                    "The request body was cut off: send the request again");
         }
     }
 
@@ -192,7 +194,7 @@ final class RequestContent implements HttpCall.Content {
                 try {
                     claim.add(count);
                 } catch (IOException e) {
-                    throw HedgerowException.ofFile(e, "The files of the form cannot be stored");
+                    throw HedgerowException.ofFile(e, "Cannot store the uploaded files");
                 }
                 return count == 0 && length > 0 ? -1 : count;
             }
@@ -209,7 +211,7 @@ final class RequestContent implements HttpCall.Content {
             return Files.write(copies.getLast(), content.readAllBytes());
         } catch (IOException e) {
             throw HedgerowException.ofFile(
-                    e, "The file %s cannot be stored".formatted(part.getFileName()));
+                    e, "Cannot store the uploaded file %s".formatted(part.getFileName()));
         }
     }
 
@@ -229,7 +231,7 @@ final class RequestContent implements HttpCall.Content {
                 if (filePart.equals(name)) {
                     if (file == null || file.isEmpty()) {
                         throw Call.invalid(
-                                "A part '%s' of the form has no file name".formatted(name));
+                                "The form part '%s' must have a file name".formatted(name));
                     }
                     form.add(
                             new Form.File(
@@ -259,6 +261,6 @@ final class RequestContent implements HttpCall.Content {
                 : HedgerowException.causedBy(
                         e,
                         Failure.INVALID_REQUEST,
-                        "The form cannot be read: %s".formatted(cause.getMessage()));
+                        "Cannot read the multipart form: %s".formatted(cause.getMessage()));
     }
 }

@@ -32,7 +32,7 @@ final class RequiredFields {
             try {
                 return accessor.invoke(members);
             } catch (IllegalAccessException | InvocationTargetException e) {
-                throw new IllegalStateException("a record tells its members", e);
+                throw new IllegalStateException("cannot read a record component", e);
             }
         }
     }

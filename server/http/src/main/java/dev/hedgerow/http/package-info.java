@@ -15,7 +15,7 @@
  *       the time of clients. If the client stops reading or disconnects, the next write of the
  *       response fails, and the exception ends the handler.
  *   <li>A {@link dev.hedgerow.http.Quota} limits running calls and the memory for bodies and large
- *       responses, for the node, each token and each tenant.
+ *       responses, for the server, each token and each tenant.
  *   <li>During shutdown, new calls are rejected with {@code shutting_down}, running calls can
  *       finish within the grace period, and event streams end.
  * </ul>

@@ -340,7 +340,9 @@ class HttpServerLoadTest {
         start(10, 5, timeouts(LONG, LONG));
         assertThat(get("/large?length=400000")).startsWith("HTTP/1.1 200");
         until(() -> bodies() == 0);
-        assertThat(get("/large?length=600000")).startsWith("HTTP/1.1 413").contains("ask for less");
+        assertThat(get("/large?length=600000"))
+                .startsWith("HTTP/1.1 413")
+                .contains("request less data");
 
         String head = "POST /things HTTP/1.1\r\nHost: localhost\r\nContent-Length: 190000\r\n\r\n";
         var _ = send(head + " ".repeat(150_000));

@@ -205,8 +205,8 @@ class HttpServerTest {
         HttpResponse<String> wrong = send(request("/things/a").DELETE());
         assertThat(wrong.statusCode()).isEqualTo(405);
         assertThat(wrong.headers().firstValue("Allow")).contains("GET, HEAD");
-        assertThat(wrong.body()).contains("\"status\":405", "DELETE is not possible");
-        assertThat(send(request("/things?b=1")).body()).contains("no query parameter 'b'");
+        assertThat(wrong.body()).contains("\"status\":405", "DELETE is not allowed");
+        assertThat(send(request("/things?b=1")).body()).contains("Unknown query parameter 'b'");
     }
 
     @Test
@@ -251,7 +251,7 @@ class HttpServerTest {
                 .contains("expected close marker")
                 .doesNotContain("REDACTED");
         assertThat(thing("null").statusCode()).isEqualTo(400);
-        assertThat(thing("").body()).contains("needs a body");
+        assertThat(thing("").body()).contains("requires a JSON body");
     }
 
     @Test

@@ -16,8 +16,8 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * The embedding model that the directory of a managed node remembers. The node keeps the file, so
- * every client that opens the directory gets the same model.
+ * The embedding model that the directory of a managed server remembers. The server keeps the file,
+ * so every client that opens the directory gets the same model.
  */
 final class FolderModel {
     /** The setting that chooses the model, and the name of the file. */
@@ -32,7 +32,7 @@ final class FolderModel {
     private static final Duration DOWNLOAD_MAX = Duration.ofMinutes(3);
 
     private static final String CHOOSE =
-            "Choose another with --embedding-model NAME, or forget it with --embedding-model none";
+            "Choose another with --embedding-model NAME, or clear it with --embedding-model none";
 
     private final Path file;
 
@@ -52,13 +52,14 @@ final class FolderModel {
         } else if (given.containsKey(SETTING)) {
             throw HedgerowException.of(
                     Failure.INVALID_CONFIGURATION,
-                    "'%s' and '%s' exclude each other: leave one out".formatted(SETTING, MODELS));
+                    "'%s' cannot be combined with '%s': remove one of them"
+                            .formatted(SETTING, MODELS));
         }
         String model = settings.getOrDefault(SETTING, NONE);
         try {
             if (model.startsWith(".") || model.contains(",")) {
                 throw new IllegalArgumentException(
-                        "name one model, and a directory by its absolute path");
+                        "expected a single model name, or the absolute path of a directory");
             }
             var _ = ModelSettings.parse(model.equals(NONE) ? List.of() : List.of(model));
         } catch (IllegalArgumentException e) {
@@ -82,7 +83,7 @@ final class FolderModel {
             throw HedgerowException.causedBy(
                     e,
                     Failure.INPUT_OUTPUT,
-                    "%s cannot be read: delete it, and choose the model again".formatted(file));
+                    "Cannot read %s: delete it and choose the model again".formatted(file));
         }
     }
 
@@ -102,7 +103,7 @@ final class FolderModel {
                 throw HedgerowException.causedBy(
                         e,
                         Failure.INVALID_CONFIGURATION,
-                        "%s. The directory does not remember it. Check the name and the network, or start without --embedding-model"
+                        "%s. The model choice was not saved. Check the name and the network, or start without --embedding-model"
                                 .formatted(
                                         String.valueOf(e.getMessage()).replaceFirst("\\.$", "")));
             }

@@ -31,8 +31,8 @@ import java.util.Set;
 import java.util.concurrent.CountDownLatch;
 
 /**
- * {@code hedgerow up}: runs a node until it is stopped. When the node is ready, it prints a line
- * for scripts: {@code hedgerow: listening on URL}.
+ * {@code hedgerow up}: runs a server until it is stopped. When the server is ready, it prints a
+ * line for scripts: {@code hedgerow: listening on URL}.
  */
 public final class Main {
     /** Failures of a member that its next start would repeat. */
@@ -54,7 +54,7 @@ public final class Main {
         this.server = server;
     }
 
-    /** Runs a node with these flags until it is stopped. */
+    /** Runs a server with these flags until it is stopped. */
     public static void main(String[] args) {
         List<String> words = List.of(args);
         String command = words.isEmpty() ? "" : words.getFirst();
@@ -120,11 +120,11 @@ public final class Main {
     private static void print(String text) {
         System.out.println(text);
         if (System.out.checkError()) {
-            throw HedgerowException.of(Failure.INPUT_OUTPUT, "The output could not be written");
+            throw HedgerowException.of(Failure.INPUT_OUTPUT, "Cannot write to standard output");
         }
     }
 
-    /** Locks the data folder until the process ends, before anything in it changes. */
+    /** Locks the data directory until the process ends, before anything in it changes. */
     private static void run(
             ServerConfiguration configuration,
             Optional<ManagedStart> managed,
@@ -219,7 +219,7 @@ public final class Main {
         System.out.println(
                 server.node().core().accessTokens().areHere()
                         ? "hedgerow: the administrator's token is in " + files.tokenFile()
-                        : "hedgerow: this is a cell of a fleet, and accepts its tokens");
+                        : "hedgerow: this server belongs to a fleet and accepts the fleet's tokens");
         server.bolt()
                 .ifPresent(bolt ->
                         System.out.println(
@@ -238,7 +238,7 @@ public final class Main {
                                                 configuration.url(port.port()),
                                                 port.unsigned()
                                                         ? "unsigned requests: for tests only"
-                                                        : "for access keys of 'hedgerow table key create'")));
+                                                        : "with access keys from 'hedgerow table key create'")));
         System.out.println("hedgerow: console at " + console(url));
         System.out.println("hedgerow: listening on " + url);
     }
@@ -261,28 +261,28 @@ public final class Main {
                             OneTimeCodes.VALID.toMinutes());
         } catch (HedgerowException e) {
             // The token in the file can have been revoked.
-            log().log(Level.INFO, "no link to the console: {0}", e.getMessage());
+            log().log(Level.INFO, "cannot create a console sign-in link: {0}", e.getMessage());
             return url;
         }
     }
 
-    /** Ends the process at once: to close the node would need the disk that has failed. */
+    /** Ends the process at once: to close the server would need the disk that has failed. */
     private static void end(HedgerowException failure) {
         String message =
                 failure.failure() == Failure.UNAUTHENTICATED
-                        ? failure.getMessage() + ". This node exits"
-                        : "%s. This node exits; the rest of its cluster continues%s"
+                        ? failure.getMessage() + ". This server is exiting"
+                        : "%s. This server is exiting; the rest of its cluster continues%s"
                                 .formatted(
                                         failure.getMessage(),
                                         PERMANENT.contains(failure.failure())
                                                 ? ""
-                                                : ". Start it again; if its disk is full, it continues when space is available");
+                                                : ". Restart it; if its disk is full, it resumes when space is available");
         log().log(Level.ERROR, message, failure);
         System.err.println("hedgerow: " + message);
         Runtime.getRuntime().halt(failure.failure().kind().exitCode());
     }
 
-    /** The node runs without Bolt if the default port is taken, for example by Neo4j. */
+    /** The server runs without Bolt if the default port is taken, for example by Neo4j. */
     private void openBolt(ServerConfiguration.Bolt requested) {
         try {
             var _ = server.openBolt(requested, BoltLimits.DEFAULT);
@@ -290,7 +290,7 @@ public final class Main {
             if (requested.isRequired() || e.failure() != Failure.INVALID_CONFIGURATION) {
                 throw e;
             }
-            System.out.println("hedgerow: runs without Bolt. " + e.getMessage());
+            System.out.println("hedgerow: running without Bolt. " + e.getMessage());
         }
     }
 
@@ -317,7 +317,7 @@ public final class Main {
             stopped.await();
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
-            throw HedgerowException.causedBy(e, Failure.CANCELLED, "The node was interrupted");
+            throw HedgerowException.causedBy(e, Failure.CANCELLED, "The server was interrupted");
         }
     }
 

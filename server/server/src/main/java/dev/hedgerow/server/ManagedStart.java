@@ -39,7 +39,7 @@ record ManagedStart(Map<String, String> settings) {
 
     /**
      * @param given the flags of the command, which the settings override
-     * @throws HedgerowException INVALID_CONFIGURATION, also for a node that others could reach
+     * @throws HedgerowException INVALID_CONFIGURATION, also for a server that others could reach
      */
     ServerConfiguration configuration(List<String> given) {
         var flags = new ArrayList<>(given);
@@ -48,7 +48,8 @@ record ManagedStart(Map<String, String> settings) {
             if (key.equals("data") || key.equals("config")) {
                 throw HedgerowException.of(
                         Failure.INVALID_CONFIGURATION,
-                        "A managed node cannot have the setting '%s': leave it out".formatted(key));
+                        "The setting '%s' is not supported with --open or hedgerow.open: remove it"
+                                .formatted(key));
             }
             if (key.equals(FolderModel.SETTING)) {
                 if (!value.equals(FolderModel.NONE)) {
@@ -68,7 +69,7 @@ record ManagedStart(Map<String, String> settings) {
                 || ClusterSetup.isMember(read.data())) {
             throw HedgerowException.of(
                     Failure.INVALID_CONFIGURATION,
-                    "A managed node runs alone, on loopback and without TLS. For anything else, start it with 'hedgerow up'");
+                    "A server started by --open or hedgerow.open must be standalone, listen on loopback and not use TLS. For other setups, use 'hedgerow up'");
         }
         return read;
     }

@@ -21,7 +21,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
 
-/** The commands that work on directories instead of a running node. Each returns its output. */
+/** The commands that work on directories instead of a running server. Each returns its output. */
 final class OfflineCommands {
 
     private static final String REVOKE = "--revoke-tokens";
@@ -62,10 +62,10 @@ Only in a fleet: add --restore-as copy, or --restore-as cell, which keeps the fl
                     .formatted(
                             data,
                             revokesTokens
-                                    ? "All earlier tokens and access keys end then."
-                                    : "Earlier tokens and access keys stay valid,\nalso those that were revoked later; "
+                                    ? "All earlier tokens and access keys are revoked then."
+                                    : "Earlier tokens and access keys stay valid,\nincluding those that were revoked later; "
                                             + REVOKE
-                                            + " ends all of them.");
+                                            + " revokes all of them.");
         }
     }
 
@@ -86,7 +86,7 @@ Only in a fleet: add --restore-as copy, or --restore-as cell, which keeps the fl
                         Environment.system());
         return
 """
-Recovered the commits up to %s into %s, as a single node
+Recovered the commits up to %s into %s, as a single server
 Later commits, which only the lost members had, are missing.%s Never start the old members again.
 To make it the first member of a new cluster: hedgerow cluster init --data %s
 %s\
@@ -107,9 +107,9 @@ To make it the first member of a new cluster: hedgerow cluster init --data %s
         try (var _ = ServerFiles.lock(configuration.data())) {
             String address = ClusterStart.found(configuration, Environment.system());
             return """
-            The node in %1$s is the first member of a cluster, at %2$s
+            The server in %1$s is the first member of a cluster, at %2$s
             Start it with:                  hedgerow up --data %1$s
-            Then let other nodes join with: hedgerow cluster token\
+            Then let other servers join with: hedgerow cluster token\
             """
                     .formatted(configuration.data(), address);
         }
@@ -148,7 +148,7 @@ To make it the first member of a new cluster: hedgerow cluster init --data %s
     /** A warning about a backup that other users can read. */
     private static String warning(Path backup) {
         return PrivateFolders.isOpen(backup)
-                ? "\nOther users of this machine can read the backup, and access keys in it: chmod 700 "
+                ? "\nOther users of this machine can read the backup, including its access keys. Run: chmod 700 "
                         + backup
                 : "";
     }

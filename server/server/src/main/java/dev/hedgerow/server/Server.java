@@ -42,9 +42,9 @@ import java.util.function.Supplier;
 import java.util.stream.Stream;
 
 /**
- * A node with its ports. The constructor opens the HTTP port, so that probes get answers during a
- * long start. {@link #start} then starts the node, further ports can be opened, and {@link #serve}
- * admits requests.
+ * A server with its ports. The constructor opens the HTTP port, so that probes get answers during a
+ * long start. {@link #start} then starts the runtime, further ports can be opened, and {@link
+ * #serve} admits requests.
  */
 public final class Server implements AutoCloseable {
     /** A member that is further behind reports that it is not ready. */
@@ -73,7 +73,7 @@ public final class Server implements AutoCloseable {
 
     /**
      * @param hosts the names that a request can have in its {@code Host}; empty allows all
-     * @param managed the directory, if programs have opened the node with it
+     * @param managed the directory, if programs have opened the server with it
      */
     public record Settings(
             String version, Limits limits, Set<String> hosts, Optional<Path> managed) {}
@@ -146,7 +146,7 @@ public final class Server implements AutoCloseable {
     }
 
     /**
-     * Joins the cluster, if there is one, and starts the node.
+     * Joins the cluster, if there is one, and starts the runtime.
      *
      * @param end see {@link ServerRuntime#whenFailed}
      */
@@ -200,7 +200,7 @@ public final class Server implements AutoCloseable {
         return server;
     }
 
-    /** Admits requests to the started node, and registers its metrics. */
+    /** Admits requests to the started runtime, and registers its metrics. */
     public void serve() {
         gateway.open(node().core().locator(), node().cellClient(), meters);
         restContext.open(node().core(), node().routes());
@@ -213,7 +213,7 @@ public final class Server implements AutoCloseable {
         checks.add(
                 restContext.isOpen()
                         ? ServerStatus.Check.passed("started")
-                        : new ServerStatus.Check("started", false, "the node is starting"));
+                        : new ServerStatus.Check("started", false, "the server is starting"));
         if (isStopping) {
             checks.add(new ServerStatus.Check("shutdown", false, "the server is shutting down"));
         }
@@ -246,11 +246,11 @@ public final class Server implements AutoCloseable {
                 : new ServerStatus.Check(
                         "cluster",
                         false,
-                        "reads wait for %d ms: the node reaches no leader, or is behind; see 'hedgerow cluster status' on another node"
+                        "reads are delayed by %d ms: the server cannot reach a leader, or is lagging; run 'hedgerow cluster status' on another server"
                                 .formatted(lag.toMillis()));
     }
 
-    /** Returns the node. {@link #start} must have succeeded. */
+    /** Returns the runtime. {@link #start} must have succeeded. */
     public ServerRuntime node() {
         return node.orElseThrow();
     }
@@ -309,7 +309,7 @@ public final class Server implements AutoCloseable {
         close();
     }
 
-    /** Closes the ports, and then the node. */
+    /** Closes the ports, and then the runtime. */
     @Override
     public void close() {
         closeBolt();

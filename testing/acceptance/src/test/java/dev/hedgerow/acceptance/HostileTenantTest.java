@@ -64,7 +64,7 @@ class HostileTenantTest {
                     "open transactions for this tenant",
                     "old version",
                     "expanded schema",
-                    "of memory that the tenant",
+                    "of memory available to the tenant",
                     "disk");
 
     private final HttpClient http = HttpClient.newHttpClient();

@@ -32,7 +32,7 @@ final class DefaultPortTest {
                 // another program has it, which is as good
             }
 
-            assertThat(start()).contains("runs without Bolt", "--bolt-port", "listening on");
+            assertThat(start()).contains("running without Bolt", "--bolt-port", "listening on");
             assertThat(start("--bolt-port", "7687"))
                     .contains("Cannot listen")
                     .doesNotContain("listening on");

@@ -27,8 +27,8 @@ import javax.net.ssl.TrustManagerFactory;
 import javax.net.ssl.X509ExtendedTrustManager;
 
 /**
- * Checks the certificates of nodes. That of a node on this machine must equal the one in its files,
- * as for its token. All others need a known authority, and the host name of the URL.
+ * Checks the certificates of servers. That of a server on this machine must equal the one in its
+ * files, as for its token. All others need a known authority, and the host name of the URL.
  */
 final class CertificateCheck extends X509ExtendedTrustManager {
     private static final Pattern BLOCK =
@@ -51,7 +51,7 @@ final class CertificateCheck extends X509ExtendedTrustManager {
         } catch (GeneralSecurityException | IOException e) {
             throw ClientException.local(
                     Failure.INVALID_CONFIGURATION,
-                    "The authorities in %s cannot be used: HEDGEROW_CA must name a PEM file"
+                    "Cannot load CA certificates from %s: HEDGEROW_CA must name a PEM file"
                             .formatted(trust.authorities().map(Path::toString).orElse("Java")),
                     e);
         }
@@ -98,7 +98,7 @@ final class CertificateCheck extends X509ExtendedTrustManager {
                     return true;
                 }
             } catch (GeneralSecurityException | IOException _) {
-                // the node has ended, or another user runs it
+                // the server has ended, or another user runs it
             }
         }
         return false;
@@ -124,7 +124,7 @@ final class CertificateCheck extends X509ExtendedTrustManager {
     public void checkServerTrusted(X509Certificate[] chain, String type)
             throws CertificateException {
         // without the connection, the host name cannot be compared
-        throw new CertificateException("The host name of the certificate is unknown");
+        throw new CertificateException("Cannot verify the certificate: the host name is unknown");
     }
 
     @Override

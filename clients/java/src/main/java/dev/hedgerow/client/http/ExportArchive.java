@@ -61,7 +61,7 @@ public final class ExportArchive {
         } catch (IOException e) {
             throw ClientException.local(
                     Failure.INPUT_OUTPUT,
-                    "The export in %s is incomplete (%s): delete it, and begin again"
+                    "The export in %s is incomplete (%s): delete it and export again"
                             .formatted(folder, e.getMessage()),
                     e);
         }

@@ -24,17 +24,17 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.atomic.AtomicBoolean;
 
 /**
- * Ends the calls to a node that is stopped, or whose machine is lost. Such a node closes no
+ * Ends the calls to a server that is stopped, or whose machine is lost. Such a server closes no
  * connection. A timeout cannot find it, because a query can take minutes without a byte.
  *
- * <p>While a call waits for long, one thread asks its node for {@code /healthz}. A node answers
+ * <p>While a call waits for long, one thread asks its server for {@code /healthz}. A server answers
  * this under any load.
  */
 final class HealthChecks {
-    /** How long a call waits before its node is checked, and the time between two checks. */
+    /** How long a call waits before its server is checked, and the time between two checks. */
     private static final Duration INTERVAL = Duration.ofMillis(500);
 
-    /** Longer than a full garbage collection of a node. */
+    /** Longer than a full garbage collection of a server. */
     private static final Duration ANSWER_MAX = Duration.ofSeconds(3);
 
     private final HttpClient http;
@@ -47,7 +47,7 @@ final class HealthChecks {
     }
 
     /**
-     * Like {@link HttpClient#send}. The call and the reads of its body fail if the node does not
+     * Like {@link HttpClient#send}. The call and the reads of its body fail if the server does not
      * answer a check.
      */
     HttpResponse<InputStream> send(URI node, HttpRequest request)
@@ -64,13 +64,13 @@ final class HealthChecks {
             response.cancel(true);
             throw e;
         } catch (CancellationException _) {
-            throw new HttpTimeoutException("%s does not answer".formatted(node));
+            throw new HttpTimeoutException("%s is not responding".formatted(node));
         } catch (ExecutionException e) {
             throw e.getCause() instanceof IOException cause ? cause : new IOException(e.getCause());
         }
     }
 
-    /** A call that waits for its node. Closing the connection ends the wait. */
+    /** A call that waits for its server. Closing the connection ends the wait. */
     private record Wait(Deadline checked, Closeable connection) {}
 
     private final class ServerCalls {
@@ -82,7 +82,7 @@ final class HealthChecks {
             this.node = node;
         }
 
-        /** Checks the node until the result is closed. */
+        /** Checks the server until the result is closed. */
         Closeable await(Closeable connection) {
             var wait = new Wait(environment.clock().deadline(INTERVAL), connection);
             waits.add(wait);
@@ -118,7 +118,7 @@ final class HealthChecks {
                 var _ = http.send(check.build(), BodyHandlers.discarding());
                 return false;
             } catch (IOException e) {
-                // a node that shuts down refuses connections, and still completes its calls
+                // a server that shuts down refuses connections, and still completes its calls
                 return e instanceof HttpTimeoutException;
             } catch (InterruptedException _) {
                 Thread.currentThread().interrupt();

@@ -27,7 +27,7 @@ import tools.jackson.core.JacksonException;
 import tools.jackson.databind.JsonNode;
 
 /**
- * A connection to a managed node that has proved that it knows the token of its directory. The
+ * A connection to a managed server that has proved that it knows the token of its directory. The
  * server's {@code Holds} describes the protocol. Not thread-safe.
  */
 public final class Hold implements AutoCloseable {
@@ -45,7 +45,7 @@ public final class Hold implements AutoCloseable {
         this.welcome = welcome;
     }
 
-    /** Empty unless such a node listens. */
+    /** Empty unless such a server listens. */
     public static Optional<Hold> take(Path directory, Environment environment) throws IOException {
         Optional<Integer> holds = registered(directory).flatMap(RunningServer::holds);
         if (holds.isEmpty()) {
@@ -75,7 +75,7 @@ public final class Hold implements AutoCloseable {
         return Optional.empty();
     }
 
-    /** Whether the node that has announced itself in a directory takes no holds. */
+    /** Whether the server that has announced itself in a directory takes no holds. */
     public static boolean isServer(Path directory) {
         return registered(directory).filter(server -> server.holds().isEmpty()).isPresent();
     }
@@ -127,7 +127,7 @@ public final class Hold implements AutoCloseable {
         }
     }
 
-    /** Returns when the node has counted it, and after the last hold when it has exited. */
+    /** Returns when the server has counted it, and after the last hold when it has exited. */
     @Override
     public void close() {
         try (channel) {

@@ -13,8 +13,8 @@ import java.net.http.HttpResponse;
 import java.util.function.Consumer;
 
 /**
- * Waits for a long write and reports its progress. If its node is lost, the write begins again with
- * the same key.
+ * Waits for a long write and reports its progress. If its server is lost, the write begins again
+ * with the same key.
  */
 public final class LongRunningCall {
     private LongRunningCall() {}
@@ -69,7 +69,7 @@ public final class LongRunningCall {
                     default -> {}
                 }
             }
-            throw new EOFException("The events ended before the outcome");
+            throw new EOFException("The event stream ended before the result arrived");
         }
     }
 }

@@ -12,7 +12,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.Optional;
 import tools.jackson.core.JacksonException;
 
-/** The lines of a response that the node writes while it works. Not thread-safe. */
+/** The lines of a response that the server writes while it works. Not thread-safe. */
 public final class ResponseLines implements AutoCloseable {
     private static final String PROBLEM = "{\"problem\":";
 
@@ -28,7 +28,7 @@ public final class ResponseLines implements AutoCloseable {
                 new BufferedReader(new InputStreamReader(response.body(), StandardCharsets.UTF_8));
     }
 
-    /** The next line; empty after the last. Fails if the node could not continue. */
+    /** The next line; empty after the last. Fails if the server could not continue. */
     public Optional<String> next() {
         try {
             Optional<String> line = Optional.ofNullable(lines.readLine());
@@ -51,7 +51,10 @@ public final class ResponseLines implements AutoCloseable {
     /** The error of a response that ends too early. */
     public ClientException incomplete(Exception cause) {
         return ClientException.local(
-                Failure.UNAVAILABLE, "%s is incomplete: begin it again".formatted(what), cause);
+                Failure.UNAVAILABLE,
+                "%s is incomplete because the server's response was cut off: try again"
+                        .formatted(what),
+                cause);
     }
 
     @Override

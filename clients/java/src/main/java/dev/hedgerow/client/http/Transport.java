@@ -34,9 +34,9 @@ import org.jspecify.annotations.Nullable;
 import tools.jackson.core.JacksonException;
 
 /**
- * Sends calls and parses responses. After a lost connection, or if the node asks for it, the call
- * is repeated with the same idempotency key, on the next node of the cluster if there are several
- * URLs. The time limit begins with the first failure. If the first connection to each node is
+ * Sends calls and parses responses. After a lost connection, or if the server asks for it, the call
+ * is repeated with the same idempotency key, on the next server of the cluster if there are several
+ * URLs. The time limit begins with the first failure. If the first connection to each server is
  * refused, the call fails at once.
  */
 public final class Transport {
@@ -55,7 +55,7 @@ public final class Transport {
     private static final Duration FIRST_PAUSE = Duration.ofMillis(50);
     private static final Duration LONGEST_PAUSE = Duration.ofSeconds(1);
 
-    /** How long a branch stays locked for the load of a node that is lost. */
+    /** How long a branch stays locked for the load of a server that is lost. */
     private static final Duration LOST_LOCK_MAX = Duration.ofSeconds(25);
 
     private static final long LONGEST_PROBLEM = 1 << 20;
@@ -83,7 +83,7 @@ public final class Transport {
     }
 
     /**
-     * @param nodes where a node of the address is now; it is asked before each attempt
+     * @param nodes where a server of the address is now; it is asked before each attempt
      */
     public Transport(
             Address address, IntFunction<URI> nodes, Environment environment, Duration patience) {
@@ -261,7 +261,7 @@ public final class Transport {
                         ? unknown
                         : failure;
             }
-            // until then, another node may answer at once
+            // until then, another server may answer at once
             if (tried % address.urls().size() == 0) {
                 environment.clock().sleep(pause);
                 pause = pause.multipliedBy(2);
@@ -276,7 +276,7 @@ public final class Transport {
                 : patience;
     }
 
-    /** Without another node, a call waits for this one even if it is stopped. */
+    /** Without another server, a call waits for this one even if it is stopped. */
     private HttpResponse<InputStream> sendOnce(URI node, HttpRequest request)
             throws IOException, InterruptedException {
         return address.urls().size() > 1
@@ -288,7 +288,7 @@ public final class Transport {
      * Whether the same request may have another outcome soon. If the leader of a cluster has a full
      * disk, another member takes over.
      *
-     * @param wasLost whether an earlier attempt can have begun on a node that is lost. Then the
+     * @param wasLost whether an earlier attempt can have begun on a server that is lost. Then the
      *     lock can be that of this attempt.
      */
     private boolean isRepeatable(ClientException failure, HttpRequest request, boolean wasLost) {
@@ -300,7 +300,7 @@ public final class Transport {
                         && request.headers().firstValue(KEY).isPresent());
     }
 
-    /** What follows the URL of the node. */
+    /** What follows the URL of the server. */
     private String pathOf(URI request) {
         return request.toString().substring(address.url().toString().length());
     }
@@ -315,7 +315,7 @@ public final class Transport {
         };
     }
 
-    /** Whether TLS cannot work with this node, so that another attempt has no use. */
+    /** Whether TLS cannot work with this server, so that another attempt has no use. */
     private static boolean isRefusedByTls(IOException e) {
         return causeOf(e, CertificateException.class)
                 .or(() ->
@@ -338,7 +338,7 @@ public final class Transport {
         if (cause instanceof ConnectException) {
             return ClientException.local(
                     Failure.UNAVAILABLE,
-                    "No server answers at %s: start one with 'hedgerow up', or name its address with"
+                    "No server answers at %s: start one with 'hedgerow up', or set its address with"
                                     .formatted(url)
                             + " --url or HEDGEROW_URL",
                     cause);
@@ -347,19 +347,19 @@ public final class Transport {
         if (refused.isPresent()) {
             return ClientException.local(
                     Failure.UNAVAILABLE,
-                    "The certificate of %s is not trusted (%s): name its CA certificate with HEDGEROW_CA; a cluster has it in cluster/authority.pem of each data directory"
+                    "The certificate of %s is not trusted (%s): set HEDGEROW_CA to its CA certificate, which for a cluster is cluster/authority.pem in any member's data directory"
                             .formatted(url, refused.get().getMessage()),
                     cause);
         }
         if (isRefusedByTls(cause)) {
             return ClientException.local(
                     Failure.UNAVAILABLE,
-                    "%s does not use TLS: begin the address with http://".formatted(url),
+                    "%s does not use TLS: use an http:// URL".formatted(url),
                     cause);
         }
         return ClientException.local(
                 Failure.OUTCOME_UNKNOWN,
-                "The connection to %s was lost: repeat a write with the same key to learn its outcome"
+                "The connection to %s was lost: retry a write with the same idempotency key to learn its outcome"
                         .formatted(url),
                 cause);
     }
@@ -380,7 +380,7 @@ public final class Transport {
 
     private Problem foreign(int status) {
         String sentence =
-                "%s answered with status %d, not as a node does: is it one?"
+                "Unexpected response from %s (HTTP status %d): check that the URL points to a Hedgerow server"
                         .formatted(address.url(), status);
         return Problem.of(Failure.UNAVAILABLE, sentence);
     }

@@ -1,6 +1,6 @@
 /**
- * The HTTP transport of the client: retries with idempotency keys, failover between nodes, problem
- * documents (RFC 9457), server-sent events and long-running calls.
+ * The HTTP transport of the client: retries with idempotency keys, failover between servers,
+ * problem documents (RFC 9457), server-sent events and long-running calls.
  */
 @NullMarked
 package dev.hedgerow.client.http;

@@ -89,7 +89,7 @@ public final class Members {
                         .orElseThrow(() ->
                                 HedgerowException.of(
                                         Failure.UNAVAILABLE,
-                                        "This member does not know the live members of its cluster. Try again."));
+                                        "Cannot route the request: this server does not know which cluster members are available. Try again."));
         return new Table(writer, List.copyOf(addresses.values()));
     }
 

@@ -36,7 +36,7 @@ public final class Tunnel implements AutoCloseable {
         this.id = id;
     }
 
-    /** Requests to the node at the far end. */
+    /** Requests to the server at the far end. */
     interface Channel {
         byte[] request(String service, byte[] request, Duration timeout);
     }
@@ -75,7 +75,8 @@ public final class Tunnel implements AutoCloseable {
     public Link.State exchange(
             byte[] message, Consumer<byte[]> responses, BooleanSupplier isCancelled) {
         if (hasEnded) {
-            throw HedgerowException.of(Failure.UNAVAILABLE, "%s was silent".formatted(member));
+            throw HedgerowException.of(
+                    Failure.UNAVAILABLE, "%s stopped responding".formatted(member));
         }
         int at = 0;
         for (; message.length - at > PART_BYTES; at += PART_BYTES) {

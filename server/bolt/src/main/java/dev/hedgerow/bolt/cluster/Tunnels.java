@@ -93,10 +93,11 @@ public final class Tunnels {
     }
 
     private static HedgerowException gone() {
-        return HedgerowException.of(Failure.UNAVAILABLE, "it does not have the transaction");
+        return HedgerowException.of(
+                Failure.UNAVAILABLE, "the transaction no longer exists on that member");
     }
 
-    /** Refuses new transactions. Their members then run them themselves. */
+    /** Rejects new transactions. Their members then run them themselves. */
     public void stopAccepting() {
         isAccepting = false;
     }

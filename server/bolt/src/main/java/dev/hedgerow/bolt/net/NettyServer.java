@@ -85,7 +85,7 @@ public final class NettyServer {
             throw HedgerowException.causedBy(
                     bound.cause(),
                     Failure.INVALID_CONFIGURATION,
-                    "Cannot listen at %s:%d for Bolt (%s): choose another port with --bolt-port, 0 for any"
+                    "Cannot listen at %s:%d for Bolt (%s): choose another port with --bolt-port, or 0 for any free port"
                             .formatted(
                                     settings.address().getHostString(),
                                     settings.address().getPort(),

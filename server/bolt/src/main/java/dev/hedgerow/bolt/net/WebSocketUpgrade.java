@@ -69,12 +69,12 @@ final class WebSocketUpgrade extends ByteToMessageDecoder {
                 refuse(
                         context,
                         HttpResponseStatus.BAD_REQUEST,
-                        "This is the port of Bolt. Connect with a driver for Neo4j.");
+                        "This is the Bolt port. Connect with a Neo4j driver.");
             } else if (!origins.containsAll(given)) {
                 refuse(
                         context,
                         HttpResponseStatus.FORBIDDEN,
-                        "This page may not connect. The node's operator can allow its origin with the setting bolt-origins.");
+                        "This page's origin is not allowed to connect. The server's operator can add it to the setting bolt-origins.");
             } else {
                 var _ =
                         new WebSocketServerHandshaker13("", null, false, FRAME_MAX)

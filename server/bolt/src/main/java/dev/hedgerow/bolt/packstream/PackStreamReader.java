@@ -57,15 +57,15 @@ public final class PackStreamReader {
         try {
             int marker = reader.unsigned();
             if ((marker & 0xF0) != Markers.STRUCTURE) {
-                throw invalid("it is not a structure");
+                throw invalid("expected a structure");
             }
             var structure = new Structure(reader.unsigned(), reader.list(marker & 0x0F, 0));
             if (reader.in.hasRemaining()) {
-                throw invalid("it has bytes after its end");
+                throw invalid("unexpected trailing bytes");
             }
             return structure;
         } catch (BufferUnderflowException _) {
-            throw invalid("it ends inside a value");
+            throw invalid("a value is truncated");
         } catch (DateTimeException | ArithmeticException _) {
             throw invalid("a temporal value is out of range, or has an unknown time zone");
         }
@@ -115,7 +115,7 @@ public final class PackStreamReader {
             case Markers.STRING, Markers.STRING + 1, Markers.STRING + 2 -> string(size(marker));
             case Markers.LIST, Markers.LIST + 1, Markers.LIST + 2 -> longList(size(marker), depth);
             case Markers.MAP, Markers.MAP + 1, Markers.MAP + 2 -> map(size(marker), depth);
-            default -> throw invalid("0x%02X is not a marker".formatted(marker));
+            default -> throw invalid("unknown marker 0x%02X".formatted(marker));
         };
     }
 
@@ -189,7 +189,7 @@ public final class PackStreamReader {
         Map<String, @Nullable Object> map = LinkedHashMap.newLinkedHashMap(size);
         for (int i = 0; i < size; i++) {
             if (!(value(depth + 1) instanceof String name)) {
-                throw invalid("the key of a map is not a string");
+                throw invalid("map keys must be strings");
             }
             map.put(name, value(depth + 1));
         }
@@ -232,7 +232,7 @@ public final class PackStreamReader {
         <T> T next(Class<T> type) {
             Object field = rest.hasNext() ? rest.next() : null;
             if (field == null || !type.isInstance(field)) {
-                throw invalid("a field of a structure is missing, or has another type");
+                throw invalid("a structure field is missing or has the wrong type");
             }
             return type.cast(field);
         }
@@ -253,7 +253,7 @@ public final class PackStreamReader {
             long srid = integer();
             if (DIMENSIONS.getOrDefault(srid, 0) != dimensions) {
                 throw invalid(
-                        "%d is not a reference system with %d dimensions"
+                        "unknown SRID %d for a point with %d dimensions"
                                 .formatted(srid, dimensions));
             }
             return new PointValue(

@@ -246,7 +246,7 @@ public final class PackStreamWriter {
             }
             default ->
                     throw new IllegalArgumentException(
-                            "Bolt has no form for a " + value.getClass());
+                            "Bolt cannot encode a value of " + value.getClass());
         }
     }
 

@@ -41,7 +41,7 @@ final class Bookmarks {
                             .orElseThrow(() ->
                                     HedgerowException.of(
                                             Failure.INVALID_REQUEST,
-                                            "'%.100s' is not a bookmark of Hedgerow. Leave it out."
+                                            "Invalid bookmark '%.100s': it was not issued by Hedgerow. Retry without it."
                                                     .formatted(bookmark),
                                             Map.of("detail", "InvalidBookmark")));
             if (parts[2].equals(branch(database))) {

@@ -24,6 +24,6 @@ final class Expired extends RuntimeException {
     static HedgerowException timedOut() {
         return HedgerowException.of(
                 Failure.DEADLINE_EXCEEDED,
-                "The transaction was rolled back, because it was idle for too long or has reached its timeout.");
+                "The transaction was rolled back because it was idle for too long or reached its timeout.");
     }
 }

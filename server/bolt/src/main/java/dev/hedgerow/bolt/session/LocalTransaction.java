@@ -24,7 +24,7 @@ import java.util.Optional;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** A transaction on this node, with the results that its client has not read to their end. */
+/** A transaction on this server, with the results that its client has not read to their end. */
 final class LocalTransaction implements OpenTransaction {
     private static final int RESULTS_MAX = 1_000;
     private static final Duration TIMEOUT_MAX = Duration.ofDays(1);
@@ -165,7 +165,7 @@ final class LocalTransaction implements OpenTransaction {
         return isLate()
                 ? HedgerowException.of(
                         Failure.DEADLINE_EXCEEDED,
-                        "The transaction was rolled back, because it has reached the timeout that its client has set.",
+                        "The transaction was rolled back because it reached the timeout set by the client.",
                         Map.of("detail", "TransactionTimedOutClientConfiguration"))
                 : Expired.timedOut();
     }
@@ -224,7 +224,7 @@ final class LocalTransaction implements OpenTransaction {
         if (results.size() == RESULTS_MAX) {
             throw HedgerowException.of(
                     Failure.LIMIT_EXCEEDED,
-                    "A transaction has at most %,d open results. Read or discard some."
+                    "Too many open results in this transaction: the limit is %,d. Consume or discard some."
                             .formatted(RESULTS_MAX));
         }
         long begun = clock.nanos();
@@ -267,7 +267,8 @@ final class LocalTransaction implements OpenTransaction {
                         .filter(n -> n > 0 || n == ALL)
                         .orElseThrow(() ->
                                 Status.violation(
-                                        "'n' of %s is positive, or -1 for all".formatted(request)));
+                                        "'n' in %s must be positive, or -1 for all rows"
+                                                .formatted(request)));
         discards = request.kind() == Request.Kind.DISCARD;
     }
 
@@ -427,13 +428,13 @@ final class LocalTransaction implements OpenTransaction {
         Options metadata = options.map("tx_metadata");
         String mode = options.string("mode").orElse("w");
         if (!mode.equals("r") && !mode.equals("w")) {
-            throw Status.violation("'mode' is r or w");
+            throw Status.violation("The access 'mode' must be 'r' or 'w'");
         }
         Object isolation = metadata.entries().getOrDefault("isolation", "read committed");
         if (!"serializable".equals(isolation) && !"read committed".equals(isolation)) {
             throw HedgerowException.of(
                     Failure.INVALID_REQUEST,
-                    "The metadata 'isolation' is 'read committed' or 'serializable'");
+                    "The transaction metadata 'isolation' must be 'read committed' or 'serializable'");
         }
         return new CheckedTransaction.Settings(
                 isAutoCommit,

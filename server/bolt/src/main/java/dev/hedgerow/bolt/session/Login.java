@@ -44,7 +44,7 @@ public record Login(
                 token.orElseThrow(() ->
                         HedgerowException.of(
                                 Failure.UNAUTHENTICATED,
-                                "The connection has no access token. Send one as the password, for example that in the file 'token' of the node's data directory.")),
+                                "Missing access token. Send one as the password, for example the one in the file 'token' in the server's data directory.")),
                 hidesWarnings,
                 isLegacy,
                 address);

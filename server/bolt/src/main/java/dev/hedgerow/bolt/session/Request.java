@@ -50,7 +50,7 @@ record Request(Kind kind, List<@Nullable Object> fields, byte[] encoded, long by
                 }
             }
             throw Status.violation(
-                    "Bolt has no request with the tag 0x%02X and %d fields"
+                    "Unknown Bolt request with tag 0x%02X and %d fields"
                             .formatted(message.tag(), message.fields().size()));
         }
     }

@@ -70,7 +70,7 @@ public final class Session implements Runnable {
     /**
      * What all sessions share.
      *
-     * @param members empty if the node runs alone
+     * @param members empty if the server runs alone
      */
     public record Context(
             Core core,
@@ -87,7 +87,7 @@ public final class Session implements Runnable {
          *
          * @param version of Bolt, such as 54 for 5.4, which is known before the first request
          * @param isWebPage whether it has come over WebSocket, which is known by then too
-         * @param address of this node on the connection, {@code HOST:PORT}
+         * @param address of this server on the connection, {@code HOST:PORT}
          * @param peer the address of the client
          */
         record Driver(IntSupplier version, BooleanSupplier isWebPage, String address, String peer)
@@ -156,14 +156,15 @@ public final class Session implements Runnable {
         } catch (StackOverflowError _) {
             return fail(
                     HedgerowException.of(
-                            Failure.LIMIT_EXCEEDED, "A value of the result is nested too deeply."));
+                            Failure.LIMIT_EXCEEDED,
+                            "Cannot return the result: a value is nested too deeply."));
         } catch (RuntimeException | AssertionError e) {
             String id = new Ids(context.environment()).body();
             LOG.log(Level.ERROR, "Bolt request %s failed".formatted(id), e);
             return fail(
                     HedgerowException.of(
                             Failure.INTERNAL,
-                            "An unexpected error, which is a bug in the node; its log has it as "
+                            "Internal server error. Please report this bug; the server log has details under the id "
                                     + id));
         }
     }
@@ -239,7 +240,7 @@ public final class Session implements Runnable {
         boolean isLegacy = driver.version().getAsInt() < 50;
         if (isLegacy && !first.strings("patch_bolt").orElse(List.of()).contains("utc")) {
             throw Status.violation(
-                    "Bolt 4.4 needs its patch for times in UTC. Use the newest driver of 4.4, or a later one.");
+                    "Bolt 4.4 is supported only with the UTC patch. Upgrade to the latest 4.4 driver or a newer one.");
         }
         if (hello != null || driver.version().getAsInt() <= 50) {
             logOn(
@@ -274,7 +275,7 @@ public final class Session implements Runnable {
         hello = first;
     }
 
-    /** The Java driver refuses a server whose agent begins otherwise. */
+    /** The Java driver rejects a server whose agent begins otherwise. */
     private String agent() {
         return "Neo4j/5.26.0 (compatible; Hedgerow/%s)".formatted(context.settings().version());
     }
@@ -315,7 +316,7 @@ public final class Session implements Runnable {
             }
             default ->
                     throw Status.violation(
-                            "%s is not possible outside a transaction".formatted(request));
+                            "%s is not allowed outside a transaction".formatted(request));
         }
     }
 
@@ -324,7 +325,7 @@ public final class Session implements Runnable {
         if (options.string("imp_user").isPresent()) {
             throw HedgerowException.of(
                     Failure.FORBIDDEN,
-                    "Impersonation is not supported. Log on with the token of that user.");
+                    "Impersonation is not supported. Log on with that user's token.");
         }
         return context.core()
                 .databases()
@@ -474,7 +475,7 @@ public final class Session implements Runnable {
                 hasFailed = false;
                 throw HedgerowException.of(
                         Failure.UNAVAILABLE,
-                        "The member of '%.100s' did not begin the transaction. Try again."
+                        "Cannot begin the transaction on the member that serves '%.100s'. Try again."
                                 .formatted(used.orElse("the graph")));
             }
         }
@@ -489,7 +490,7 @@ public final class Session implements Runnable {
                 };
         if (!isAllowed) {
             throw Status.violation(
-                    "%s is not possible before the end of the %s"
+                    "%s is not allowed before the end of the %s"
                             .formatted(request, isAutoCommit ? "result" : "transaction"));
         }
         enter(open.handle(request));

@@ -83,9 +83,10 @@ final class Summaries {
                 "Neo.ClientNotification.Statement." + name,
                 "title",
                 switch (warning.kind()) {
-                    case HINT -> "The hint is not followed.";
+                    case HINT -> "The hint was ignored.";
                     case IMPOSSIBLE -> "The schema makes this impossible.";
-                    case LABEL, RELATIONSHIP_TYPE, PROPERTY -> "The graph does not have this name.";
+                    case LABEL, RELATIONSHIP_TYPE, PROPERTY ->
+                            "The name does not exist in the graph.";
                 },
                 "description",
                 warning.message(),
@@ -177,7 +178,7 @@ final class Summaries {
                 "code",
                 "Neo.ClientNotification.Statement.ResultBehind",
                 "title",
-                "The result is behind.",
+                "The result may be out of date.",
                 "description",
                 reason,
                 "severity",

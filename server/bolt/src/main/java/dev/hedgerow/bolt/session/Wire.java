@@ -118,7 +118,8 @@ final class Wire {
             size += chunk.length;
             if (size > max) {
                 throw Status.violation(
-                        "A message has at most %,d KiB. Send less at a time.".formatted(max >> 10));
+                        "The Bolt message exceeds the limit of %,d KiB. Send smaller batches."
+                                .formatted(max >> 10));
             }
             try {
                 if (refused == null) {

@@ -101,16 +101,16 @@ final class PackStreamTest {
 
     @ParameterizedTest
     @CsvSource({
-        "B101D67FFFFFFF, ends inside",
-        "B101D2FFFFFFFF, ends inside",
+        "B101D67FFFFFFF, is truncated",
+        "B101D2FFFFFFFF, is truncated",
         "B10181FF, not UTF-8",
-        "B101A10101, key of a map",
-        "B101C7, not a marker",
-        "B1010101, after its end",
+        "B101A10101, map keys must be strings",
+        "B101C7, unknown marker",
+        "B1010101, trailing bytes",
         "B101B144CB7FFFFFFFFFFFFFFF, out of range",
         "B101B04E, cannot be a parameter",
         "B101B044, is missing",
-        "01, not a structure"
+        "01, expected a structure"
     })
     void invalidMessageIsRefused(String hex, String problem) {
         assertThatThrownBy(() -> decoded(HexFormat.of().parseHex(hex)))

@@ -15,7 +15,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 
-/** The Bolt port of a node. */
+/** The Bolt port of a server. */
 public final class BoltEndpoint {
     private BoltEndpoint() {}
 
@@ -58,7 +58,7 @@ public final class BoltEndpoint {
                 .strongReference(true)
                 .register(meters);
         Gauge.builder("hedgerow.bolt.buffered.bytes", own::bytes)
-                .description("Memory for large messages and buffered rows of Bolt")
+                .description("Memory used for large Bolt messages and buffered rows")
                 .baseUnit("bytes")
                 .strongReference(true)
                 .register(meters);
@@ -67,7 +67,7 @@ public final class BoltEndpoint {
 
     private static Timer timer(Kind kind, MeterRegistry meters) {
         return Timer.builder("hedgerow.bolt.requests")
-                .description("Requests of Bolt, by their message and the status code of a failure")
+                .description("Bolt requests by message type and failure code")
                 .tag("request", kind.request())
                 .tag("status", kind.status().isEmpty() ? "success" : kind.status())
                 .register(meters);

@@ -1,4 +1,4 @@
-/** Starts the Bolt port of a node, with the quotas of REST and with metrics. */
+/** Starts the Bolt port of a server, with the quotas of REST and with metrics. */
 @NullMarked
 package dev.hedgerow.server.bolt;
 

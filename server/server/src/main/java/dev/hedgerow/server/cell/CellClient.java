@@ -45,10 +45,10 @@ import javax.net.ssl.TrustManagerFactory;
 import org.jspecify.annotations.Nullable;
 
 /**
- * HTTP requests to the nodes of other cells. A forwarded request has no time limit, because queries
- * and feeds have their own. Instead a node with open requests is probed, and they fail when it
- * stops answering. Each cell has a bulkhead, so one that hangs does not take all calls of this
- * node.
+ * HTTP requests to the servers of other cells. A forwarded request has no time limit, because
+ * queries and feeds have their own. Instead a server with open requests is probed, and they fail
+ * when it stops answering. Each cell has a bulkhead, so one that hangs does not take all calls of
+ * this server.
  */
 public final class CellClient implements CellNetwork, AutoCloseable {
     /** Proves the sending cell. */
@@ -62,7 +62,7 @@ public final class CellClient implements CellNetwork, AutoCloseable {
     private final Environment environment;
     private final Clock clock;
 
-    /** By the trusted certificates. A node without other cells has none. */
+    /** By the trusted certificates. A server without other cells has none. */
     private final Map<String, HttpClient> clients = new ConcurrentHashMap<>();
 
     private final Quota cells = new Quota("the route to the cell", OPEN_MAX, 0);
@@ -132,7 +132,7 @@ public final class CellClient implements CellNetwork, AutoCloseable {
 
     /**
      * One request with its response. Closing it ends the connection of an unread response, which
-     * the other node notices.
+     * the other server notices.
      */
     final class Exchange implements AutoCloseable {
         private final Topology.Peer peer;
@@ -209,11 +209,11 @@ public final class CellClient implements CellNetwork, AutoCloseable {
                 ? HedgerowException.of(Failure.UNAVAILABLE, reason)
                 : HedgerowException.of(
                         Failure.OUTCOME_UNKNOWN,
-                        "The node with the graph did not answer (%s), so the request may or may not have had its effect. With an Idempotency-Key it can be repeated"
+                        "The server hosting the graph did not answer (%s), so the request may or may not have taken effect. Requests with an Idempotency-Key are safe to retry"
                                 .formatted(reason));
     }
 
-    /** Probes the nodes with overdue requests, in the background. */
+    /** Probes the servers with overdue requests, in the background. */
     public void probe() {
         for (Exchange exchange : open) {
             if (exchange.overdue.passed(clock) && probed.add(exchange.member.url())) {
@@ -278,7 +278,7 @@ public final class CellClient implements CellNetwork, AutoCloseable {
             throw HedgerowException.causedBy(
                     e,
                     Failure.UNAVAILABLE,
-                    "The tls-authority of the cell %s has no valid certificate"
+                    "Cannot connect to the cell %s: its tls-authority setting contains no valid certificate"
                             .formatted(peer.name()));
         }
     }

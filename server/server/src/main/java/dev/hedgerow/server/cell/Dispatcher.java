@@ -187,7 +187,7 @@ final class Dispatcher {
                         .toList();
         if (deleted.size() > 1) {
             throw Call.invalid(
-                    "Several deleted graphs had the name '%s': give one of the ids %s"
+                    "Several deleted graphs were named '%s': specify one of the ids %s"
                             .formatted(graph, deleted.stream().map(Placement::graph).toList()));
         }
         return deleted.stream()
@@ -242,7 +242,7 @@ final class Dispatcher {
                                 .count()
                         > 1) {
             throw Call.invalid(
-                    "The graphs of this request are in different cells. Send one request for each, or keep them together as subgraphs of one parent");
+                    "One request cannot use graphs in different cells. Send one request per graph, or keep them together as subgraphs of one parent");
         }
         return graphs.isEmpty() ? visit.here() : proxy.atOwner(visit, graphs.getFirst());
     }
@@ -263,7 +263,7 @@ final class Dispatcher {
             if (!Set.of(cell).containsAll(holders)) {
                 throw HedgerowException.of(
                         Failure.ALREADY_EXISTS,
-                        "The webhook '%s' exists for the graphs of another cell: delete it first, or choose another name"
+                        "The webhook '%s' already exists for graphs in another cell: delete it first, or choose another name"
                                 .formatted(name));
             }
         }

@@ -128,7 +128,7 @@ final class FleetLists {
         }
         throw HedgerowException.of(
                 Failure.UNAVAILABLE,
-                "The answer would be incomplete without the cells %s. %s"
+                "Cannot return a complete result: the cells %s are unavailable. %s"
                         .formatted(
                                 all.failures().keySet().stream().map(this::name).toList(),
                                 all.failures().values().iterator().next().getMessage()));

@@ -48,7 +48,7 @@ final class Forwarder {
     private static final int SMALL = 64 << 10;
     private static final int FIRST_FAILURE = 400;
 
-    /** Headers of one connection (RFC 9110, 7.6.1), and those that each node sets itself. */
+    /** Headers of one connection (RFC 9110, 7.6.1), and those that each server sets itself. */
     private static final Set<String> OWN =
             Set.of(
                     "connection",
@@ -93,7 +93,7 @@ final class Forwarder {
     Reply forward(Visit visit, Router.Hop hop) {
         String cell = link.peer(hop.cell()).name();
         Counter.builder("hedgerow.forwarded.requests")
-                .description("Requests that this node has sent on to another cell")
+                .description("Requests that this server forwarded to another cell")
                 .tag("cell", cell)
                 .register(meters)
                 .increment();
@@ -155,7 +155,8 @@ final class Forwarder {
                                     throw HedgerowException.causedBy(
                                             e,
                                             Failure.UNAVAILABLE,
-                                            "the answer of %s is lost".formatted(member.url()));
+                                            "the response from %s was lost"
+                                                    .formatted(member.url()));
                                 }
                             });
             if (lost.isEmpty()

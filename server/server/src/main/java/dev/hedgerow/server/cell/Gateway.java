@@ -31,8 +31,8 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Stands in front of the REST routes of a node. While its fleet has one cell, it adds nothing to a
- * request that succeeds.
+ * Stands in front of the REST routes of a server. While its fleet has one cell, it adds nothing to
+ * a request that succeeds.
  */
 public final class Gateway {
     private static final int JOIN_BYTES_MAX = 1 << 10;

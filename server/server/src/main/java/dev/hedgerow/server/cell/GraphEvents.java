@@ -49,7 +49,8 @@ final class GraphEvents {
                                 .orElseThrow()
                                 .split(",", -1));
         if (graphs.size() > GRAPHS_MAX) {
-            throw Call.invalid("One stream watches at most %d graphs".formatted(GRAPHS_MAX));
+            throw Call.invalid(
+                    "An event stream cannot watch more than %d graphs".formatted(GRAPHS_MAX));
         }
         graphs.forEach(check);
         var positions = new ConcurrentSkipListMap<String, String>();

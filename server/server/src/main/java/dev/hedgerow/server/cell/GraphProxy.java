@@ -44,7 +44,7 @@ final class GraphProxy {
                 visit.hops() > 0
                         ? step(visit, graph)
                         : persistently(visit, graph, () -> step(visit, graph));
-        // a stream does its work after its headers, so the first node cannot repeat it
+        // a stream does its work after its headers, so the first server cannot repeat it
         return StreamRetry.of(
                 reply,
                 write ->

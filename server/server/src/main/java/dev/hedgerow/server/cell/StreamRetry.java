@@ -53,7 +53,7 @@ final class StreamRetry implements LineSink, EventSink {
         };
     }
 
-    /** Writes a stream of events of any node to a sink. */
+    /** Writes a stream of events of any server to a sink. */
     static void copy(Reply reply, EventSink sink) {
         new StreamRetry(Optional.empty(), Optional.of(sink)).write(reply);
     }
@@ -91,7 +91,7 @@ final class StreamRetry implements LineSink, EventSink {
             case Reply.Bytes whole -> copy(whole.status(), new ByteArrayInputStream(whole.bytes()));
             case Reply.Json _, Reply.Archive _ ->
                     throw new IllegalStateException(
-                            "The same request has another form of response");
+                            "The retried request returned a different response type");
         }
     }
 
@@ -123,7 +123,7 @@ final class StreamRetry implements LineSink, EventSink {
             throw HedgerowException.causedBy(
                     e,
                     Failure.OUTCOME_UNKNOWN,
-                    "The node with the graph stopped in the middle of its response");
+                    "The server hosting the graph stopped in the middle of its response, so the request may or may not have taken effect");
         }
     }
 

@@ -16,9 +16,9 @@ import java.util.Set;
 /**
  * An authenticated call on its way through the fleet.
  *
- * @param local answers it on this node
+ * @param local answers it on this server
  * @param secret the caller's token, also if a cookie has brought it
- * @param hops 0 on the node to which the client is connected
+ * @param hops 0 on the server to which the client is connected
  */
 record Visit(
         Endpoint<?, ?> endpoint,
@@ -57,7 +57,7 @@ record Visit(
         try {
             return call.body(Query.class).readOnly().orElse(false);
         } catch (HedgerowException _) {
-            // the receiver refuses the body
+            // the receiver rejects the body
             return false;
         }
     }

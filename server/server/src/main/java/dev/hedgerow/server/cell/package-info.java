@@ -1,6 +1,6 @@
 /**
- * Lets any node answer for every graph of its fleet: forwarding, lists over all cells, and the HTTP
- * transport between cells.
+ * Lets any server answer for every graph of its fleet: forwarding, lists over all cells, and the
+ * HTTP transport between cells.
  */
 @NullMarked
 package dev.hedgerow.server.cell;

@@ -16,7 +16,7 @@ import java.util.Optional;
 import java.util.function.Supplier;
 import javax.net.ssl.SSLContext;
 
-/** Starts the server of the DynamoDB API for the tables of a node. */
+/** Starts the DynamoDB API for the tables of a server. */
 public final class DynamoDbEndpoint implements AutoCloseable {
     private final DynamoDbServer port;
     private final boolean unsigned;
@@ -81,13 +81,13 @@ public final class DynamoDbEndpoint implements AutoCloseable {
 
     private static void gauges(DynamoDbServer port, MeterRegistry meters) {
         Gauge.builder("hedgerow.dynamodb.requests.running", port, DynamoDbServer::running)
-                .description("Running requests of the DynamoDB API")
+                .description("Running DynamoDB API requests")
                 .register(meters);
         Gauge.builder("hedgerow.dynamodb.connections", port, DynamoDbServer::connections)
-                .description("Connections to DynamoDB's port")
+                .description("Connections to the DynamoDB port")
                 .register(meters);
         Gauge.builder("hedgerow.dynamodb.buffered.bytes", port, DynamoDbServer::bufferedBytes)
-                .description("Memory for bodies and larger responses of the DynamoDB API")
+                .description("Memory used for DynamoDB API request bodies and large responses")
                 .baseUnit("bytes")
                 .register(meters);
     }

@@ -1,4 +1,4 @@
-/** Starts the server of the DynamoDB API in a node: access keys, metrics and log messages. */
+/** Starts the DynamoDB API: access keys, metrics and log messages. */
 @NullMarked
 package dev.hedgerow.server.dynamodb;
 

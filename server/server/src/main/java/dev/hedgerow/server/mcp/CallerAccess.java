@@ -57,7 +57,7 @@ final class CallerAccess {
     static String describe(ToolCall call) {
         Map<String, Object> self = call.send(AccessEndpoints.SHOW_OWN_TOKEN, NoParameters.NONE);
         if ("read".equals(self.get("right"))) {
-            return "\nYour token only reads.";
+            return "\nYour token is read-only.";
         }
         if (!(self.get("branches") instanceof String prefix) || prefix.isEmpty()) {
             return "";
@@ -70,12 +70,12 @@ final class CallerAccess {
         List<String> own = ownBranches(call, prefix, waiting);
         return "\nYour token writes only to branches whose names begin with %s.".formatted(prefix)
                 + (own.isEmpty()
-                        ? " list_branches finds those of earlier conversations."
-                        : " You have these from earlier conversations: %s. Read them with `at`, because main lacks what is not merged. list_branches has all."
+                        ? " list_branches finds branches from earlier conversations."
+                        : " Your branches from earlier conversations: %s. Read them with `at`, because main lacks unmerged changes. list_branches lists all."
                                 .formatted(String.join(", ", own)))
                 + (waiting.isEmpty()
                         ? ""
-                        : "\nReviewers wait for your answer: call reviews for %s."
+                        : "\nReviewers are waiting for your answer: call reviews for %s."
                                 .formatted(String.join(", ", waiting)));
     }
 

@@ -335,7 +335,7 @@ final class CurrentServer {
                 .elicit(
                         CONFLICTS,
                         ElicitFormRequest.builder(
-                                        "Both branches changed the same values. Which one is right? `ours` is that of the branch merged into.",
+                                        "Both branches changed the same values. Which one is right? `ours` is the value on the target branch.",
                                         schema)
                                 .build())
                 .build();

@@ -38,8 +38,8 @@ import tools.jackson.databind.json.JsonMapper;
 
 /**
  * The routes {@code POST /mcp} and {@code POST /mcp/memory/GRAPH}, the Streamable HTTP transport
- * without stored sessions. The servers are created with the first request, because most nodes get
- * none.
+ * without stored sessions. The MCP handlers are created with the first request, because most
+ * servers get none.
  */
 public final class McpRoute {
     private static final String PATH = "/mcp";
@@ -61,7 +61,7 @@ public final class McpRoute {
 
     /**
      * @param routes the REST API, whose routes the tools use
-     * @param directory of a managed node
+     * @param directory of a managed server
      */
     public McpRoute(
             List<HttpRoute> routes,
@@ -113,7 +113,7 @@ public final class McpRoute {
                         .orElseThrow(() ->
                                 HedgerowException.of(
                                         Failure.NOT_FOUND,
-                                        "The tenant has no identity provider: send an access token"));
+                                        "No identity provider is configured for the tenant: use an access token instead"));
         return Reply.ok(
                 Map.of(
                         "resource",
@@ -204,7 +204,10 @@ public final class McpRoute {
         try {
             message = JsonRpc.deserializeMessage(json, text);
         } catch (IOException | RuntimeException _) {
-            return error(null, ErrorCodes.PARSE_ERROR, "The body is not a message of JSON-RPC 2.0");
+            return error(
+                    null,
+                    ErrorCodes.PARSE_ERROR,
+                    "The request body is not a valid JSON-RPC 2.0 message");
         }
         if (!(message instanceof JsonRpc.JSONRPCRequest request)) {
             notice(call, caller.apply(Optional.empty()), message);
@@ -280,7 +283,8 @@ public final class McpRoute {
                     error(
                             request.id(),
                             ErrorCodes.METHOD_NOT_FOUND,
-                            "This server sends no streams: %s".formatted(request.method()));
+                            "Unsupported method %s: this server does not stream responses"
+                                    .formatted(request.method()));
         };
     }
 
@@ -322,9 +326,15 @@ public final class McpRoute {
                     McpSchema.deserializeJsonRpcMessage(json, json.writeValueAsString(request));
             return message instanceof McpSchema.JSONRPCRequest classic
                     ? reply(200, server.answer(context, classic))
-                    : error(null, ErrorCodes.INVALID_REQUEST, "The message is not a request");
+                    : error(
+                            null,
+                            ErrorCodes.INVALID_REQUEST,
+                            "The JSON-RPC message must be a request");
         } catch (IOException _) {
-            return error(null, ErrorCodes.PARSE_ERROR, "The body is not a message of JSON-RPC 2.0");
+            return error(
+                    null,
+                    ErrorCodes.PARSE_ERROR,
+                    "The request body is not a valid JSON-RPC 2.0 message");
         }
     }
 

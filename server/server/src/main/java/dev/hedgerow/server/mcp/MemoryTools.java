@@ -70,12 +70,12 @@ final class MemoryTools {
     static Optional<String> nextStep(Failure failure) {
         return Optional.ofNullable(
                 switch (failure) {
-                    case GRAPH_NOT_FOUND -> "Ask the user to create the graph of this memory.";
+                    case GRAPH_NOT_FOUND -> "Ask the user to create the graph for this memory.";
 
                     case FORBIDDEN -> "Tell the user, unless the message says what to leave out.";
                     case WRONG_STATE -> "Do as the message says.";
                     case OUTCOME_UNKNOWN ->
-                            "Recall to see whether it has happened. Remembering a text twice does no harm.";
+                            "Recall to check whether it took effect. Remembering a fact twice is harmless.";
                     default -> null;
                 });
     }
@@ -149,7 +149,7 @@ final class MemoryTools {
                         + (deleted.isEmpty()
                                 ? "."
                                 : deleted.size() > ERASED_MAX
-                                        ? ". To erase so much, the user should read: hedgerow help memory-tools"
+                                        ? ". To erase this much, the user should read: hedgerow help memory-tools"
                                         : ", and what was forgotten before. The user can erase what this call has deleted, permanently, with: "
                                                 + erase(call, deleted)));
         return answer(call, written, content);
@@ -235,7 +235,7 @@ final class MemoryTools {
         String advice =
                 call.optional("query").isPresent()
                         ? "if none of these answers, try other words or `about`, or raise `limit`"
-                        : "ask more narrowly, or raise `limit`";
+                        : "narrow the request, or raise `limit`";
         return Optional.of(String.join(" and ", more) + ": " + advice).filter(_ -> !more.isEmpty());
     }
 
@@ -273,22 +273,22 @@ final class MemoryTools {
         }
         content.put("review", review);
         if ("merged".equals(proposal.get("state"))) {
-            content.put("next_step", "It was merged at once, so other agents recall it too.");
+            content.put("next_step", "It was merged immediately, so other agents recall it too.");
             return;
         }
         if ("returned".equals(proposal.get("state"))) {
             content.put(
                     "next_step",
-                    "A reviewer has returned this review. New facts wait until you answer the request, in the project that it concerns.");
+                    "A reviewer requested changes. New facts are held until you answer that request in the project that it concerns.");
             return;
         }
         content.put("link", call.link(call.graph(), review));
         content.put(
                 "next_step",
                 call.caller().directory().isPresent()
-                        ? "Tell the user that a review waits. `link` works while this command runs, which also signs in and opens it: "
+                        ? "Tell the user that a review is waiting. This command signs in and opens `link`, which works while it runs: "
                                 + call.command("console")
-                        : "Tell the user that a review waits at `link`, or with: "
+                        : "Tell the user that a review is waiting at `link`, or with: "
                                 + call.command(
                                         "review show %s %s".formatted(call.graph(), review)));
     }

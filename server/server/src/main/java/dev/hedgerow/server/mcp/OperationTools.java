@@ -185,7 +185,7 @@ final class OperationTools {
         if (call.optional(LOCK_TOKEN).isEmpty()) {
             throw HedgerowException.of(
                     Failure.INVALID_REQUEST,
-                    "The action unlock needs the lock_token that the action lock returned");
+                    "The unlock action requires the lock_token returned by the lock action");
         }
         var request = new ReleaseLockRequest(call.graph(), call.optional(LOCK_TOKEN));
         return new Content(

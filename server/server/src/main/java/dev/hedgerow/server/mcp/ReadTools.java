@@ -113,7 +113,7 @@ final class ReadTools {
             if (!wanted.isEmpty()) {
                 throw HedgerowException.of(
                         Failure.INVALID_REQUEST,
-                        "Give either 'as_text' or 'types': the text is the whole schema");
+                        "'as_text' cannot be combined with 'types': it always returns the whole schema");
             }
             var whole = fields(schema, "graph", "commit", "text");
             whole.put("types", List.of());
@@ -148,7 +148,7 @@ final class ReadTools {
             content.put("next_step", "Call describe_schema with `types` for the omitted types.");
         } else if (!wanted.stream()
                 .allMatch(name -> types.stream().anyMatch(type -> hasName(type, name)))) {
-            content.put("next_step", "Some types do not exist; leave `types` out to see all.");
+            content.put("next_step", "Some types do not exist; omit `types` to see all.");
         }
         ReviewTool.addFeedback(call, content);
         return new Content(content);
@@ -171,7 +171,7 @@ final class ReadTools {
                 rows(
                         result,
                         shown ->
-                                "There are more rows. Aggregate or filter, or read on with ORDER BY … SKIP %d at this commit."
+                                "There are more rows. Aggregate or filter, or continue with ORDER BY … SKIP %d at this commit."
                                         .formatted(shown)));
     }
 
@@ -335,7 +335,7 @@ final class ReadTools {
         if (truncated) {
             content.put(
                     "next_step",
-                    "`counts` has all changes, and the list only some. Compare both views with query for the rest.");
+                    "`counts` covers all changes, but the list is truncated. Query both versions for the rest.");
         }
         return content;
     }

@@ -93,7 +93,7 @@ final class ReviewTool {
                                         "review",
                                         String.valueOf(each.get("id")),
                                         "next_step",
-                                        "It was merged before.")));
+                                        "It was already merged.")));
     }
 
     static ToolAnswer comment(ToolCall call) {
@@ -125,7 +125,7 @@ final class ReviewTool {
             content.put("feedback", shown);
             content.merge(
                     "next_step",
-                    "Reviewers wait for your answer: `feedback` has %d of %s messages. Change the review's branch and call merge again, or answer with comment."
+                    "Reviewers are waiting for your answer: `feedback` has %d of %s messages. Change the review's branch and call merge again, or answer with comment."
                             .formatted(shown.size(), response.get("total")),
                     "%s %s"::formatted);
         }
@@ -186,7 +186,9 @@ final class ReviewTool {
                         new ReviewEndpoints.ListReviewChangesRequest(
                                 call.graph(),
                                 call.optional("review")
-                                        .orElseThrow(() -> Call.invalid("'group' needs 'review'")),
+                                        .orElseThrow(() ->
+                                                Call.invalid(
+                                                        "The argument 'group' requires 'review'")),
                                 Optional.of(group),
                                 Optional.empty(),
                                 Optional.empty(),

@@ -296,7 +296,7 @@ final class StoredTools {
     }
 
     /**
-     * The same call with the arguments of {@code run_query}. The route refuses what is neither a
+     * The same call with the arguments of {@code run_query}. The route rejects what is neither a
      * parameter nor an option.
      */
     private static ToolCall generic(

@@ -22,7 +22,7 @@ import reactor.core.publisher.Mono;
 
 /**
  * Durable operations as tasks of the extension {@code io.modelcontextprotocol/tasks}. The id of a
- * task is that of its operation, so a task survives the node and every node knows it.
+ * task is that of its operation, so a task survives the server and every server knows it.
  */
 final class TasksFeature implements McpFeature {
     private static final String EXTENSION = "io.modelcontextprotocol/tasks";
@@ -105,7 +105,7 @@ final class TasksFeature implements McpFeature {
 
     private TaskResult answer(McpRequestContext context, Object params) {
         if (!(params instanceof Map<?, ?> map && map.get("taskId") instanceof String id)) {
-            throw McpException.invalidParams("The request has no taskId");
+            throw McpException.invalidParams("Missing required parameter taskId");
         }
         var call =
                 new ToolCall(
@@ -127,7 +127,7 @@ final class TasksFeature implements McpFeature {
                 }
                 default ->
                         throw McpException.invalidParams(
-                                "The task %s does not ask for input".formatted(id));
+                                "The task %s is not waiting for input".formatted(id));
             };
         } catch (HedgerowException e) {
             throw McpException.invalidParams(String.valueOf(e.getMessage()));

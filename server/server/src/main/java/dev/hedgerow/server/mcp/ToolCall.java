@@ -52,7 +52,7 @@ record ToolCall(
     }
 
     /**
-     * A command for the caller's user that runs as printed, also when the node is that of a
+     * A command for the caller's user that runs as printed, also when the server is that of a
      * directory.
      *
      * @param arguments shell words, for example {@code review show memory 1}

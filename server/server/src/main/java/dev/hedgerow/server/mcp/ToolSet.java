@@ -30,8 +30,8 @@ final class ToolSet {
      *
      * @param token the bearer token
      * @param key the idempotency key of the request, for a call without one
-     * @param origin scheme, host and port with which the caller reaches this node, for links
-     * @param directory of a managed node, for commands
+     * @param origin scheme, host and port with which the caller reaches this server, for links
+     * @param directory of a managed server, for commands
      * @param memory empty for the general tools
      * @param queryId for the statement of this call, so that {@link Cancellations} finds it
      */
@@ -165,7 +165,7 @@ final class ToolSet {
             throw e.failure() == Failure.OUTCOME_UNKNOWN
                             && tool.description().effect() == ToolDescription.Effect.READ
                     ? HedgerowException.causedBy(
-                            e, Failure.UNAVAILABLE, "The node with the graph did not answer")
+                            e, Failure.UNAVAILABLE, "The server hosting the graph did not answer")
                     : e;
         }
     }

@@ -95,7 +95,7 @@ final class WriteTools {
             content.put("operation", String.valueOf(operation.get("id")));
             content.put(
                     "next_step",
-                    "Call operation with `action: wait`. The branch has the schema when it has succeeded.");
+                    "Call operation with `action: wait`. The schema applies once it has succeeded.");
         }
         return new Content(content);
     }
@@ -120,7 +120,7 @@ final class WriteTools {
         if (call.optional("take").or(() -> call.optional("message")).isPresent()) {
             throw HedgerowException.of(
                     Failure.INVALID_REQUEST,
-                    "A preview shows the conflicts unresolved: leave out 'take' and 'message'");
+                    "A dry run shows conflicts unresolved: remove 'take' and 'message'");
         }
         var body =
                 new History.PreviewPick(
@@ -165,7 +165,7 @@ final class WriteTools {
         List<?> rows = call.list("rows");
         if (cypher.isPresent() != rows.isEmpty()) {
             throw HedgerowException.of(
-                    Failure.INVALID_REQUEST, "Give either 'cypher' or 'rows', and not both");
+                    Failure.INVALID_REQUEST, "Specify exactly one of 'cypher' and 'rows'");
         }
         return cypher.isPresent() ? writeCypher(call) : writeRows(call);
     }
@@ -352,7 +352,7 @@ final class WriteTools {
         content.put("link", call.link(graph, id));
         content.put(
                 "next_step",
-                "Your token may not write to this branch. Tell the user that the request waits at `link`"
+                "Your token may not write to this branch. Tell the user that a review is waiting at `link`"
                         + call.caller()
                                 .directory()
                                 .map(_ ->
@@ -363,7 +363,7 @@ final class WriteTools {
                         + call.command("review show %s %s".formatted(graph, id))
                         + (ReadTools.list(preview, CONFLICTS).isEmpty()
                                 ? ""
-                                : ". Only a reviewer decides its conflicts, so `take` and `resolutions` were not used: to resolve them yourself, merge `into` into your branch, and call merge again."));
+                                : ". Only a reviewer can resolve its conflicts, so `take` and `resolutions` were not used: to resolve them yourself, merge `into` into your branch, and call merge again."));
         if (review.get("effect") instanceof Map<?, ?> effect) {
             ReviewTool.addChecks(effect, content);
             if (!ReadTools.list(effect, "violations").isEmpty()) {

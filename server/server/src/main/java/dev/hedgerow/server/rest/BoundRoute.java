@@ -73,7 +73,7 @@ final class BoundRoute {
                     _ -> (long) Parameters.integer(part.name(), text, 0, Integer.MAX_VALUE, 0));
         }
         if (!part.isOptional() && Parameters.nonEmpty(text).isEmpty()) {
-            throw Call.invalid("The request needs the query parameter '%s'".formatted(part.name()));
+            throw Call.invalid("Missing required query parameter '%s'".formatted(part.name()));
         }
         return text;
     }

@@ -39,12 +39,12 @@ import java.util.function.Supplier;
 
 /**
  * Authenticates requests, binds their records and passes them to the routes. The server listens
- * before the node has started, so that its address is known. Until then it answers every call with
- * an error that says so.
+ * before the server has started, so that its address is known. Until then it answers every call
+ * with an error that says so.
  */
 public final class RestContext {
 
-    /** The address of the client, in a request that a node makes for it. */
+    /** The address of the client, in a request that a server makes for it. */
     public static final String CLIENT = "hedgerow-client";
 
     /** The header that proves that a request comes from a cell of the fleet. */
@@ -73,7 +73,7 @@ public final class RestContext {
     }
 
     /**
-     * The endpoints that need a started node: all but those of its status, console and sessions.
+     * The endpoints that need a started server: all but those of its status, console and sessions.
      */
     public static List<Endpoint<?, ?>> endpoints() {
         return Endpoints.all().stream()
@@ -107,7 +107,7 @@ public final class RestContext {
         return sessions;
     }
 
-    /** Whether the node has started. */
+    /** Whether the server has started. */
     public boolean isOpen() {
         return started.get().isPresent();
     }
@@ -121,11 +121,11 @@ public final class RestContext {
                 .orElseThrow(() ->
                         HedgerowException.of(
                                 Failure.NOT_READY,
-                                "The node is starting; try again in a moment",
+                                "The server is starting; try again in a moment",
                                 Map.of(AdmissionControl.NOT_BEGUN, true)));
     }
 
-    /** Answers a call of one of the {@link #endpoints} on this node. */
+    /** Answers a call of one of the {@link #endpoints} on this server. */
     public Reply serve(Endpoint<?, ?> endpoint, HttpCall call) {
         return serve(endpoint, call, _ -> Optional.empty());
     }
@@ -272,8 +272,8 @@ public final class RestContext {
             throw HedgerowException.of(
                     Failure.UNAUTHENTICATED,
                     AccessTokens.isJwt(secret)
-                            ? "This JWT does not have the audience of MCP"
-                            : "An agent cannot use the session of a person: run 'hedgerow mcp --as NAME', or give it a token from 'hedgerow token create'");
+                            ? "This JWT was not issued for MCP: request one with the MCP endpoint's audience"
+                            : "An agent cannot use a person's session: run 'hedgerow mcp --as NAME', or give it a token from 'hedgerow token create'");
         }
         charge(call, principal);
         return principal;
@@ -290,7 +290,7 @@ public final class RestContext {
         return principal;
     }
 
-    /** Whether a node has made the call, for one that it has authenticated. */
+    /** Whether a server has made the call, for one that it has authenticated. */
     private boolean isOfFleet(HttpCall call) {
         call.header(TICKET).ifPresent(core().locator().link()::authenticate);
         return call.peer().isEmpty() || call.header(TICKET).isPresent();
@@ -309,7 +309,7 @@ public final class RestContext {
         return token.orElseThrow(() ->
                 HedgerowException.of(
                         Failure.UNAUTHENTICATED,
-                        "The request has no bearer token. Sign in with 'hedgerow auth login', or as the administrator send the one in the file 'token' of the node's data directory, in a fleet that of the control cell"));
+                        "The request has no bearer token. Sign in with 'hedgerow auth login', or send the administrator token from the file 'token' in the server's data directory (in a fleet, the control cell's)"));
     }
 
     private final class RouteCall implements Call {

@@ -30,8 +30,8 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
 /**
- * What a node does for its fleet every {@link Membership#BEAT}. Each duty has its own thread, so a
- * cell that hangs delays no other.
+ * What a server does for its fleet every {@link Membership#BEAT}. Each duty has its own thread, so
+ * a cell that hangs delays no other.
  */
 final class CellHeartbeat implements AutoCloseable {
     private static final System.Logger LOG = System.getLogger(CellHeartbeat.class.getName());
@@ -64,7 +64,7 @@ final class CellHeartbeat implements AutoCloseable {
     }
 
     /**
-     * The first report is sent before this returns, so that the node is a route as soon as it is
+     * The first report is sent before this returns, so that the server is a route as soon as it is
      * ready.
      */
     void start(GraphPlacement placement, CellClient client) {
@@ -109,30 +109,30 @@ final class CellHeartbeat implements AutoCloseable {
     void measure(MeterRegistry meters) {
         Gauge.builder("hedgerow.fleet.findings", () -> findings)
                 .description(
-                        "In the control cell: differences that the last comparison of registry and cells has left")
+                        "Differences between the registry and the cells after the last reconciliation (control cell only)")
                 .strongReference(true)
                 .register(meters);
         Gauge.builder(
                         "hedgerow.writes.refused",
                         () -> core.store().writeFailure().isPresent() ? 1 : 0)
                 .description(
-                        "1 while this node cannot commit: its log has failed or hangs, or its disk is full")
+                        "1 while this server cannot commit: its log has failed or hangs, or its disk is full")
                 .strongReference(true)
                 .register(meters);
         Gauge.builder("hedgerow.cells.silent", () -> silent)
-                .description("In the control cell: cells whose heartbeats are missing")
+                .description("Cells with missing heartbeats (control cell only)")
                 .strongReference(true)
                 .register(meters);
         Gauge.builder(
                         "hedgerow.registry.contact.age",
                         () -> (core.environment().clock().nanos() - contact) / 1e9)
                 .description(
-                        "Time since this node last heard of revoked tokens; at token-cache-grace it refuses all")
+                        "Time since this server last fetched token revocations; it rejects all tokens after token-cache-grace")
                 .baseUnit("seconds")
                 .strongReference(true)
                 .register(meters);
         Gauge.builder("hedgerow.cells", () -> core.cells().link().topology().peers().size())
-                .description("Cells of the fleet")
+                .description("Cells in the fleet")
                 .strongReference(true)
                 .register(meters);
     }
@@ -165,10 +165,7 @@ final class CellHeartbeat implements AutoCloseable {
             if (!isClosed
                     && !message.equals(before)
                     && core.cells().link().topology().isDistributed()) {
-                LOG.log(
-                        System.Logger.Level.WARNING,
-                        "A heartbeat of the fleet failed: {0}",
-                        message);
+                LOG.log(System.Logger.Level.WARNING, "A fleet heartbeat failed: {0}", message);
             }
             return message;
         }
@@ -234,7 +231,7 @@ final class CellHeartbeat implements AutoCloseable {
                             .map(MatchResult::group)
                             .collect(Collectors.joining("\n"));
         } catch (IOException e) {
-            throw HedgerowException.ofFile(e, "%s cannot be read".formatted(file.get()));
+            throw HedgerowException.ofFile(e, "Cannot read %s".formatted(file.get()));
         }
     }
 
@@ -243,7 +240,7 @@ final class CellHeartbeat implements AutoCloseable {
         isClosed = true;
     }
 
-    /** No other node waits for the heartbeats of a directory that a program has opened. */
+    /** No other server waits for the heartbeats of a directory that a program has opened. */
     private boolean isAlone() {
         return isManaged && !core.cells().link().topology().isDistributed();
     }

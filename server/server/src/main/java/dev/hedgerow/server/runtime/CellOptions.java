@@ -9,9 +9,9 @@ import java.util.function.Function;
 import java.util.stream.Stream;
 
 /**
- * The part of a node in a fleet.
+ * The part of a server in a fleet.
  *
- * @param token with which a new node becomes a cell
+ * @param token with which a new server becomes a cell
  * @param host by which other cells reach it; empty for the address that it listens on
  * @param grace for which it accepts cached tokens without the control cell
  * @param authority of its {@code tls-certificate}; empty for a public one
@@ -52,7 +52,10 @@ public record CellOptions(
                             ServerOption.CELL_TOKEN)
                     .filter(reader::isSet)
                     .forEach(option ->
-                            reader.reject(option, "is not for --restore-as copy", "leave it out"));
+                            reader.reject(
+                                    option,
+                                    "cannot be combined with --restore-as copy",
+                                    "remove it"));
         }
         return role;
     }
@@ -65,7 +68,10 @@ public record CellOptions(
         if (!reader.isSet(ServerOption.PROVIDER)
                 || reader.isSet(ServerOption.ON_VOLUME)
                 || reader.isSet(ServerOption.CELL_TOKEN)) {
-            reader.reject(option, "is for the control cell, with --provider", "set it there");
+            reader.reject(
+                    option,
+                    "applies only to the control cell, and requires --provider",
+                    "set both on the control cell");
         }
         return Optional.of(reader.duration(option, CellRegistry.SILENCE.toSeconds() + "s", "366d"));
     }
@@ -75,20 +81,19 @@ public record CellOptions(
                 option -> Optional.of(reader.text(option)).filter(_ -> reader.isSet(option));
         if (reader.isSet(ServerOption.TLS_AUTHORITY)
                 && !reader.isSet(ServerOption.TLS_CERTIFICATE)) {
-            reader.reject(
-                    ServerOption.TLS_AUTHORITY, "is only for --tls-certificate", "leave it out");
+            reader.reject(ServerOption.TLS_AUTHORITY, "requires --tls-certificate", "remove it");
         }
         if (!reader.text(ServerOption.ZONE).matches("[a-z0-9][a-z0-9._-]{0,62}")) {
             reader.reject(
                     ServerOption.ZONE,
-                    "is not the name of a zone",
+                    "is not a valid zone name",
                     "use 1 to 63 of a-z, 0-9, '.', '_' and '-'");
         }
         if (!reader.text(ServerOption.ADVERTISE).matches("[A-Za-z0-9.-]+|\\[[0-9A-Fa-f:]+]")) {
             reader.reject(
                     ServerOption.ADVERTISE,
-                    "is not a host",
-                    "give a name or an address, without scheme and port");
+                    "is not a valid host",
+                    "use a host name or IP address without a scheme or port");
         }
         return new CellOptions(
                 given.apply(ServerOption.CELL_TOKEN),
@@ -103,7 +108,7 @@ public record CellOptions(
                 role(reader));
     }
 
-    /** {@code HOST:PORT} for other cells, from that at which the node listens. */
+    /** {@code HOST:PORT} for other cells, from that at which the server listens. */
     String advertised(String address) {
         return host.map(name -> name + address.substring(address.lastIndexOf(':'))).orElse(address);
     }

@@ -45,7 +45,7 @@ record CellStart(
             if (options.role().equals(Optional.of(Role.CELL)) && Membership.hasLeft(store)) {
                 throw HedgerowException.of(
                         Failure.WRONG_STATE,
-                        "%s has run as a copy, and cannot return to its fleet: restore the backup again"
+                        "%s has already run as a copy and cannot rejoin its fleet: restore the backup again"
                                 .formatted(configuration.data()));
             }
             Cells found = open();
@@ -89,7 +89,7 @@ record CellStart(
         if (configuration.cell().role().isEmpty()) {
             throw HedgerowException.of(
                     Failure.INVALID_CONFIGURATION,
-                    "%s was restored from a cell of a fleet. Add '--restore-as copy' to run it alone, or '--restore-as cell' to replace that cell and lose its later commits"
+                    "%s was restored from a cell of a fleet. Add '--restore-as copy' to run it standalone, or '--restore-as cell' to replace that cell and lose its later commits"
                             .formatted(configuration.data()));
         }
         found.membership().succeed(identity.instance());
@@ -100,13 +100,13 @@ record CellStart(
         if (!isRestored && found.link().removal().isEmpty()) {
             throw HedgerowException.of(
                     Failure.WRONG_STATE,
-                    "%s is a cell of its fleet, and no restored copy: start it without --restore-as"
+                    "%s belongs to an active cell and was not restored from a backup: start it without --restore-as"
                             .formatted(configuration.data()));
         }
         if (!isRestored && ClusterSetup.isMember(configuration.data())) {
             throw HedgerowException.of(
                     Failure.WRONG_STATE,
-                    "%s is a member of a cluster: make the copy with 'hedgerow cluster recover'"
+                    "Cannot run %s as a copy: it belongs to a cluster member. Create the copy with 'hedgerow cluster recover'"
                             .formatted(configuration.data()));
         }
         Membership.leave(store);

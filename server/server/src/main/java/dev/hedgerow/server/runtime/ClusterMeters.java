@@ -11,44 +11,41 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.ToDoubleFunction;
 
 /**
- * Metrics of this node's part in a cluster: elections, lease, log, sessions, connections and
+ * Metrics of this server's part in a cluster: elections, lease, log, sessions, connections and
  * members.
  */
 record ClusterMeters(Cluster cluster, MeterRegistry registry) {
     void register() {
-        gauge("leads", "1 on the node that leads", status -> one(status.leadership().leads()));
+        gauge("leads", "1 on the leader", status -> one(status.leadership().leads()));
         gauge(
                 "lease",
                 "1 on the leader while it can answer reads",
                 status -> one(status.leadership().hasLease()));
         gauge(
                 "sessions",
-                "Nodes that send transactions to this leader",
+                "Servers that send transactions to this leader",
                 status -> status.leadership().sessions());
-        gauge("term", "Grows with every election", ClusterStatus::term);
-        gauge(
-                "log.committed",
-                "The number of the newest committed log entry",
-                ClusterStatus::committed);
+        gauge("term", "The Raft term, which increases with every election", ClusterStatus::term);
+        gauge("log.committed", "Index of the latest committed log entry", ClusterStatus::committed);
         gauge(
                 "apply.lag",
-                "Committed log entries that this node has not applied",
+                "Committed log entries that this server has not applied",
                 ClusterStatus::lag);
         gauge(
                 "read.lag.seconds",
-                "How long a read on this node waits for the leaders and their commits",
+                "How long a read on this server waits for the leaders and their commits",
                 _ -> cluster.lag().toNanos() / 1e9);
         gauge(
                 "intents",
-                "Transactions across groups that are prepared in the groups that this node leads, and not resolved",
+                "Prepared but unresolved cross-group transactions in the groups that this server leads",
                 status -> status.leadership().intents());
         gauge("groups", "Raft groups", ClusterStatus::groups);
-        gauge("groups.led", "Raft groups that this node leads", ClusterStatus::groupsLed);
+        gauge("groups.led", "Raft groups that this server leads", ClusterStatus::groupsLed);
         gauge("voters", "Voting members", ClusterStatus::voters);
-        gauge("learners", "Members with a copy, which do not vote", ClusterStatus::learners);
+        gauge("learners", "Non-voting members", ClusterStatus::learners);
         gauge(
                 "silent",
-                "Members that have not answered the leader for 3 seconds; 0 on other nodes",
+                "Members that have not answered the leader for 3 seconds; 0 on other servers",
                 ClusterStatus::silent);
         registerActivity();
         registerUpkeep();
@@ -58,7 +55,7 @@ record ClusterMeters(Cluster cluster, MeterRegistry registry) {
         gauge("format", "The format that the members write", _ -> cluster.format());
         gauge(
                 "format.supported",
-                "The newest format of this node's release",
+                "The newest format that this server's release supports",
                 _ -> Cluster.newestFormat());
         gauge(
                 "key.age.seconds",
@@ -73,24 +70,24 @@ record ClusterMeters(Cluster cluster, MeterRegistry registry) {
                         it -> it.activity().appends(),
                         it -> it.activity().appendNanos(),
                         TimeUnit.NANOSECONDS)
-                .description("Entries of this leader, and their time until they are applied")
+                .description("Entries appended by this leader, and the time to apply them")
                 .register(registry);
         counter(
                 "log.appended.bytes",
-                "The size of the entries of this leader",
+                "Bytes appended by this leader",
                 ClusterActivity::appendBytes);
         counter(
                 "peer.unanswered",
-                "Requests to other nodes without an answer",
+                "Unanswered requests to other members",
                 ClusterActivity::unanswered);
         gauge(
                 "peer.connections",
-                "Connections to and from other nodes",
+                "Connections to and from other servers",
                 _ -> cluster.activity().connections());
         gauge("log.bytes", "The size of the log files", _ -> cluster.activity().logBytes());
         gauge(
                 "log.held",
-                "1 while the logs keep more entries for a node that copies the store",
+                "1 while the logs retain extra entries for a member that is copying the store",
                 _ -> one(cluster.activity().isHeld()));
     }
 

@@ -17,17 +17,17 @@ import java.time.Duration;
 import java.util.Map;
 import java.util.Optional;
 
-/** Makes a data folder the one of a cluster's node, before the node starts. */
+/** Makes a data directory the one of a cluster's server, before the server starts. */
 public final class ClusterStart {
     private static final System.Logger LOG = System.getLogger(ClusterStart.class.getName());
 
     private ClusterStart() {}
 
     /**
-     * Makes a stopped node the first member of a new cluster. The caller holds the lock of the data
-     * folder.
+     * Makes a stopped server the first member of a new cluster. The caller holds the lock of the
+     * data directory.
      *
-     * @return the address at which other nodes reach it
+     * @return the address at which other servers reach it
      */
     public static String found(ServerConfiguration configuration, Environment environment) {
         Path data = configuration.data();
@@ -46,10 +46,10 @@ public final class ClusterStart {
     }
 
     /**
-     * The cluster of a node, if it is a member of one.
+     * The cluster of a server, if it is a member of one.
      *
-     * @throws HedgerowException WRONG_STATE if files of two nodes were mixed, INVALID_CONFIGURATION
-     *     if a setting contradicts the stored one
+     * @throws HedgerowException WRONG_STATE if files of two servers were mixed,
+     *     INVALID_CONFIGURATION if a setting contradicts the stored one
      */
     static Optional<Cluster> member(ServerConfiguration configuration, Environment environment) {
         Path data = configuration.data();
@@ -61,7 +61,7 @@ public final class ClusterStart {
                         .ifPresent(own -> {
                             throw HedgerowException.of(
                                     Failure.WRONG_STATE,
-                                    "The data directory %s is that of %s, but its directory 'cluster' is that of %s; restore the files of one node"
+                                    "The data directory %s belongs to %s, but its 'cluster' subdirectory belongs to %s; restore all files from the same server"
                                             .formatted(data, own.instance(), member.self()));
                         }));
         Optional<String> address = configuration.cluster().address();
@@ -71,7 +71,7 @@ public final class ClusterStart {
         if (cluster.isEmpty() && address.filter(given -> !given.endsWith(":0")).isPresent()) {
             LOG.log(
                     Level.WARNING,
-                    "cluster-address has no effect: this node runs alone. See ''hedgerow cluster init'' and --join");
+                    "cluster-address has no effect: this server is not in a cluster. See ''hedgerow cluster init'' and --join");
         }
         if (cluster.isEmpty() || address.isEmpty()) {
             return cluster;
@@ -99,7 +99,7 @@ public final class ClusterStart {
                         ServerOption.RAFT_LOG_SIZE.key(),
                                 (configuration.cluster().logBytes() >> 20) + "MiB");
         for (String difference : cluster.compareSettings(shared)) {
-            LOG.log(Level.WARNING, "{0}; give all members the same value", difference);
+            LOG.log(Level.WARNING, "{0}; use the same value on all members", difference);
         }
         Duration actual = cluster.retention();
         configuration
@@ -109,12 +109,12 @@ public final class ClusterStart {
                 .ifPresent(own ->
                         LOG.log(
                                 Level.WARNING,
-                                "store-retention is {0}d here, but the cluster-wide value of {1}d applies. Change it with ''hedgerow cluster retention {0}''",
+                                "store-retention is {0}d here, but the cluster-wide value of {1}d applies. Change it with ''hedgerow cluster retention {0}d''",
                                 Long.toString(own.toDays()),
                                 Long.toString(actual.toDays())));
     }
 
-    /** Joins a cluster, if the configuration says so and this node is no member yet. */
+    /** Joins a cluster, if the configuration says so and this server is no member yet. */
     public static void join(ServerConfiguration configuration, Environment environment) {
         Path data = configuration.data();
         var join = configuration.cluster().join();
@@ -132,7 +132,7 @@ public final class ClusterStart {
         if (!DurableFiles.names(data.resolve("store")).isEmpty()) {
             throw HedgerowException.of(
                     Failure.WRONG_STATE,
-                    "The node in %s has own data, which it would lose; choose a new directory with --data"
+                    "Cannot join the cluster: %s already contains data, which would be lost; choose a new directory with --data"
                             .formatted(data));
         }
         Identity identity = Identity.create(data, environment);

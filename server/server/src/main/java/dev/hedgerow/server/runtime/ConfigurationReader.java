@@ -132,7 +132,11 @@ public final class ConfigurationReader {
         for (int i = 0; i < flags.size(); i++) {
             String flag = flags.get(i);
             if (!flag.startsWith("--")) {
-                violations.add(new Violation(flag, "not a flag", "flags begin with --"));
+                violations.add(
+                        new Violation(
+                                flag,
+                                "unexpected argument",
+                                "settings are written as --NAME VALUE"));
                 continue;
             }
             int equals = flag.indexOf('=');
@@ -144,7 +148,7 @@ public final class ConfigurationReader {
             } else if (i + 1 < flags.size()) {
                 given.put(key, new Value(flags.get(++i), "--" + key));
             } else {
-                violations.add(new Violation(flag, "has no value"));
+                violations.add(new Violation(flag, "requires a value"));
             }
         }
     }
@@ -178,7 +182,7 @@ public final class ConfigurationReader {
                         violations.add(
                                 new Violation(
                                         value.place(),
-                                        "there is no setting '%s'".formatted(key),
+                                        "unknown setting '%s'".formatted(key),
                                         fix(key))));
     }
 
@@ -224,7 +228,7 @@ public final class ConfigurationReader {
         if (!violations.isEmpty()) {
             throw HedgerowException.refused(
                     Failure.INVALID_CONFIGURATION,
-                    "The node was not started: " + violations.getFirst(),
+                    "Cannot start the server: " + violations.getFirst(),
                     violations);
         }
         return new ServerConfiguration(
@@ -291,7 +295,7 @@ public final class ConfigurationReader {
             violations.add(
                     new Violation(
                             value(joins ? ServerOption.JOIN : ServerOption.JOIN_TOKEN).place(),
-                            joins ? "needs a join token" : "is only for --join",
+                            joins ? "requires --join-token" : "requires --join",
                             "'hedgerow cluster token' on a member prints the whole command"));
         }
         if (!joins) {
@@ -304,7 +308,7 @@ public final class ConfigurationReader {
             violations.add(
                     new Violation(
                             value(ServerOption.JOIN).place(),
-                            "'%s' is not an address: expected HOST:PORT".formatted(member)));
+                            "invalid address '%s': expected HOST:PORT".formatted(member)));
             return Optional.empty();
         }
     }
@@ -335,7 +339,7 @@ public final class ConfigurationReader {
             ServerOption missing =
                     hasCertificate ? ServerOption.TLS_KEY : ServerOption.TLS_CERTIFICATE;
             violations.add(
-                    new Violation(value(named).place(), "needs --%s too".formatted(missing.key())));
+                    new Violation(value(named).place(), "requires --%s".formatted(missing.key())));
             return Optional.empty();
         }
         Optional<CertificateFiles> files =
@@ -398,7 +402,7 @@ public final class ConfigurationReader {
                                 value(ServerOption.BIND).place(),
                                 "%s can be reached from other machines, and tokens would travel in plaintext"
                                         .formatted(bind),
-                                "add --tls in a cluster, or --tls-certificate and --tls-key, or --insecure if something in front of it does TLS"));
+                                "add --tls in a cluster, or --tls-certificate and --tls-key, or --insecure if a proxy terminates TLS"));
             }
         } catch (UnknownHostException e) {
             violations.add(
@@ -416,20 +420,20 @@ public final class ConfigurationReader {
         if (!origins.stream().allMatch(each -> each.matches("[a-z]+://[-a-z0-9.\\[\\]:]+"))) {
             reject(
                     ServerOption.BOLT_ORIGINS,
-                    "is not a list of origins",
-                    "write each as the browser does, such as http://localhost:8080, without a path");
+                    "must be a comma-separated list of origins",
+                    "write each as SCHEME://HOST[:PORT] without a path, such as http://localhost:8080");
         }
         if (isAnonymous && !isLoopback(bind)) {
             reject(
                     ServerOption.BOLT_ANONYMOUS,
-                    "would give all rights to everybody who reaches " + bind,
-                    "leave it out, or bind 127.0.0.1");
+                    "would give full access to anyone who can reach " + bind,
+                    "remove it, or use --bind 127.0.0.1");
         }
         if (isOff && (isAnonymous || !origins.isEmpty())) {
             reject(
                     ServerOption.BOLT_PORT,
-                    "is off, and other settings of Bolt are given",
-                    "leave them out");
+                    "cannot be off while bolt-anonymous or bolt-origins is set",
+                    "remove those settings, or choose a port");
         }
         return isOff
                 ? Optional.empty()
@@ -449,8 +453,8 @@ public final class ConfigurationReader {
             violations.add(
                     new Violation(
                             value(ServerOption.DYNAMODB_UNSIGNED).place(),
-                            "needs the port of the DynamoDB API, which is off",
-                            "add --dynamodb-port 8000, or leave it out"));
+                            "requires the DynamoDB API, which is off",
+                            "add --dynamodb-port 8000, or remove it"));
         }
         if (unsigned && !isLoopback(bind)) {
             violations.add(
@@ -458,8 +462,7 @@ public final class ConfigurationReader {
                             value(ServerOption.DYNAMODB_UNSIGNED).place(),
                             "%s can be reached from other machines, and every caller would have all permissions"
                                     .formatted(bind),
-                            "leave it out and make keys with 'hedgerow table key create', or bind"
-                                    + " 127.0.0.1"));
+                            "remove it and create keys with 'hedgerow table key create', or use --bind 127.0.0.1"));
         }
         return off
                 ? Optional.empty()
@@ -491,7 +494,7 @@ public final class ConfigurationReader {
                     new Violation(
                             data.toString(),
                             "the default data directory must be private and not a link",
-                            "if you trust its content, name it with --data"));
+                            "if you trust its contents, pass it explicitly with --data"));
         }
     }
 

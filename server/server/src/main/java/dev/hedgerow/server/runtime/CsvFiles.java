@@ -28,16 +28,17 @@ import java.util.zip.GZIPInputStream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What {@code LOAD CSV} reads: files in the folders and on the hosts that the node's operator has
- * allowed, and by default nothing.
+ * What {@code LOAD CSV} reads: files in the directories and on the hosts that the server's operator
+ * has allowed, and by default nothing.
  *
  * <p>A query's URL comes from a caller, so each use checks the real path of a file, and the name
- * and resolved address of a host, again after each redirect. The node connects to the address that
- * it has checked, which is why it does not use the JDK's HTTP client: that resolves the name once
- * more (DNS rebinding; OWASP, "Server Side Request Forgery Prevention Cheat Sheet"). Thread-safe.
+ * and resolved address of a host, again after each redirect. The server connects to the address
+ * that it has checked, which is why it does not use the JDK's HTTP client: that resolves the name
+ * once more (DNS rebinding; OWASP, "Server Side Request Forgery Prevention Cheat Sheet").
+ * Thread-safe.
  */
 final class CsvFiles implements CsvSource {
-    /** Files that the queries of a node can have open together. */
+    /** Files that the queries of a server can have open together. */
     static final int OPEN_MAX = 128;
 
     static final int URL_MAX = 8_192;
@@ -110,12 +111,12 @@ final class CsvFiles implements CsvSource {
                 "LOAD CSV needs a URL that begins with file:///, http:// or https://.");
     }
 
-    /** The path is one inside of an allowed folder, or else relative to one, as in Neo4j. */
+    /** The path is one inside of an allowed directory, or else relative to one, as in Neo4j. */
     private InputStream local(URI uri) throws IOException {
         if (folders.isEmpty()) {
             throw HedgerowException.of(
                     Failure.FORBIDDEN,
-                    "LOAD CSV cannot read files. The node's operator can allow folders with the setting csv-directories.");
+                    "LOAD CSV is not allowed to read files. The server's operator can allow directories with the setting csv-directories.");
         }
         // On Windows, this also turns /C:/a.csv into an absolute path.
         Path inner = Platform.path(uri.getPath().replaceFirst("^/+", "")).orElse(null);
@@ -133,8 +134,9 @@ final class CsvFiles implements CsvSource {
                 }
             }
         }
-        // Both cases get one answer, so that a caller learns nothing about other folders.
-        throw new IOException("no folder of the setting csv-directories has this file");
+        // Both cases get one answer, so that a caller learns nothing about other directories.
+        throw new IOException(
+                "file not found in the directories allowed by the setting csv-directories");
     }
 
     /** The message omits the user and the query of the URL, which can have secrets. */
@@ -170,7 +172,7 @@ final class CsvFiles implements CsvSource {
                     .ifPresent(refusal -> {
                         throw HedgerowException.of(
                                 Failure.OVERLOADED,
-                                "Queries are reading too many of the %d CSV files of %s. Try again later."
+                                "Too many CSV files are open: queries share a limit of %d for %s. Try again later."
                                         .formatted(refusal.limit(), refusal.whose()));
                     });
             isCounted = true;

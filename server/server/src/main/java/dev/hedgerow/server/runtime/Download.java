@@ -26,7 +26,7 @@ final class Download {
         URI url = first;
         for (int redirects = 0; redirects <= REDIRECTS_MAX; redirects++) {
             if (url.getHost() == null || url.getUserInfo() != null) {
-                throw new IOException("the URL needs a host, and cannot have a user");
+                throw new IOException("the URL must have a host and must not contain credentials");
             }
             var call = new OutboundCall(hosts, account);
             try {
@@ -41,12 +41,12 @@ final class Download {
                 throw e;
             }
         }
-        throw new IOException("it is redirected more than %d times".formatted(REDIRECTS_MAX));
+        throw new IOException("redirected more than %d times".formatted(REDIRECTS_MAX));
     }
 
     static URI redirect(int status, URI from, Optional<String> location) throws IOException {
         if (location.isEmpty() || !Set.of(301, 302, 303, 307, 308).contains(status)) {
-            throw new IOException("the answer has the status " + status);
+            throw new IOException("the host returned HTTP status " + status);
         }
         try {
             URI next = from.resolve(location.get());
@@ -58,6 +58,6 @@ final class Download {
         } catch (IllegalArgumentException _) {
             // The error below omits the URL, which can be signed.
         }
-        throw new IOException("it is redirected to an invalid URL, or away from HTTPS");
+        throw new IOException("redirected to an invalid URL, or away from HTTPS");
     }
 }

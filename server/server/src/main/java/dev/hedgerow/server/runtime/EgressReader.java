@@ -16,7 +16,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 
-/** Reads the settings that allow destinations outside the node. */
+/** Reads the settings that allow destinations outside the server. */
 record EgressReader(ConfigurationReader reader, Path data) {
     ServerConfiguration.EgressSettings read() {
         var s3 = new S3Service(s3());
@@ -54,12 +54,14 @@ record EgressReader(ConfigurationReader reader, Path data) {
         if (hasKey != reader.isSet(ServerOption.S3_SECRET_KEY)) {
             reader.reject(
                     hasKey ? ServerOption.S3_ACCESS_KEY : ServerOption.S3_SECRET_KEY,
-                    "is half of a key",
+                    "the S3 credentials are incomplete",
                     "set both s3-access-key and s3-secret-key");
         }
         if (!reader.text(ServerOption.S3_REGION).matches("[\\w-]+")) {
             reader.reject(
-                    ServerOption.S3_REGION, "is not a region", "use a name such as eu-central-1");
+                    ServerOption.S3_REGION,
+                    "is not a valid region",
+                    "use a name such as eu-central-1");
         }
         return new S3Service.Settings(
                 reader.isSet(ServerOption.S3_ENDPOINT)
@@ -77,7 +79,7 @@ record EgressReader(ConfigurationReader reader, Path data) {
     static URI endpoint(String url) {
         if (!url.matches("https?://[^@?#\\s]+")) {
             throw new IllegalArgumentException(
-                    "expected an http or https URL without user and query");
+                    "expected an http or https URL without credentials or a query string");
         }
         return URI.create(url);
     }
@@ -111,7 +113,7 @@ record EgressReader(ConfigurationReader reader, Path data) {
                 reader.reject(
                         option,
                         "%s overlaps the data directory".formatted(folder),
-                        "use a directory of its own");
+                        "use a separate directory");
             } else if (volumes.filter(
                             root ->
                                     root.startsWith(LocalPaths.real(folder))
@@ -120,7 +122,7 @@ record EgressReader(ConfigurationReader reader, Path data) {
                 reader.reject(
                         option,
                         "%s overlaps the volumes of the provider".formatted(folder),
-                        "use a directory of its own");
+                        "use a separate directory");
             }
         }
         return folders;
@@ -135,8 +137,8 @@ record EgressReader(ConfigurationReader reader, Path data) {
         if (reader.list(option).size() > 1 || ofTenants.stream().anyMatch(allowed::overlaps)) {
             reader.reject(
                     option,
-                    "is a list, or overlaps the locations of sources, exports or CSV files",
-                    "use one location of its own");
+                    "must be a single location that does not overlap source-locations, export-locations or csv-directories",
+                    "use a separate location");
         }
         Optional<String> address =
                 reader.list(option).stream()
@@ -163,12 +165,15 @@ record EgressReader(ConfigurationReader reader, Path data) {
                         .equals("true");
         if (reader.list(option).isEmpty()) {
             if (allowsPlaintext) {
-                reader.reject(ServerOption.ARCHIVE_PLAINTEXT, "needs keys", "set archive-key-file");
+                reader.reject(
+                        ServerOption.ARCHIVE_PLAINTEXT,
+                        "applies only when archives are encrypted",
+                        "set archive-key-file");
             }
             return ArchiveKeys.NONE;
         }
         if (reader.list(ServerOption.ARCHIVE_LOCATION).isEmpty()) {
-            reader.reject(option, "needs a place for archives", "set archive-location");
+            reader.reject(option, "requires an archive location", "set archive-location");
         }
         return reader.parsed(
                         option,
@@ -194,7 +199,7 @@ record EgressReader(ConfigurationReader reader, Path data) {
             return Optional.empty();
         }
         if (!isDefault && reader.list(ServerOption.ARCHIVE_LOCATION).isEmpty()) {
-            reader.reject(option, "needs a place for archives", "set archive-location");
+            reader.reject(option, "requires an archive location", "set archive-location");
         }
         return Optional.of(reader.duration(option, "1s", "366d"));
     }

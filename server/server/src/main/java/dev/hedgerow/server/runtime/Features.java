@@ -26,7 +26,7 @@ import java.util.Optional;
 import java.util.function.Function;
 import java.util.function.Supplier;
 
-/** The features of a node. Each is built from those before it. */
+/** The features of a server. Each is built from those before it. */
 public record Features(
         Automations automation,
         Reviews reviews,
@@ -109,49 +109,51 @@ public record Features(
         var meters = new Meters(this, registry);
         meters.counter(
                 "hedgerow.reviews.automatic",
-                "Reviews that a rule has merged",
+                "Reviews merged automatically by a rule",
                 reviews.automatic()::merged);
         meters.counter(
                 "hedgerow.reviews.declined",
-                "Reviews that a rule has left to a person",
+                "Reviews that a rule left for manual review",
                 reviews.automatic()::declined);
         meters.counter(
                 "hedgerow.branches.ended",
-                "Branches that their time to live or their merge has deleted",
+                "Branches deleted on expiry or after a merge",
                 reviews.expiry()::deleted);
         meters.counter(
                 "hedgerow.webhook.deliveries",
-                "Events that receivers of webhooks have accepted",
+                "Events accepted by webhook receivers",
                 automation::delivered);
         meters.counter(
                 "hedgerow.webhook.failures",
-                "Attempts to deliver an event that have failed",
+                "Failed webhook delivery attempts",
                 automation::failedDeliveries);
         meters.counter(
                 "hedgerow.export.rows",
-                "Rows of completed exports as Parquet or CSV",
+                "Rows written by completed Parquet or CSV exports",
                 () -> archives.figures().exported());
         meters.counter(
                 "hedgerow.moves.completed",
-                "Graphs that this node has handed to another cell",
+                "Graphs that this server moved to another cell",
                 () -> placement.moved().completed());
         meters.counter(
                 "hedgerow.moves.interrupted",
-                "Attempts of this node to do so that a failure has ended",
+                "Graph moves from this server that were interrupted by a failure",
                 () -> placement.moved().interrupted());
         meters.counter(
                 "hedgerow.moves.pause.seconds",
-                "How long the completed moves have paused writes",
+                "Total time that completed moves paused writes",
                 () -> placement.moved().paused().toNanos() / 1e9);
         meters.counter(
                 "hedgerow.graphs.woken",
-                "Hibernated graphs that this node has woken",
+                "Hibernated graphs that this server has woken",
                 () -> archives.figures().woken());
         meters.counter(
-                "hedgerow.source.commits", "Commits from the logs of sources", sources::commits);
+                "hedgerow.source.commits",
+                "Commits replicated from source change logs",
+                sources::commits);
         meters.counter(
                 "hedgerow.access.refusals",
-                "Requests and sign-ins that were refused for their credentials or rights",
+                "Requests and sign-ins rejected for invalid credentials or missing permissions",
                 access::refusals);
         measureStates(meters);
     }
@@ -159,11 +161,11 @@ public record Features(
     private void measureStates(Meters meters) {
         meters.gauge(
                 "hedgerow.graphs.hibernated",
-                "Graphs of this cell whose rows are in the archive location",
+                "Hibernated graphs in this cell",
                 () -> archives.figures().hibernated());
         meters.gauge(
                 "hedgerow.backup.age.seconds",
-                "Since the last scheduled backup of this cell began; 0 without backup-interval",
+                "Time since this cell's last scheduled backup began; 0 without backup-interval",
                 () -> seconds(archives.figures().cellBackup()));
         meters.gauge(
                 "hedgerow.backup.interval.seconds",
@@ -175,11 +177,11 @@ public record Features(
                 () -> archives.figures().overdueGraphs());
         meters.gauge(
                 "hedgerow.backup.checks.failing",
-                "Graphs, and the cell, whose last check of an archived backup has failed",
+                "Graphs, plus the cell itself, whose last backup check failed",
                 () -> archives.figures().failedChecks());
         meters.gauge(
                 "hedgerow.graph.backup.age.seconds",
-                "The oldest last backup among the graphs with a schedule for backups",
+                "The longest time since the last backup among graphs with a backup schedule",
                 () -> seconds(archives.figures().graphBackup()));
         meters.gauge("hedgerow.sources", "Graphs with a source", () -> sources.totals().sources());
         meters.gauge(
@@ -191,7 +193,8 @@ public record Features(
                 .baseUnit("seconds")
                 .register(meters.registry());
         Gauge.builder("hedgerow.source.retained", () -> sources.totals().retainedBytes())
-                .description("The most log that a database keeps for a replication slot")
+                .description(
+                        "The largest amount of log that a source database retains for a replication slot")
                 .baseUnit("bytes")
                 .register(meters.registry());
     }

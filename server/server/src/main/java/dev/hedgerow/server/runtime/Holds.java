@@ -20,15 +20,15 @@ import javax.crypto.Mac;
 import javax.crypto.spec.SecretKeySpec;
 
 /**
- * Keeps a managed node alive while programs hold it (decision 0100). A hold is a connection to a
+ * Keeps a managed server alive while programs hold it (decision 0100). A hold is a connection to a
  * port on loopback, so the operating system ends that of a killed process. Each side proves that it
  * knows the administrator's token, without sending it. All messages are lines:
  *
  * <pre>
- * node:    NONCE
- * holder:  NONCE HMAC("holder PORT the node's nonce")
- * node:    HMAC("node PORT the holder's nonce") WELCOME
- * holder:  (closes its output)        node: closes; for the last hold, by its exit
+ * server:  NONCE
+ * holder:  NONCE HMAC("holder PORT the server's nonce")
+ * server:  HMAC("server PORT the holder's nonce") WELCOME
+ * holder:  (closes its output)        server: closes; for the last hold, by its exit
  * </pre>
  */
 public final class Holds {
@@ -48,14 +48,14 @@ public final class Holds {
     private final AtomicInteger holds = new AtomicInteger();
 
     /**
-     * What the node tells its holders, and does for them.
+     * What the server tells its holders, and does for them.
      *
      * @param welcome one line
-     * @param exit stops the node and ends the process
+     * @param exit stops the server and ends the process
      */
     public record Host(String token, String welcome, Runnable exit) {}
 
-    /** Listens on a free port. The node exits if no hold comes within 30 seconds. */
+    /** Listens on a free port. The server exits if no hold comes within 30 seconds. */
     public Holds(Host host, Environment environment) {
         this.host = host;
         this.environment = environment;
@@ -67,7 +67,9 @@ public final class Holds {
                             InetAddress.getByAddress(new byte[] {127, 0, 0, 1}));
         } catch (IOException e) {
             throw HedgerowException.causedBy(
-                    e, Failure.INPUT_OUTPUT, "No port on loopback is free for holds");
+                    e,
+                    Failure.INPUT_OUTPUT,
+                    "Cannot start the server: no loopback port is free for tracking the programs that use it");
         }
         var _ = environment.threads().start("holds", this::accept);
         var _ =
@@ -99,7 +101,7 @@ public final class Holds {
                 var _ = environment.threads().start("hold", () -> serve(socket));
             } catch (IOException e) {
                 connections.release();
-                LOG.log(System.Logger.Level.WARNING, "A hold was not accepted", e);
+                LOG.log(System.Logger.Level.WARNING, "Cannot accept a client's hold connection", e);
                 environment.clock().sleep(Duration.ofSeconds(1));
             }
         }
@@ -121,7 +123,7 @@ public final class Holds {
                 hold(socket, answer[0]);
             }
         } catch (IOException e) {
-            LOG.log(System.Logger.Level.DEBUG, "A hold was broken off", e);
+            LOG.log(System.Logger.Level.DEBUG, "A client's hold connection was lost", e);
         } finally {
             connections.release();
         }

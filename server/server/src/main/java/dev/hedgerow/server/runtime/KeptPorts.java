@@ -12,9 +12,9 @@ import java.util.Optional;
 import java.util.Properties;
 
 /**
- * The ports that a managed node had last, in the file {@code ports} of its directory. The next
+ * The ports that a managed server had last, in the file {@code ports} of its directory. The next
  * start takes them again if they are free, so that links stay valid. The file is only a hint: a
- * node starts although it is damaged or cannot be written.
+ * server starts although it is damaged or cannot be written.
  */
 public final class KeptPorts {
     static final String FILE = "ports";
@@ -25,7 +25,7 @@ public final class KeptPorts {
     private final Properties ports = new Properties();
 
     /**
-     * @param directory empty for a node that is not managed, which keeps no ports
+     * @param directory empty for a server that is not managed, which keeps no ports
      */
     public KeptPorts(Optional<Path> directory) {
         file = directory.map(path -> path.resolve(FILE));
@@ -33,7 +33,10 @@ public final class KeptPorts {
             try (InputStream input = Files.newInputStream(file.get())) {
                 ports.load(input);
             } catch (IOException | IllegalArgumentException e) {
-                LOG.log(Level.WARNING, "The former ports cannot be read, so links change", e);
+                LOG.log(
+                        Level.WARNING,
+                        "Cannot read the previously used ports, so console links will change",
+                        e);
             }
         }
     }
@@ -53,7 +56,7 @@ public final class KeptPorts {
             } catch (IOException | IllegalArgumentException e) {
                 LOG.log(
                         Level.INFO,
-                        "The former {0} {1} is not available: {2}",
+                        "The previously used {0} {1} is not available: {2}",
                         setting.key(),
                         former,
                         e.getMessage());
@@ -62,14 +65,17 @@ public final class KeptPorts {
         return new InetSocketAddress(host, requested);
     }
 
-    /** Records the port that the node listens at. */
+    /** Records the port that the server listens at. */
     public void keep(ServerOption setting, int port) {
         String text = Integer.toString(port);
         if (file.isPresent() && !text.equals(ports.setProperty(setting.key(), text))) {
             try (OutputStream output = Files.newOutputStream(file.get())) {
                 ports.store(output, null);
             } catch (IOException e) {
-                LOG.log(Level.WARNING, "The ports cannot be recorded, so links will change", e);
+                LOG.log(
+                        Level.WARNING,
+                        "Cannot save the ports, so console links will change at the next start",
+                        e);
             }
         }
     }

@@ -26,7 +26,7 @@ public final class Logs {
 
     private Logs() {}
 
-    /** Writes log lines to files in the folder, which must exist. */
+    /** Writes log lines to files in the directory, which must exist. */
     public static void begin(Path folder, ServerConfiguration.LogOptions requested) {
         LogManager.getLogManager().reset();
         Logger root = Logger.getLogger("");
@@ -42,10 +42,10 @@ public final class Logs {
             add(root, files, requested);
         } catch (IOException e) {
             throw HedgerowException.causedBy(
-                    e, Failure.INPUT_OUTPUT, "Logs cannot be written in " + folder);
+                    e, Failure.INPUT_OUTPUT, "Cannot write logs to " + folder);
         }
         root.setLevel(Level.INFO);
-        // it reports each failed request to a node that is stopped
+        // it reports each failed request to a server that is stopped
         CONSENSUS.setLevel(least.equals(Level.FINE) ? Level.INFO : Level.WARNING);
         console.setFilter(entry ->
                 entry.getLevel().equals(Level.SEVERE)

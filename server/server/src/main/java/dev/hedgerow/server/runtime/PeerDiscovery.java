@@ -28,9 +28,9 @@ import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
 /**
- * Forms a cluster of nodes with the same settings, such as the pods of a StatefulSet.
+ * Forms a cluster of servers with the same settings, such as the pods of a StatefulSet.
  *
- * <p>A new node gets a join token from any peer that is a member. The first peer founds the
+ * <p>A new server gets a join token from any peer that is a member. The first peer founds the
  * cluster, but only when all others say that they are new. Silence is not enough: a first peer that
  * has lost its disk would found a second cluster.
  */
@@ -38,7 +38,7 @@ public final class PeerDiscovery {
     private static final System.Logger LOG = System.getLogger(PeerDiscovery.class.getName());
 
     /** Peers look for this text in the answer of {@code /readyz}. */
-    private static final String NEW = "the node is new and waits for its peers";
+    private static final String NEW = "the server is new and is waiting for its peers";
 
     private static final Duration TIMEOUT = Duration.ofSeconds(15);
     private static final Duration PAUSE = Duration.ofMillis(500);
@@ -58,7 +58,7 @@ public final class PeerDiscovery {
         this.environment = environment;
     }
 
-    /** The failing readiness check of a node that looks for its cluster. */
+    /** The failing readiness check of a server that looks for its cluster. */
     public static Optional<ServerStatus.Check> check(ServerConfiguration configuration) {
         return configuration
                 .cluster()
@@ -67,7 +67,7 @@ public final class PeerDiscovery {
                 .map(_ -> new ServerStatus.Check("peers", false, NEW));
     }
 
-    /** Waits for a member to join; empty if this node has to found the cluster. */
+    /** Waits for a member to join; empty if this server has to found the cluster. */
     Optional<ServerConfiguration.Join> await() {
         List<URI> others = peers.all().stream().filter(peer -> !peer.equals(peers.self())).toList();
         try (HttpClient http = client()) {
@@ -111,7 +111,7 @@ public final class PeerDiscovery {
 
     private void report(URI peer, String reason) {
         if (!reason.equals(reported.put(peer, reason))) {
-            LOG.log(Level.WARNING, "This node waits for its peer {0}: {1}", peer, reason);
+            LOG.log(Level.WARNING, "Waiting for peer {0}: {1}", peer, reason);
         }
     }
 
@@ -122,7 +122,7 @@ public final class PeerDiscovery {
                     request.timeout(TIMEOUT).build(), HttpResponse.BodyHandlers.ofString());
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
-            throw HedgerowException.causedBy(e, Failure.CANCELLED, "The node was interrupted");
+            throw HedgerowException.causedBy(e, Failure.CANCELLED, "The server was interrupted");
         }
     }
 
@@ -141,7 +141,7 @@ public final class PeerDiscovery {
     }
 
     /**
-     * Peers get the administrator's token, so they need this node's certificate, or one from an
+     * Peers get the administrator's token, so they need this server's certificate, or one from an
      * authority in its file.
      */
     private static SSLContext trusting(ServerConfiguration.CertificateFiles files) {
@@ -162,7 +162,7 @@ public final class PeerDiscovery {
             throw HedgerowException.causedBy(
                     e,
                     Failure.INVALID_CONFIGURATION,
-                    "%s cannot be used to verify peers".formatted(files.certificate()));
+                    "Cannot use the certificate %s to verify peers".formatted(files.certificate()));
         }
     }
 
@@ -170,7 +170,7 @@ public final class PeerDiscovery {
     static Optional<ServerConfiguration.Peers> read(ConfigurationReader reader) {
         if (!reader.isSet(ServerOption.PEERS)) {
             if (reader.isSet(ServerOption.PEER_TOKEN)) {
-                reader.reject(ServerOption.PEER_TOKEN, "is only for --peers", "leave it out");
+                reader.reject(ServerOption.PEER_TOKEN, "requires --peers", "remove it");
             }
             return Optional.empty();
         }
@@ -179,10 +179,11 @@ public final class PeerDiscovery {
             reader.reject(
                     ServerOption.PEER_TOKEN,
                     "expected hg_ and 32 to 128 random letters or digits",
-                    "give all peers the same one");
+                    "use the same token on all peers");
         }
         if (reader.isSet(ServerOption.JOIN)) {
-            reader.reject(ServerOption.JOIN, "cannot be combined with --peers", "leave one out");
+            reader.reject(
+                    ServerOption.JOIN, "cannot be combined with --peers", "remove one of them");
         }
         String scheme = reader.isSet(ServerOption.TLS_CERTIFICATE) ? "https://" : "http://";
         String own =
@@ -192,8 +193,8 @@ public final class PeerDiscovery {
         if (!all.contains(own)) {
             reader.reject(
                     ServerOption.PEERS,
-                    "does not name this node, " + own,
-                    "its entry has the host of --cluster-address, and --port");
+                    "must include this server, " + own,
+                    "its entry consists of the host of --cluster-address and the value of --port");
         }
         return reader.parsed(
                 ServerOption.PEERS,
@@ -208,7 +209,7 @@ public final class PeerDiscovery {
         URI url = URI.create(scheme + address);
         if (url.getHost() == null || url.getPort() <= 0 || !url.getPath().isEmpty()) {
             throw new IllegalArgumentException(
-                    "'%s' is not an address: expected HOST:PORT".formatted(address));
+                    "invalid address '%s': expected HOST:PORT".formatted(address));
         }
         return url;
     }

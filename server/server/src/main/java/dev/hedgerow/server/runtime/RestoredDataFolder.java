@@ -24,9 +24,9 @@ import java.nio.file.Path;
 import java.util.List;
 
 /**
- * A data folder that was restored from a backup. It contains only the store. At the first start,
- * the node creates its volume, records the lost commits, and revokes tokens if that was asked for.
- * The file {@code restored} marks that this is not done yet.
+ * A data directory that was restored from a backup. It contains only the store. At the first start,
+ * the server creates its volume, records the lost commits, and revokes tokens if that was asked
+ * for. The file {@code restored} marks that this is not done yet.
  */
 public final class RestoredDataFolder {
     private static final String MARK = "restored";
@@ -40,12 +40,12 @@ public final class RestoredDataFolder {
     }
 
     /**
-     * Creates a data folder from a backup.
+     * Creates a data directory from a backup.
      *
-     * @param data an empty or new folder
+     * @param data an empty or new directory
      * @param revokesTokens whether the first start revokes all tokens and access keys of the backup
      * @throws HedgerowException NOT_FOUND if there is no complete backup, CORRUPT if a file has
-     *     changed, ALREADY_EXISTS if the data folder is not empty
+     *     changed, ALREADY_EXISTS if the data directory is not empty
      */
     public static Backup restore(Path backup, Path data, boolean revokesTokens) {
         prepare(backup, data);
@@ -53,8 +53,8 @@ public final class RestoredDataFolder {
     }
 
     /**
-     * Creates the data folder of a single node from that of a stopped cluster member, which does
-     * not change.
+     * Creates the data directory of a single server from that of a stopped cluster member, which
+     * does not change.
      *
      * @throws HedgerowException LOCKED if the member runs, or as {@link ClusterRecovery#backUp} and
      *     {@link #restore}
@@ -93,12 +93,12 @@ public final class RestoredDataFolder {
         if (!PrivateFolders.isEmpty(LocalPaths.requireLocal(data))) {
             throw HedgerowException.of(
                     Failure.ALREADY_EXISTS,
-                    "%s is not empty: name a new or empty directory with --data".formatted(data));
+                    "%s is not empty: choose a new or empty directory with --data".formatted(data));
         }
         if (LocalPaths.real(data).startsWith(LocalPaths.real(source))) {
             throw HedgerowException.of(
                     Failure.INVALID_REQUEST,
-                    "%s is inside %s; name a directory outside with --data"
+                    "The target %s is inside the source %s; choose a directory outside it with --data"
                             .formatted(data, source));
         }
         var _ = PrivateFolders.make(data);
@@ -121,7 +121,7 @@ public final class RestoredDataFolder {
         try {
             lines = Files.readAllLines(mark);
         } catch (IOException e) {
-            throw HedgerowException.ofFile(e, "%s could not be read".formatted(mark));
+            throw HedgerowException.ofFile(e, "Cannot read %s".formatted(mark));
         }
         CommitTimestamp backup =
                 lines.stream()
@@ -130,8 +130,7 @@ public final class RestoredDataFolder {
                         .orElseThrow(() ->
                                 HedgerowException.of(
                                         Failure.CORRUPT,
-                                        "%s is not as it was written; restore again"
-                                                .formatted(mark)));
+                                        "%s is corrupt; restore the backup again".formatted(mark)));
         var _ =
                 store.transact(tx -> {
                     LostCommits.record(tx, backup);
@@ -143,7 +142,7 @@ public final class RestoredDataFolder {
         }
     }
 
-    /** Whether the registry still has the volumes of the original node. */
+    /** Whether the registry still has the volumes of the original server. */
     boolean isDue() {
         return Files.exists(mark);
     }
@@ -154,7 +153,7 @@ public final class RestoredDataFolder {
             Files.delete(mark);
         } catch (IOException e) {
             throw HedgerowException.causedBy(
-                    e, Failure.INPUT_OUTPUT, "%s cannot be deleted".formatted(mark));
+                    e, Failure.INPUT_OUTPUT, "Cannot delete %s".formatted(mark));
         }
     }
 }

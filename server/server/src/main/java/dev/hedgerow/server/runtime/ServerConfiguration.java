@@ -16,16 +16,16 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * The configuration of a node.
+ * The configuration of a server.
  *
- * @param data the data folder, which is created if it does not exist
+ * @param data the data directory, which is created if it does not exist
  * @param listening the addresses and ports
  * @param workers the maximum number of concurrent operations, 1 to 64
  * @param queries memory for queries, and which of them are logged
  * @param store retention and memory of the store
  * @param quotas of tenants and tokens
  * @param logging format and level of the log
- * @param cluster how the node joins a cluster
+ * @param cluster how the server joins a cluster
  */
 public record ServerConfiguration(
         Path data,
@@ -39,7 +39,7 @@ public record ServerConfiguration(
         CellOptions cell,
         EgressSettings egress,
         AccessControl.Settings access) {
-    /** What the node may reach outside itself. */
+    /** What the server may reach outside itself. */
     public record EgressSettings(
             AllowedHosts webhookHosts,
             AllowedLocations sourceLocations,
@@ -48,12 +48,12 @@ public record ServerConfiguration(
             Egress.Archive archive) {}
 
     /**
-     * How the node joins a cluster.
+     * How the server joins a cluster.
      *
-     * @param address at which other nodes reach this one, {@code HOST:PORT}. Empty if it is not
+     * @param address at which other servers reach this one, {@code HOST:PORT}. Empty if it is not
      *     set.
-     * @param logBytes how much of its log each group keeps for nodes that are behind
-     * @param join empty if the node runs alone, or is a member already
+     * @param logBytes how much of its log each group keeps for servers that are behind
+     * @param join empty if the server runs alone, or is a member already
      */
     public record ClusterOptions(
             Optional<String> address, long logBytes, Optional<Join> join, Optional<Peers> peers) {
@@ -64,7 +64,7 @@ public record ServerConfiguration(
         public static final ClusterOptions ALONE =
                 new ClusterOptions(Optional.of("127.0.0.1:0"), Cluster.LOG_BYTES, Optional.empty());
 
-        /** The address of a node that becomes a member. */
+        /** The address of a server that becomes a member. */
         String firstAddress() {
             return address.orElse(ServerOption.CLUSTER_ADDRESS.fallback());
         }
@@ -118,7 +118,7 @@ public record ServerConfiguration(
     public record StoreSettings(Optional<Duration> retention, long memory) {}
 
     /**
-     * Where a node listens.
+     * Where a server listens.
      *
      * @param bind the address
      * @param port of REST, 0 to 65,535; 0 selects a free one
@@ -144,7 +144,7 @@ public record ServerConfiguration(
      * The port of Bolt.
      *
      * @param port 0 to 65,535; 0 selects a free one
-     * @param isRequired whether it was asked for, so that the node does not start if it is taken
+     * @param isRequired whether it was asked for, so that the server does not start if it is taken
      * @param origins of the web pages that may connect
      * @param isAnonymous whether other clients need no password
      */
@@ -153,8 +153,8 @@ public record ServerConfiguration(
     /**
      * The certificate for clients.
      *
-     * @param files empty for a certificate of the node's cluster
-     * @param names of this node in that certificate, in addition to those that it always has
+     * @param files empty for a certificate of the server's cluster
+     * @param names of this server in that certificate, in addition to those that it always has
      */
     public record TlsOptions(Optional<CertificateFiles> files, List<String> names) {
         public TlsOptions {
@@ -193,7 +193,9 @@ public record ServerConfiguration(
             boolean hasCollector = reader.isSet(ServerOption.OTLP_ENDPOINT);
             if (!hasCollector && reader.isSet(ServerOption.OTLP_SAMPLE_RATE)) {
                 reader.reject(
-                        ServerOption.OTLP_SAMPLE_RATE, "needs a collector", "set otlp-endpoint");
+                        ServerOption.OTLP_SAMPLE_RATE,
+                        "requires a trace collector",
+                        "set otlp-endpoint");
             }
             return new LogOptions(
                     reader.word(ServerOption.LOG_FORMAT, List.of("text", "json")).equals("json"),
@@ -214,17 +216,17 @@ public record ServerConfiguration(
         return listening.port();
     }
 
-    /** The URL of one of this node's ports. */
+    /** The URL of one of this server's ports. */
     public String url(int port) {
         return "%s://%s:%d".formatted(listening.tls().isPresent() ? "https" : "http", bind(), port);
     }
 
-    /** Whether only this machine can reach the node. */
+    /** Whether only this machine can reach the server. */
     public boolean isLoopback() {
         return new InetSocketAddress(bind(), port()).getAddress().isLoopbackAddress();
     }
 
-    /** The URLs of nodes that form a cluster by themselves, and its administrator's token. */
+    /** The URLs of servers that form a cluster by themselves, and its administrator's token. */
     public record Peers(List<URI> all, URI self, String token) {
         /** Without the token, so that it is in no message or log. */
         @Override

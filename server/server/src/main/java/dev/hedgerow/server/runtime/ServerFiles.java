@@ -26,11 +26,11 @@ import java.util.stream.Stream;
 import tools.jackson.databind.json.JsonMapper;
 
 /**
- * The small files of a node. While it runs, {@code server.json} in the data folder and in {@code
- * .hedgerow/servers} of the home folder contains its address, so that commands find it.
+ * The small files of a server. While it runs, {@code server.json} in the data directory and in
+ * {@code .hedgerow/servers} of the home directory contains its address, so that commands find it.
  */
 public final class ServerFiles {
-    /** All files and folders that a node creates in its data folder. */
+    /** All files and directories that a server creates in its data directory. */
     private static final Set<String> OWN =
             Set.of(
                     "lock",
@@ -59,12 +59,12 @@ public final class ServerFiles {
     private final List<Path> opened;
 
     /**
-     * Creates the data folder if it does not exist. Only its owner can enter it, also if others
+     * Creates the data directory if it does not exist. Only its owner can enter it, also if others
      * could before. Unfinished uploads of a killed process are deleted, so the caller must hold the
      * {@link #lock}.
      *
-     * @param home the home folder of the user who runs the node, in which commands look for running
-     *     nodes
+     * @param home the home directory of the user who runs the server, in which commands look for
+     *     running servers
      */
     public ServerFiles(Path data, Path home) {
         this.data = data;
@@ -89,14 +89,14 @@ public final class ServerFiles {
         if (Identity.hasLostStore(data)) {
             throw HedgerowException.of(
                     Failure.CORRUPT,
-                    "The directory %s is empty, but this node had data; restore a backup, or choose a new directory with --data"
+                    "The directory %s is empty, but this server previously stored data there; restore a backup, or choose a new directory with --data"
                             .formatted(data.resolve("store")));
         }
     }
 
     /**
-     * Locks a data folder, which is created if it does not exist. A new or empty folder becomes
-     * private first.
+     * Locks a data directory, which is created if it does not exist. A new or empty directory
+     * becomes private first.
      */
     public static FolderLock lock(Path data) {
         // a start empties these
@@ -108,7 +108,7 @@ public final class ServerFiles {
                 && !Files.isRegularFile(data.resolve("store/FORMAT"))) {
             throw HedgerowException.of(
                     Failure.INVALID_REQUEST,
-                    "%s has files in 'uploads' or 'scratch', and no database; choose another directory with --data"
+                    "Cannot use %s: it contains no database, and starting would delete its files in 'uploads' or 'scratch'; choose another directory with --data"
                             .formatted(data));
         }
         if (PrivateFolders.isUnused(data)) {
@@ -118,7 +118,7 @@ public final class ServerFiles {
     }
 
     /**
-     * Rejects a directory inside a data directory, where a node deletes what it does not know and
+     * Rejects a directory inside a data directory, where a server deletes what it does not know and
      * which is lost together with the data. Symbolic links are followed.
      *
      * @param own the data directory of this process, whose subdirectories can be links
@@ -139,7 +139,7 @@ public final class ServerFiles {
         if (data.isPresent()) {
             throw HedgerowException.of(
                     Failure.INVALID_REQUEST,
-                    "%s is inside the data directory %s, where a node can delete it; choose a directory outside"
+                    "%s is inside the data directory %s, where the server may delete it; choose a directory outside"
                             .formatted(folder, data.get()));
         }
     }
@@ -149,10 +149,10 @@ public final class ServerFiles {
                 && Files.isDirectory(folder.resolve("store"));
     }
 
-    /** Makes the folders private. Returns those that other users could enter. */
+    /** Makes the directories private. Returns those that other users could enter. */
     private List<Path> closed() {
         var opened = new ArrayList<Path>();
-        // a folder with other files, such as /tmp, keeps its permissions
+        // a directory with other files, such as /tmp, keeps its permissions
         if (DurableFiles.names(data).stream()
                 .allMatch(
                         name -> OWN.contains(name) || PrivateFolders.PLACEHOLDERS.contains(name))) {
@@ -169,9 +169,9 @@ public final class ServerFiles {
     }
 
     /**
-     * Makes the data folder private. Returns whether other users could enter it. A mounted folder
-     * can belong to another user and stays unchanged: all secrets are in folders and files of the
-     * node's own user.
+     * Makes the data directory private. Returns whether other users could enter it. A mounted
+     * directory can belong to another user and stays unchanged: all secrets are in directories and
+     * files of the server's own user.
      */
     private static boolean isClosedNow(Path data) {
         try {
@@ -184,7 +184,7 @@ public final class ServerFiles {
         }
     }
 
-    /** Keeps {@code git add} from taking the token of a new folder. */
+    /** Keeps {@code git add} from taking the token of a new directory. */
     private void hideFromGit() {
         Path file = data.resolve(".gitignore");
         try {
@@ -196,18 +196,17 @@ public final class ServerFiles {
         }
     }
 
-    /** The folders that other users could enter until this start. */
+    /** The directories that other users could enter until this start. */
     List<Path> opened() {
         return opened;
     }
 
-    /** Logs which folders other users could read until this start. */
+    /** Logs which directories other users could read until this start. */
     public void reportOpened() {
         for (Path folder : opened) {
             LOG.log(
                     Level.WARNING,
-                    "Other users of this machine could read {0} until now. It is closed to them."
-                            + " Replace tokens and access keys that they may have read.",
+                    "Other users of this machine could read {0}; it is now private. Replace any tokens and access keys that they may have read.",
                     folder);
         }
     }
@@ -225,7 +224,7 @@ public final class ServerFiles {
         }
     }
 
-    /** The folder for the files of forms while they are read. */
+    /** The directory for the files of forms while they are read. */
     public Path uploads() {
         return data.resolve("uploads");
     }
@@ -234,13 +233,14 @@ public final class ServerFiles {
         return data.resolve("logs");
     }
 
-    /** The folder for unpacked native libraries, which later starts use too. */
+    /** The directory for unpacked native libraries, which later starts use too. */
     public Path libraries() {
         return data.resolve("libraries");
     }
 
     /**
-     * An empty folder for temporary files of this process. Files of earlier processes are deleted.
+     * An empty directory for temporary files of this process. Files of earlier processes are
+     * deleted.
      */
     public Path emptiedScratch() {
         Path scratch = data.resolve("scratch");
@@ -250,7 +250,7 @@ public final class ServerFiles {
     }
 
     /**
-     * Keeps a file whose deletion lets the node start on a disk without a free byte, like
+     * Keeps a file whose deletion lets the server start on a disk without a free byte, like
      * CockroachDB's ballast.
      */
     public void adjustBallast() {
@@ -289,7 +289,7 @@ public final class ServerFiles {
     }
 
     /**
-     * Writes the files with the node's address.
+     * Writes the files with the server's address.
      *
      * @param cluster the id of its cluster
      * @param certificate the file with its certificate, so that commands trust it
@@ -357,7 +357,9 @@ public final class ServerFiles {
 
     private static HedgerowException failed(IOException e, Path file) {
         return HedgerowException.causedBy(
-                e, Failure.INPUT_OUTPUT, "%s cannot be written".formatted(file));
+                e,
+                Failure.INPUT_OUTPUT,
+                "Cannot access %s: check its permissions and the free disk space".formatted(file));
     }
 
     /** Writes the token file, unless it exists. */

@@ -33,8 +33,8 @@ import java.util.concurrent.locks.Condition;
 import java.util.concurrent.locks.ReentrantLock;
 
 /**
- * Metrics of a node's graphs, operations, disk and JVM. A thread counts graphs and operations every
- * 15 seconds, and less often when that takes long, so that a scrape reads only numbers.
+ * Metrics of a server's graphs, operations, disk and JVM. A thread counts graphs and operations
+ * every 15 seconds, and less often when that takes long, so that a scrape reads only numbers.
  */
 final class ServerMeters implements AutoCloseable {
     private static final System.Logger LOG = System.getLogger(ServerMeters.class.getName());
@@ -97,7 +97,7 @@ final class ServerMeters implements AutoCloseable {
         }
         for (State state : State.values()) {
             Gauge.builder("hedgerow.operations", () -> counts.operations().getOrDefault(state, 0))
-                    .description("Operations by state, the newest 10,000")
+                    .description("The latest 10,000 operations by state")
                     .tag("state", word(state))
                     .strongReference(true)
                     .register(meters);
@@ -123,7 +123,7 @@ final class ServerMeters implements AutoCloseable {
                 .strongReference(true)
                 .register(meters);
         Gauge.builder("hedgerow.queries.waiting", () -> queries.load().waiting())
-                .description("Queries and imports that wait for a CPU")
+                .description("Queries and imports waiting for a CPU")
                 .strongReference(true)
                 .register(meters);
         Gauge.builder("hedgerow.release.lag", () -> counts.lag().toMillis() / 1e3)
@@ -132,7 +132,7 @@ final class ServerMeters implements AutoCloseable {
                 .strongReference(true)
                 .register(meters);
         Gauge.builder("hedgerow.disk.free", () -> data.toFile().getUsableSpace())
-                .description("Free bytes of the disk with the data directory")
+                .description("Free bytes on the data directory's disk")
                 .baseUnit("bytes")
                 .strongReference(true)
                 .register(meters);
@@ -232,7 +232,7 @@ final class ServerMeters implements AutoCloseable {
                 .strongReference(true)
                 .register(meters);
         Gauge.builder("hedgerow.erasures.open", () -> counts.erasures())
-                .description("Erasures that have not ended, at most 500")
+                .description("Unfinished erasures, counted up to 500")
                 .strongReference(true)
                 .register(meters);
     }
@@ -243,11 +243,11 @@ final class ServerMeters implements AutoCloseable {
                 .strongReference(true)
                 .register(meters);
         Gauge.builder("hedgerow.locks.held", () -> queries.transactions().locks())
-                .description("Locks of Cypher transactions")
+                .description("Locks held by Cypher transactions")
                 .strongReference(true)
                 .register(meters);
         Gauge.builder("hedgerow.locks.waiting", () -> queries.transactions().waiting())
-                .description("Statements that wait for a lock")
+                .description("Statements waiting for a lock")
                 .strongReference(true)
                 .register(meters);
         FunctionCounter.builder(
@@ -262,22 +262,22 @@ final class ServerMeters implements AutoCloseable {
         registerTransactionMeters(meters);
         FunctionCounter.builder(
                         "hedgerow.plan.cache.hits", queries, each -> (double) each.planHits())
-                .description("Lookups that found a query's plan in the cache")
+                .description("Plan cache hits")
                 .register(meters);
         FunctionCounter.builder(
                         "hedgerow.plan.cache.misses", queries, each -> (double) each.planMisses())
-                .description("Lookups after which a query had to be planned")
+                .description("Plan cache misses")
                 .register(meters);
         FunctionCounter.builder("hedgerow.query.helpers", queries, each -> (double) each.helpers())
                 .description("Threads that long queries have started on idle CPUs")
                 .register(meters);
         Gauge.builder("hedgerow.writes.queued", queries::queuedWrites)
                 .description(
-                        "Writes that have conflicted repeatedly, and have a turn or wait for one")
+                        "Writes that are serialized after repeated conflicts, running or queued")
                 .strongReference(true)
                 .register(meters);
         Gauge.builder("hedgerow.query.versions", () -> queries.versionStatistics().cached())
-                .description("Versions of graphs in memory: heads of branches and older commits")
+                .description("Graph versions in memory: branch heads and older commits")
                 .strongReference(true)
                 .register(meters);
         FunctionCounter.builder(
@@ -293,17 +293,17 @@ final class ServerMeters implements AutoCloseable {
                 .description("Versions that were derived from another one and the changed rows")
                 .register(meters);
         Gauge.builder("hedgerow.search.memory", () -> queries.search().bytes())
-                .description("Bytes of search indexes in the heap, a part of the memory of queries")
+                .description("Heap bytes used by search indexes, as part of graph-cache-memory")
                 .baseUnit("bytes")
                 .register(meters);
         Gauge.builder("hedgerow.search.jobs", () -> queries.search().statistics().pending())
-                .description("Search indexes for which a segment is built, or waits to be")
+                .description("Search indexes with a segment build running or queued")
                 .register(meters);
         FunctionCounter.builder(
                         "hedgerow.search.indexed",
                         queries,
                         each -> (double) each.search().statistics().indexed())
-                .description("Texts and vectors that were written to segments")
+                .description("Strings and vectors written to search index segments")
                 .register(meters);
     }
 }

@@ -45,12 +45,12 @@ import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
 
-/** All components of a node except its servers. */
+/** All components of a server except its network listeners. */
 public final class ServerRuntime implements AutoCloseable {
     private static final System.Logger LOG = System.getLogger(ServerRuntime.class.getName());
 
     private static final String DEPOSED =
-            "A newer process has joined as this instance; this one is rejected from now on";
+            "A newer server process has taken over this instance id, so this process can no longer serve requests";
 
     private final Optional<Cluster> cluster;
     private final StartupStore store;
@@ -226,7 +226,7 @@ public final class ServerRuntime implements AutoCloseable {
     }
 
     /**
-     * Starts a node. If this fails, the process must end.
+     * Starts a server. If this fails, the process must end.
      *
      * @param address at which its servers listen already, {@code host:port}
      */
@@ -244,7 +244,7 @@ public final class ServerRuntime implements AutoCloseable {
                 && Membership.isWildcard(configuration.cell().advertised(address))) {
             throw HedgerowException.of(
                     Failure.INVALID_CONFIGURATION,
-                    "This node listens on all addresses, so other cells would not know where to reach it: add --advertise HOST");
+                    "This server listens on all addresses, so other cells would not know where to reach it: add --advertise HOST");
         }
         Tier tier = cells.link().topology().tier();
         return new InstanceSpec(
@@ -258,17 +258,17 @@ public final class ServerRuntime implements AutoCloseable {
                 Map.of());
     }
 
-    /** Returns the id of the node's cluster, which is empty if the node runs alone. */
+    /** Returns the id of the server's cluster, which is empty if the server runs alone. */
     public Optional<String> cluster() {
         return cluster.map(Cluster::id);
     }
 
-    /** Returns the node's cluster, which is empty if the node runs alone. */
+    /** Returns the server's cluster, which is empty if the server runs alone. */
     public Optional<Cluster> membership() {
         return cluster;
     }
 
-    /** See {@link Cluster#lag}; empty if the node runs alone. */
+    /** See {@link Cluster#lag}; empty if the server runs alone. */
     public Optional<Duration> lag() {
         return cluster.map(Cluster::lag);
     }
@@ -283,18 +283,20 @@ public final class ServerRuntime implements AutoCloseable {
         return store.writeFailure().or(cells.link()::removal);
     }
 
-    /** Calls this when the node cannot go on in its cluster or its fleet. The process must end. */
+    /**
+     * Calls this when the server cannot go on in its cluster or its fleet. The process must end.
+     */
     public void whenFailed(Consumer<HedgerowException> end) {
         cluster.ifPresent(member -> member.whenFailed(end));
         cellHeartbeat.whenRemoved(end);
     }
 
-    /** Issues a certificate of the cluster for the ports of this node. */
+    /** Issues a certificate of the cluster for the ports of this server. */
     void certify(Collection<String> names) {
         cluster.orElseThrow().certify(names);
     }
 
-    /** Returns the node's connections to other cells. */
+    /** Returns the server's connections to other cells. */
     public CellClient cellClient() {
         return cellClient;
     }
@@ -307,7 +309,7 @@ public final class ServerRuntime implements AutoCloseable {
         return features;
     }
 
-    /** The handlers of all endpoints that need a started node. */
+    /** The handlers of all endpoints that need a started server. */
     public List<Route> routes() {
         return routes;
     }
@@ -320,7 +322,7 @@ public final class ServerRuntime implements AutoCloseable {
     /**
      * Registers metrics of graphs, operations, disk and JVM.
      *
-     * @param data the folder on the measured disk
+     * @param data the directory on the measured disk
      */
     public void measure(MeterRegistry registry, Path data, Environment environment) {
         Gauge.builder("hedgerow.store.bytes", this, ServerRuntime::storeBytes)
@@ -338,10 +340,10 @@ public final class ServerRuntime implements AutoCloseable {
                 .baseUnit("seconds")
                 .register(registry);
         FunctionCounter.builder("hedgerow.embedding.texts", models, Models::texts)
-                .description("Texts that the embedding models have turned into vectors")
+                .description("Strings embedded by the embedding models")
                 .register(registry);
         FunctionCounter.builder("hedgerow.embedding.failures", models, Models::failures)
-                .description("Calls in which an embedding model has failed")
+                .description("Failed embedding model calls")
                 .register(registry);
         features.measure(registry);
         cluster.ifPresent(member -> new ClusterMeters(member, registry).register());
@@ -349,7 +351,7 @@ public final class ServerRuntime implements AutoCloseable {
         cellHeartbeat.measure(registry);
     }
 
-    /** Gives the leadership of the cluster to another node before this one stops. */
+    /** Gives the leadership of the cluster to another server before this one stops. */
     public void stepDown() {
         cluster.ifPresent(Cluster::stepDown);
     }

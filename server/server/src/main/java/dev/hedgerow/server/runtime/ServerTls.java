@@ -25,10 +25,10 @@ import javax.net.ssl.SSLContext;
 import javax.net.ssl.TrustManager;
 
 /**
- * The certificate of this node's ports. It is in files, which an administrator or the cluster
- * replaces while the node runs. New connections use the new one, and others continue.
+ * The certificate of this server's ports. It is in files, which an administrator or the cluster
+ * replaces while the server runs. New connections use the new one, and others continue.
  *
- * <p>A node that has just joined a cluster has no certificate until it can read the store. Until
+ * <p>A server that has just joined a cluster has no certificate until it can read the store. Until
  * then, connections fail.
  */
 public final class ServerTls implements Supplier<SSLContext>, AutoCloseable {
@@ -67,17 +67,17 @@ public final class ServerTls implements Supplier<SSLContext>, AutoCloseable {
             try {
                 return Used.of(read());
             } catch (HedgerowException e) {
-                LOG.log(Level.INFO, "The node gets a new certificate: {0}", e.getMessage());
+                LOG.log(Level.INFO, "Requesting a new certificate: {0}", e.getMessage());
             }
         }
         return new Used(Optional.empty(), withoutCertificate());
     }
 
     /**
-     * Reads the certificate of a node that starts; empty if it uses no TLS.
+     * Reads the certificate of a server that starts; empty if it uses no TLS.
      *
-     * @throws HedgerowException INVALID_CONFIGURATION if the files cannot be used, or the node has
-     *     neither files nor a cluster
+     * @throws HedgerowException INVALID_CONFIGURATION if the files cannot be used, or the server
+     *     has neither files nor a cluster
      */
     public static Optional<ServerTls> of(
             ServerConfiguration configuration, Environment environment) {
@@ -96,7 +96,7 @@ public final class ServerTls implements Supplier<SSLContext>, AutoCloseable {
         if (!ClusterSetup.isMember(data) && configuration.cluster().join().isEmpty()) {
             throw HedgerowException.of(
                     Failure.INVALID_CONFIGURATION,
-                    "--tls needs a certificate: name it with --tls-certificate and --tls-key, or let 'hedgerow cluster init --data %s' create an authority"
+                    "--tls needs a certificate: set --tls-certificate and --tls-key, or run 'hedgerow cluster init --data %s' to create a certificate authority"
                             .formatted(data));
         }
         var names = new ArrayList<>(options.names());
@@ -164,7 +164,7 @@ public final class ServerTls implements Supplier<SSLContext>, AutoCloseable {
 
     /**
      * Uses the certificate in the files, if it is a new one. If it cannot be used, for example
-     * because only one of two files is written, the node continues with the one that it has.
+     * because only one of two files is written, the server continues with the one that it has.
      *
      * @param renewal gets a new one from the cluster
      */
@@ -178,7 +178,10 @@ public final class ServerTls implements Supplier<SSLContext>, AutoCloseable {
             ServerCertificate read = read();
             if (!present.equals(Optional.of(read))) {
                 used = Used.of(read);
-                LOG.log(Level.INFO, "New connections use a certificate until {0}", read.expires());
+                LOG.log(
+                        Level.INFO,
+                        "New connections use a certificate that is valid until {0}",
+                        read.expires());
             }
             reported = "";
         } catch (HedgerowException e) {
@@ -187,7 +190,7 @@ public final class ServerTls implements Supplier<SSLContext>, AutoCloseable {
                 reported = message;
                 LOG.log(
                         Level.WARNING,
-                        "The node continues with its certificate until {0}: {1}",
+                        "Keeping the current certificate, which is valid until {0}: {1}",
                         present.map(ServerCertificate::expires).orElse(now),
                         message);
             }

@@ -13,8 +13,8 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The store of a node that starts. Its cluster can lose the leader meanwhile. Until the node has
- * started, calls wait for the next leader, because a failure would end the process.
+ * The store of a server that starts. Its cluster can lose the leader meanwhile. Until the server
+ * has started, calls wait for the next leader, because a failure would end the process.
  */
 final class StartupStore extends ForwardingStore {
     private static final Logger LOG = System.getLogger(StartupStore.class.getName());
@@ -55,7 +55,7 @@ final class StartupStore extends ForwardingStore {
                 if (hasStarted || e.failure() != Failure.NOT_READY) {
                     throw e;
                 }
-                LOG.log(Level.WARNING, "This node cannot start yet: {0}", e.getMessage());
+                LOG.log(Level.WARNING, "This server cannot start yet: {0}", e.getMessage());
             }
         }
     }

@@ -23,12 +23,12 @@ import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
 
-/** Starts a node whose data directory is on a volume of a provider. */
+/** Starts a server whose data directory is on a volume of a provider. */
 public final class VolumeStart {
     private VolumeStart() {}
 
     /**
-     * Waits for a volume, and returns the configuration of the node on it. The caller holds the
+     * Waits for a volume, and returns the configuration of the server on it. The caller holds the
      * lock of the machine's own directory.
      *
      * @param report gets lines for the operator
@@ -41,7 +41,7 @@ public final class VolumeStart {
         if (Identity.read(given.data()).isPresent()) {
             throw HedgerowException.of(
                     Failure.WRONG_STATE,
-                    "%s has the data of a node, which --on-volume would not use; choose a new directory with --data"
+                    "%s already contains a database, which --on-volume would ignore; choose a new directory with --data"
                             .formatted(given.data()));
         }
         requireFreePort(given.listening());
@@ -87,7 +87,7 @@ public final class VolumeStart {
             throw HedgerowException.causedBy(
                     e,
                     Failure.INVALID_CONFIGURATION,
-                    "This instance could not listen at %s:%d (%s); choose another --port"
+                    "Cannot listen at %s:%d (%s); choose another --port"
                             .formatted(address.bind(), address.port(), e.getMessage()));
         }
     }
@@ -100,7 +100,7 @@ public final class VolumeStart {
         if (VolumeHost.owns(data)) {
             throw HedgerowException.of(
                     Failure.WRONG_STATE,
-                    "%s is the directory of an instance, whose data is on a volume: add --on-volume"
+                    "%s belongs to an instance that keeps its data on a volume: add --on-volume"
                             .formatted(data));
         }
     }
@@ -116,13 +116,13 @@ public final class VolumeStart {
                 .orElse(mount.isNew() && !hasStore)) {
             throw HedgerowException.of(
                     Failure.CORRUPT,
-                    "%s does not have the data of the volume %s, and no empty store takes its place; bring the data back"
+                    "Cannot start: %s does not contain the data of the volume %s; restore that data first"
                             .formatted(mount.data(), volume));
         }
         if (ClusterSetup.isMember(mount.data())) {
             throw HedgerowException.of(
                     Failure.WRONG_STATE,
-                    "%s is a member of a cluster: start it with --data, and without --on-volume"
+                    "%s belongs to a cluster member: start it with --data and without --on-volume"
                             .formatted(mount.data()));
         }
         new Identity(
@@ -142,16 +142,16 @@ public final class VolumeStart {
             if (!reader.isSet(ServerOption.PROVIDER)) {
                 reader.reject(
                         ServerOption.ON_VOLUME,
-                        "needs --provider",
-                        "give that of the control cell");
+                        "requires --provider",
+                        "use the same provider as the control cell");
             }
             Stream.of(ServerOption.JOIN, ServerOption.PEERS, ServerOption.TLS)
                     .filter(reader::isSet)
                     .forEach(option ->
                             reader.reject(
                                     option,
-                                    "is for clusters, and a node on a volume runs alone",
-                                    "leave it out"));
+                                    "applies only to clusters, and cannot be combined with --on-volume",
+                                    "remove it"));
         }
         return reader.isSet(ServerOption.PROVIDER)
                 ? reader.parsed(ServerOption.PROVIDER, Provider::of)
@@ -182,7 +182,7 @@ public final class VolumeStart {
         if (!Membership.hasJoined(store)) {
             throw HedgerowException.of(
                     Failure.WRONG_STATE,
-                    "The store on the volume %s is no cell: bring its data back, or give a new one its --cell-token"
+                    "The store on the volume %s does not belong to a cell: restore its data, or pass --cell-token for a new cell"
                             .formatted(volume));
         }
     }

@@ -1,6 +1,6 @@
 /**
- * The composition root of a node: configuration, identity, and the order in which components start
- * and stop. Components are created with {@code new}, from the bottom up.
+ * The composition root of a server: configuration, identity, and the order in which components
+ * start and stop. Components are created with {@code new}, from the bottom up.
  *
  * <p>The data directory:
  *
@@ -14,8 +14,8 @@
  * .gitignore  keeps the token out of Git
  * libraries/  native libraries, unpacked once
  * scratch/    the temporary directory of the process, emptied at each start
- * server.json   the address of the node, while it runs
- * ports       the last ports of a managed node
+ * server.json the address of the server, while it runs
+ * ports       the last ports of a managed server
  * restored    a mark in a restored directory, until its first start
  * </pre>
  */

@@ -32,13 +32,13 @@ import java.util.stream.Stream;
 /**
  * The cookies of signed-in browsers, and the route that issues them, {@code /v1/session}.
  *
- * <p>A session is a separate access token, which the store knows. So every node of a cluster
+ * <p>A session is a separate access token, which the store knows. So every server of a cluster
  * accepts it. It ends when the user signs out, or when the token of the sign-in is revoked.
  *
  * <p>Browsers send a cookie to all ports of a host (RFC 6265, section 8.5). So the cookie has only
  * the first half of the token, which it hides from scripts. The console keeps the second half in
  * the storage of its origin, and sends it as {@link #HEADER}, which no other page can forge either.
- * That value also names the cookie. Each origin has its own, so that two nodes on one host do not
+ * That value also names the cookie. Each origin has its own, so that two servers on one host do not
  * end each other's sessions.
  */
 public final class BrowserSessions {
@@ -62,7 +62,7 @@ public final class BrowserSessions {
     private final Quota slowCalls = new Quota("the address", 2 * CALLS_MAX, BYTES_MAX);
 
     /**
-     * @param core fails while the node starts
+     * @param core fails while the server starts
      */
     public BrowserSessions(Environment environment, Supplier<Core> core) {
         this.environment = environment;
@@ -152,7 +152,8 @@ public final class BrowserSessions {
                         .orElse(true);
         if (!isOwn) {
             throw HedgerowException.of(
-                    Failure.FORBIDDEN, "Only the console itself can sign a browser in");
+                    Failure.FORBIDDEN,
+                    "Cross-origin sign-in is not allowed: sign in from this server's console");
         }
     }
 
@@ -192,7 +193,8 @@ public final class BrowserSessions {
         if (Stream.of(body.code(), body.token(), body.user()).filter(Optional::isPresent).count()
                         != 1
                 || body.user().isPresent() != body.password().isPresent()) {
-            throw Call.invalid("Send either a 'code', a 'token', or a 'user' and a 'password'");
+            throw Call.invalid(
+                    "Invalid sign-in request: send either 'code', 'token', or both 'user' and 'password'");
         }
         AccessTokens.Session session =
                 body.user().isPresent()
@@ -214,7 +216,7 @@ public final class BrowserSessions {
                 .orElseThrow(() ->
                         HedgerowException.of(
                                 Failure.UNAUTHENTICATED,
-                                "The link was used already or is older than %d minutes; enter an access token"
+                                "The sign-in link was already used or is older than %d minutes; enter an access token"
                                         .formatted(OneTimeCodes.VALID.toMinutes())));
     }
 

@@ -14,8 +14,8 @@ import java.util.random.RandomGenerator;
 /**
  * Serves the console. All of its views are one page, which asks for a token before it shows data.
  *
- * <p>The policy allows only scripts and styles of this node. A nonce, new for each response, allows
- * the styles that the editor creates.
+ * <p>The policy allows only scripts and styles of this server. A nonce, new for each response,
+ * allows the styles that the editor creates.
  */
 final class ConsolePages {
 
@@ -59,7 +59,7 @@ final class ConsolePages {
                         .orElseThrow(() ->
                                 HedgerowException.of(
                                         Failure.NOT_FOUND,
-                                        "This version of the console has no file '%s': load the page again"
+                                        "This version of the console has no file '%s': reload the page"
                                                 .formatted(name)));
         Optional<byte[]> compressed = file.compressed().filter(_ -> accepts(call, "gzip"));
         Reply reply =

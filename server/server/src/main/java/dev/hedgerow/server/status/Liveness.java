@@ -14,7 +14,7 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Tells whether the node needs a restart: its log has failed, or its requests make no progress.
+ * Tells whether the server needs a restart: its log has failed, or its requests make no progress.
  * Probes run on Jetty's own threads, so their answer alone proves nothing.
  *
  * <p>A restart does not help against overload, a full or hanging disk, or a lost quorum. Requests
@@ -35,7 +35,7 @@ public final class Liveness {
     private final AtomicReference<@Nullable Long> canary = new AtomicReference<>();
 
     /**
-     * What a node knows about itself without waiting.
+     * What a server knows about itself without waiting.
      *
      * @param queriesStalled for how long queries have waited without any of them getting a CPU slot
      * @param writeFailure see {@code Store.writeFailure}
@@ -45,7 +45,7 @@ public final class Liveness {
             Duration queriesStalled,
             Optional<HedgerowException> writeFailure,
             Optional<Duration> lag) {
-        /** Of a node that is starting. */
+        /** Of a server that is starting. */
         public static final Vitals NONE =
                 new Vitals(Duration.ZERO, Optional.empty(), Optional.empty());
 
@@ -97,7 +97,7 @@ public final class Liveness {
                 : new Check(
                         name,
                         false,
-                        "none has started for %d s: take a thread dump, and restart the node"
+                        "no task has started for %d s: take a thread dump and restart the server"
                                 .formatted(stalled.toSeconds()));
     }
 }

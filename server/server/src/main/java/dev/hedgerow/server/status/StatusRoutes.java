@@ -121,7 +121,7 @@ public final class StatusRoutes {
         return Problems.reply(
                 HedgerowException.refused(
                         Failure.NOT_READY,
-                        "The node is not %s: %s".formatted(state, names),
+                        "The server is not %s: %s".formatted(state, names),
                         failed));
     }
 }

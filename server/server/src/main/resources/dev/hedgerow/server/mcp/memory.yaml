@@ -1,7 +1,7 @@
 # The tools of a memory, in the format of tools.yaml. The class MemoryTools has their code.
 #
 # A model pays for this list in every conversation: with the instructions, it has at most 4,500 characters.
-# So the tools have no output schema, and the node's errors name the limits.
+# So the tools have no output schema, and the server's errors name the limits.
 instructions: |
   This is your long-term memory. Recall at the start of a conversation, and whenever the user refers to something earlier.
   Remember what will matter later: preferences, people, decisions, results. Do not remember secrets.
@@ -20,7 +20,7 @@ types:
 tools:
   - name: remember
     title: Remember
-    description: Stores facts, and links between entities. A known text only gains entities, a time or a pin. Returns their ids, and similar facts.
+    description: Stores facts, and links between entities. A known fact only gains entities, a time or a pin. Returns their ids, and similar facts.
     effect: write
     input:
       facts:
@@ -32,12 +32,12 @@ tools:
             text: {type: string, description: "One sentence that stands alone: Anna lives in Oslo."}
             about: {type: array, items: {type: string}, description: "Names of the people, projects or things in it"}
             replaces: {type: array, items: {type: string}, description: Ids of facts that are no longer true}
-            when: {type: string, description: "The time that it is about: 2026-03-01, 2026-03 or 2026-03-01/2026-03-07"}
+            when: {type: string, description: "The time it refers to: 2026-03-01, 2026-03 or 2026-03-01/2026-03-07"}
             pinned: {type: boolean, description: "Needed in every conversation, like an allergy. At most 30"}
-            everywhere: {type: boolean, description: "True beyond the present project, like a preference of the user"}
+            everywhere: {type: boolean, description: "True beyond the current project, like a preference of the user"}
           required: [text]
           additionalProperties: false
-      links: {is: links, optional: true, description: "By names of entities: Anna, WORKS_AT, Acme"}
+      links: {is: links, optional: true, description: "By entity name: Anna, WORKS_AT, Acme"}
       same: {is: names, optional: true, description: Two names of one entity}
 
   - name: recall
@@ -52,11 +52,11 @@ tools:
       when: {type: string, optional: true, description: "Prefer facts of this time, written as in remember"}
       limit: {type: integer, optional: true, minimum: 1, maximum: 100, default: 10}
       at: {type: string, optional: true, description: "What you knew at this date or time: 2026-03-01"}
-      words_only: {type: boolean, optional: true, description: Do not use the embedding model that this memory may have}
+      words_only: {type: boolean, optional: true, description: Match keywords only and skip semantic search}
 
   - name: forget
     title: Forget
-    description: Deletes facts, links, or entities with ALL facts about them. Give ids and whole names as recall shows them.
+    description: Deletes facts, links, or entities with ALL facts about them. Give ids and full names as recall shows them.
     effect: destroy
     input:
       facts: {is: names, optional: true, description: Ids}

@@ -105,7 +105,7 @@ public final class ForgedProvider implements AutoCloseable {
         return "http://127.0.0.1:" + http.getAddress().getPort();
     }
 
-    /** A node whose default tenant has this provider. */
+    /** A server whose default tenant has this provider. */
     public LiveServer node(Path folder, String... flags) throws IOException {
         LiveServer server =
                 LiveServer.withFlags(

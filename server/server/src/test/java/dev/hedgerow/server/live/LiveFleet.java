@@ -11,7 +11,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.stream.Collectors;
 
-/** A control cell and further cells of one node each, in this process. */
+/** A control cell and further cells of one server each, in this process. */
 public final class LiveFleet implements AutoCloseable {
     private final Path folder;
     private final List<String> flags;
@@ -22,7 +22,7 @@ public final class LiveFleet implements AutoCloseable {
     }
 
     /**
-     * @param flags of every node; each further cell is in the zone of its name
+     * @param flags of every server; each further cell is in the zone of its name
      */
     public LiveFleet(Path folder, List<String> flags, String... cells) throws IOException {
         this.folder = folder;

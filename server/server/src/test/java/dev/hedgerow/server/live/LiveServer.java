@@ -46,7 +46,7 @@ import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
-/** A node in this process on a free port. The same folder gives the same node again. */
+/** A server in this process on a free port. The same directory gives the same server again. */
 public final class LiveServer implements AutoCloseable {
     public static final JsonMapper JSON = new JsonMapper();
 
@@ -84,12 +84,12 @@ public final class LiveServer implements AutoCloseable {
         this(folder, limits, Quotas.DEFAULT);
     }
 
-    /** The only node of a cluster. */
+    /** The only server of a cluster. */
     public static LiveServer inCluster(Path folder) throws IOException {
         return new LiveServer(folder, Limits.DEFAULT, Quotas.DEFAULT, IN_CLUSTER);
     }
 
-    /** A node that joins the cluster of another one. */
+    /** A server that joins the cluster of another one. */
     public static LiveServer joining(Path folder, LiveServer member) throws IOException {
         String token = member.post("/v1/cluster/tokens", Map.of()).text("token");
         if (!member.node.core().accessTokens().areHere()) {
@@ -105,7 +105,7 @@ public final class LiveServer implements AutoCloseable {
                 folder, Limits.DEFAULT, Quotas.DEFAULT, new Mode(options, false, Optional.empty()));
     }
 
-    /** The only node of a cluster, whose port uses TLS. */
+    /** The only server of a cluster, whose port uses TLS. */
     public static LiveServer withTls(Path folder) throws IOException {
         return withTls(folder, Optional.empty());
     }
@@ -127,9 +127,9 @@ public final class LiveServer implements AutoCloseable {
     private static final Mode IN_CLUSTER = new Mode(ClusterOptions.ALONE, true, Optional.empty());
 
     /**
-     * How the node starts.
+     * How the server starts.
      *
-     * @param founds whether it is the first node of a cluster
+     * @param founds whether it is the first server of a cluster
      */
     private record Mode(
             ClusterOptions cluster,
@@ -161,7 +161,7 @@ public final class LiveServer implements AutoCloseable {
     }
 
     /**
-     * A node that may reach what these flags allow, or with the settings of a cell, or embedding
+     * A server that may reach what these flags allow, or with the settings of a cell, or embedding
      * models. Other flags have no effect.
      */
     public static LiveServer withFlags(Path folder, List<String> flags) throws IOException {
@@ -173,7 +173,7 @@ public final class LiveServer implements AutoCloseable {
     }
 
     /**
-     * Creates a cell, and returns the flags of its first node. The test's requests to it use the
+     * Creates a cell, and returns the flags of its first server. The test's requests to it use the
      * token of this one.
      */
     public List<String> invited(Path folder, Map<String, String> cell, String... flags)
@@ -185,7 +185,7 @@ public final class LiveServer implements AutoCloseable {
                 .toList();
     }
 
-    /** The only node of a cluster, with flags as in {@link #withFlags}. */
+    /** The only server of a cluster, with flags as in {@link #withFlags}. */
     public static LiveServer inCluster(Path folder, boolean usesTls, List<String> flags)
             throws IOException {
         var tls = Optional.of(new TlsOptions(Optional.empty(), List.of())).filter(_ -> usesTls);
@@ -205,7 +205,7 @@ public final class LiveServer implements AutoCloseable {
                 new Mode(ClusterOptions.ALONE, false, Optional.empty(), List.of(), flags, 2));
     }
 
-    /** A node with embedding models, as in its setting. */
+    /** A server with embedding models, as in its setting. */
     public static LiveServer withModels(Path folder, String... models) throws IOException {
         return new LiveServer(
                 folder,
@@ -231,7 +231,7 @@ public final class LiveServer implements AutoCloseable {
         this(folder, limits, quotas, ALONE);
     }
 
-    /** A node with another clock, other threads or other random numbers. */
+    /** A server with another clock, other threads or other random numbers. */
     public LiveServer(Path folder, Environment machine) throws IOException {
         this(folder, Limits.DEFAULT, Quotas.DEFAULT, ALONE, machine);
     }
@@ -442,7 +442,8 @@ public final class LiveServer implements AutoCloseable {
     }
 
     /**
-     * Sends the body only after the node has authenticated the request, and something has happened.
+     * Sends the body only after the server has authenticated the request, and something has
+     * happened.
      */
     public Answer askLate(
             String bearer, String method, String path, Object body, Runnable meanwhile) {
@@ -562,7 +563,7 @@ public final class LiveServer implements AutoCloseable {
         return server.meters().scrape();
     }
 
-    /** Starts a further cell of this node's fleet, which closes with it. */
+    /** Starts a further cell of this server's fleet, which closes with it. */
     public LiveServer addCell(String name) {
         Path folder = data.resolveSibling(name);
         try {

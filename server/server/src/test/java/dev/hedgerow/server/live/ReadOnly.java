@@ -5,7 +5,7 @@ import java.util.Set;
 /** Routes with special rules among those that are no {@code GET}. */
 public final class ReadOnly {
     /**
-     * They change no graph; a query only does when its text says so. A node that joins a cluster
+     * They change no graph; a query only does when its text says so. A server that joins a cluster
      * and a browser that signs in have no access token.
      */
     public static final Set<String> ROUTES =

@@ -1,5 +1,5 @@
 /**
- * Fixtures that run whole nodes in the process of a test. Each feature has a package below this
+ * Fixtures that run whole servers in the process of a test. Each feature has a package below this
  * one.
  */
 @NullMarked

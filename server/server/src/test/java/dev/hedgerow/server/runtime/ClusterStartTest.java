@@ -15,7 +15,7 @@ import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Data folders that do not fit to the start of a node. */
+/** Data directories that do not fit to the start of a server. */
 final class ClusterStartTest {
     private final Environment environment = Environment.system();
     @TempDir private Path folder;
@@ -38,7 +38,7 @@ final class ClusterStartTest {
         Files.delete(identity);
         Files.copy(other.data().resolve("identity"), identity);
         assertThatThrownBy(() -> ClusterStart.member(one, environment))
-                .hasMessageContaining("restore the files of one node");
+                .hasMessageContaining("restore all files from the same server");
     }
 
     @Test
@@ -48,7 +48,7 @@ final class ClusterStartTest {
         Files.createDirectories(node.data().resolve("store"));
         Files.createFile(node.data().resolve("store/CURRENT"));
         assertThatThrownBy(() -> ClusterStart.join(node, environment))
-                .hasMessageContaining("has own data, which it would lose");
+                .hasMessageContaining("already contains data, which would be lost");
     }
 
     @Test

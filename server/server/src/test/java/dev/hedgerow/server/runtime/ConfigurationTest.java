@@ -162,11 +162,11 @@ class ConfigurationTest {
                         List.of("--provider", "local:pool"),
                         "not a provider",
                         List.of("--on-volume"),
-                        "needs --provider",
+                        "requires --provider",
                         List.of("--peers", "127.0.0.1:7420"),
                         "expected hg_",
                         List.of("--peers", "a:7420", "--peer-token", "hg_" + "a".repeat(32)),
-                        "does not name this node")
+                        "must include this server")
                 .forEach((flags, problem) ->
                         assertThatThrownBy(() -> ConfigurationReader.read(flags, Map.of()))
                                 .hasMessageContaining(problem));
@@ -190,7 +190,7 @@ class ConfigurationTest {
                         new ServerConfiguration.Bolt(
                                 7687, false, Set.of("http://a:1", "https://b"), true));
         assertThatThrownBy(() -> read("--bolt-anonymous", "--bind", "0.0.0.0", "--insecure"))
-                .hasMessageContaining("all rights");
+                .hasMessageContaining("full access");
         assertThatThrownBy(() -> read("--bolt-origins", "http://a/"))
                 .hasMessageContaining("origins");
         assertThatThrownBy(() -> read("--bolt-origins", "*")).hasMessageContaining("origins");

@@ -137,7 +137,8 @@ final class CsvFilesTest {
                         "file:///a%00")) {
             assertThatThrownBy(() -> read(inFolder(), url))
                     .as(url)
-                    .hasMessageEndingWith("has this file");
+                    .hasMessageEndingWith(
+                            "file not found in the directories allowed by the setting csv-directories");
         }
     }
 
@@ -165,7 +166,7 @@ final class CsvFilesTest {
                         .limit(CsvFiles.OPEN_MAX / 2)
                         .toList();
         assertThatThrownBy(() -> read(files, "file:///long"))
-                .hasMessageContaining("the 64 CSV files of this token. Try again later");
+                .hasMessageContaining("a limit of 64 for this token. Try again later");
         open.forEach(CsvSource.Records::close);
         assertThat(read(files, "file:///long")).isNotEmpty();
     }

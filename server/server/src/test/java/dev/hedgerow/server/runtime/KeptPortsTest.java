@@ -13,7 +13,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** The ports of a managed node from one start to the next. */
+/** The ports of a managed server from one start to the next. */
 class KeptPortsTest {
     private static final String HOST = "127.0.0.1";
 

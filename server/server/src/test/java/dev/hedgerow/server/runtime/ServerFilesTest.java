@@ -15,7 +15,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The permissions of the data folder. */
+/** The permissions of the data directory. */
 class ServerFilesTest {
     @TempDir Path root;
     private Path data;
@@ -63,13 +63,13 @@ class ServerFilesTest {
     @Test
     void deletedStoreIsNotReplacedByANewOne() throws IOException {
         start();
-        // A node that joins a cluster has an identity before it has a store.
+        // A server that joins a cluster has an identity before it has a store.
         Identity joining = Identity.create(data, Environment.system());
         start();
         new Identity(joining.instance(), joining.volume(), 1).write(data);
 
         assertThatThrownBy(this::start)
-                .hasMessageContaining("store is empty, but this node had data");
+                .hasMessageContaining("store is empty, but this server previously stored data");
         Files.writeString(data.resolve("store/CURRENT"), "MANIFEST-000001");
         assertThat(start().opened()).isEmpty();
     }

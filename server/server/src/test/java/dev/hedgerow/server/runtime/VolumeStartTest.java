@@ -30,10 +30,10 @@ class VolumeStartTest {
         assertThatThrownBy(() ->
                         VolumeStart.adopt(
                                 new VolumeHost.Mount(disk, data, false), ids.instance(), true))
-                .hasMessageContaining("no empty store");
+                .hasMessageContaining("does not contain the data of the volume");
         try (Store empty = Stores.open(data.resolve("store"), Environment.system())) {
             assertThatThrownBy(() -> VolumeStart.requireCell(empty, disk.id()))
-                    .hasMessageContaining("is no cell");
+                    .hasMessageContaining("does not belong to a cell");
         }
     }
 

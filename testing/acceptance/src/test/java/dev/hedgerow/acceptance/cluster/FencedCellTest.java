@@ -48,7 +48,7 @@ final class FencedCellTest {
             former.resume();
 
             Programs.await(() -> !former.isRunning());
-            assertThat(former.logTail()).contains("restored elsewhere", "This node exits");
+            assertThat(former.logTail()).contains("restored elsewhere", "This server is exiting");
             assertThat(
                             client.graph("shop")
                                     .query(Query.of("CREATE (r:Row) RETURN count(r)"))

@@ -187,7 +187,7 @@ final class HelmChartTest {
         pods.forEach(pod -> pod.destroyForcibly().onExit().join());
         DurableFiles.delete(folder.resolve("data0"));
         Process empty = start(0);
-        Programs.await(() -> programs.output(empty).contains("waits for its peer https://db-2"));
+        Programs.await(() -> programs.output(empty).contains("Waiting for peer https://db-2"));
         assertThat(passes(0, "livenessProbe")).isTrue();
         start(1);
         awaitReady(2, start(2));

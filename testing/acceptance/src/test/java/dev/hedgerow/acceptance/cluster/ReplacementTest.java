@@ -283,7 +283,7 @@ final class ReplacementTest {
         String refusingId = begin(refusing, "spare");
         assertThat(ended(replace(oldId)).failure().orElseThrow().detail())
                 .contains(refusingId + " has stopped");
-        assertThat(refusing.logTail()).contains("no empty store takes its place");
+        assertThat(refusing.logTail()).contains("does not contain the data of the volume");
 
         run("backup", "restore", volume().snapshots().getFirst().handle(), "--data", "restored");
         Files.move(folder.resolve("restored/store"), store);

@@ -146,7 +146,9 @@ final class AgentToolsTest {
     @Test
     void instructionsNameThePrefixAndOnlyTheOwnBranches() {
         String robin = token("robin", "write", "bird");
-        assertThat(instructions(robin)).contains("begin with bird.").doesNotContain("You have");
+        assertThat(instructions(robin))
+                .contains("begin with bird.")
+                .doesNotContain("Your branches");
         tool(robin, "start_branch", Map.of("graph", "open", "name", "bird"));
         tool(robin, "start_branch", Map.of("graph", "typed", "name", "bird/pantry"));
         tool(
@@ -158,7 +160,7 @@ final class AgentToolsTest {
                 .contains("bird in the graph open, bird/pantry in the graph typed.")
                 .doesNotContain("obey-me");
         assertThat(instructions(token("single", "write", "one/7$"))).endsWith("the branch one/7.");
-        assertThat(instructions(token("looker", "read"))).endsWith("only reads.");
+        assertThat(instructions(token("looker", "read"))).endsWith("is read-only.");
         assertThat(instructions(server.token())).doesNotContain("Your token");
     }
 

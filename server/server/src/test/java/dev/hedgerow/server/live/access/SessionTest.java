@@ -147,7 +147,7 @@ class SessionTest {
         String code = server.post("/v1/sign-in/codes", null).text("code");
 
         assertThat(read(server, session(signIn("code", code)))).isEqualTo(200);
-        assertThat(signIn("code", code).body()).contains("The link was used already");
+        assertThat(signIn("code", code).body()).contains("The sign-in link was already used");
         assertThat(signIn("code", "").statusCode()).isEqualTo(401);
         assertThat(send(server, "POST", "/v1/session", "{}").statusCode()).isEqualTo(400);
     }

@@ -1,4 +1,4 @@
-/** Tests of tokens, users, policies and the audit log on a whole node. */
+/** Tests of tokens, users, policies and the audit log on a whole server. */
 @NullMarked
 package dev.hedgerow.server.live.access;
 

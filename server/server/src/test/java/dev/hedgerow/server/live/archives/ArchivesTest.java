@@ -332,7 +332,7 @@ final class ArchivesTest {
                                         "--source-locations",
                                         "s3://lake"),
                                 Map.of()))
-                .hasMessageContaining("overlaps");
+                .hasMessageContaining("does not overlap source-locations");
     }
 
     @Test

@@ -1,4 +1,4 @@
-/** Tests of hibernation, backups and exports on a whole node. */
+/** Tests of hibernation, backups and exports on a whole server. */
 @NullMarked
 package dev.hedgerow.server.live.archives;
 

@@ -296,7 +296,9 @@ final class AutomationTest {
         next("webhook.test");
     }
 
-    /** The URL is decrypted before it is checked, so the cluster has the key of the single node. */
+    /**
+     * The URL is decrypted before it is checked, so the cluster has the key of the single server.
+     */
     @Test
     void hostIsCheckedAtCreationAndAtEachDelivery() throws IOException {
         assertThat(

@@ -1,4 +1,4 @@
-/** Tests of tasks, schedules and webhooks on a whole node. */
+/** Tests of tasks, schedules and webhooks on a whole server. */
 @NullMarked
 package dev.hedgerow.server.live.automation;
 

@@ -1,4 +1,4 @@
-/** Tests of Bolt on a whole node. */
+/** Tests of Bolt on a whole server. */
 @NullMarked
 package dev.hedgerow.server.live.bolt;
 

@@ -29,7 +29,7 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import tools.jackson.databind.JsonNode;
 
-/** The commands and options that no page runs, against a real node. */
+/** The commands and options that no page runs, against a real server. */
 @Timeout(120)
 @SystemTier
 final class CommandLineTest {

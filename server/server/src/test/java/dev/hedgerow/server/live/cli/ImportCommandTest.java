@@ -32,7 +32,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** The proposal of {@code import}, and its files on the node. */
+/** The proposal of {@code import}, and its files on the server. */
 @Timeout(120)
 @SystemTier
 class ImportCommandTest {

@@ -1,4 +1,4 @@
-/** Tests of the command line on a whole node. */
+/** Tests of the command line on a whole server. */
 @NullMarked
 package dev.hedgerow.server.live.cli;
 

@@ -16,7 +16,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/** A backup of a running node, and the node that is restored from it. */
+/** A backup of a running server, and the server that is restored from it. */
 @Timeout(300)
 class BackupTest {
     @TempDir Path folder;

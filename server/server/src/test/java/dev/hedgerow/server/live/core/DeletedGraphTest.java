@@ -207,7 +207,7 @@ class DeletedGraphTest {
         });
     }
 
-    /** Stands for the hourly operation while the node is stopped. */
+    /** Stands for the hourly operation while the server is stopped. */
     private record Expiry() implements OperationType<GraphDeletion.Request> {
         @Override
         public String kind() {

@@ -17,7 +17,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import tools.jackson.databind.JsonNode;
 
-/** Erased data is in no answer and in no file of any node. */
+/** Erased data is in no answer and in no file of any server. */
 @Timeout(300)
 final class ErasureTest {
     private static final String KEY = "kQ7x2-marker-key";

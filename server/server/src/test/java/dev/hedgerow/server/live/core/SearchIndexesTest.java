@@ -20,7 +20,7 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import tools.jackson.databind.JsonNode;
 
-/** The files and the background work of search indexes in a node. */
+/** The files and the background work of search indexes in a server. */
 @Timeout(300)
 final class SearchIndexesTest {
     private static final String SCHEMA =

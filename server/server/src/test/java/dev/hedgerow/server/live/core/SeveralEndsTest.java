@@ -17,7 +17,7 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import tools.jackson.databind.JsonNode;
 
-/** Edge types with several ends and free names, through Cypher and the REST API. */
+/** Relationship types with several ends and free names, through Cypher and the REST API. */
 @Timeout(300)
 class SeveralEndsTest {
     private static final String SCHEMA =

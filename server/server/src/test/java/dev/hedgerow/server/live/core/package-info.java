@@ -1,4 +1,4 @@
-/** Tests of graphs, rows, Cypher and search on a whole node. */
+/** Tests of graphs, rows, Cypher and search on a whole server. */
 @NullMarked
 package dev.hedgerow.server.live.core;
 

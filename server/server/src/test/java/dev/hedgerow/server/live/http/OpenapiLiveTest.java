@@ -35,7 +35,7 @@ import org.junit.jupiter.api.io.TempDir;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.dataformat.yaml.YAMLMapper;
 
-/** Compares the OpenAPI document with the routes and with the responses of a node. */
+/** Compares the OpenAPI document with the routes and with the responses of a server. */
 @Timeout(300)
 @SystemTier
 class OpenapiLiveTest {

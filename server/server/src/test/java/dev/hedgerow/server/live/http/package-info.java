@@ -1,4 +1,4 @@
-/** Tests of the HTTP server and its OpenAPI description on a whole node. */
+/** Tests of the HTTP server and its OpenAPI description on a whole server. */
 @NullMarked
 package dev.hedgerow.server.live.http;
 

@@ -22,8 +22,8 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * A change through one node is seen by all others at once, although they cache what they have used
- * before. Each change is repeated, because another node is late only for a moment.
+ * A change through one server is seen by all others at once, although they cache what they have
+ * used before. Each change is repeated, because another server is late only for a moment.
  */
 @Timeout(120)
 @SystemTier

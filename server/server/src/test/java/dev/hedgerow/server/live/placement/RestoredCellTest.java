@@ -83,7 +83,7 @@ class RestoredCellTest {
         query(control, "shop", "CREATE (:Town {code: 'later'})");
         fleet.stop("east");
         assertThatThrownBy(() -> start("east", "copy"))
-                .hasMessageContaining("is a cell of its fleet");
+                .hasMessageContaining("belongs to an active cell");
 
         try (var _ = start("second", "cell")) {
             assertThatThrownBy(() -> fleet.start("east"))

@@ -1,4 +1,4 @@
-/** Tests of cells, moves and clusters on a whole node. */
+/** Tests of cells, moves and clusters on a whole server. */
 @NullMarked
 package dev.hedgerow.server.live.placement;
 

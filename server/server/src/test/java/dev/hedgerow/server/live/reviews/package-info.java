@@ -1,4 +1,4 @@
-/** Tests of merges, reviews and stored queries on a whole node. */
+/** Tests of merges, reviews and stored queries on a whole server. */
 @NullMarked
 package dev.hedgerow.server.live.reviews;
 

@@ -13,7 +13,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/** A node starts without its derived files, but not with a lost or outdated store. */
+/** A server starts without its derived files, but not with a lost or outdated store. */
 @Timeout(120)
 final class DataFolderTest {
     @Test
@@ -48,7 +48,7 @@ final class DataFolderTest {
         DurableFiles.delete(data.resolve("volumes"));
         DurableFiles.delete(store);
         assertThatThrownBy(() -> new LiveServer(folder))
-                .hasMessageContaining("store is empty, but this node had data");
+                .hasMessageContaining("store is empty, but this server previously stored data");
         assertThatThrownBy(() -> Database.open(data))
                 .hasMessageContaining("store is empty, but the database had data");
 

@@ -30,8 +30,8 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * No input makes an assertion fail, so the node's clock throws the error, inside a transaction that
- * has not yet committed.
+ * No input makes an assertion fail, so the server's clock throws the error, inside a transaction
+ * that has not yet committed.
  */
 @Timeout(60)
 @SystemTier

@@ -87,7 +87,7 @@ final class FileNamesTest {
         return ok(server.cypher(server.token(), graph, branch, cypher)).body();
     }
 
-    /** Unlike a walk, this does not mind files that the node deletes meanwhile. */
+    /** Unlike a walk, this does not mind files that the server deletes meanwhile. */
     private static void assertPortable(File folder) {
         List<String> names = List.of(Objects.requireNonNullElse(folder.list(), new String[0]));
         assertThat(names.stream().map(name -> name.toLowerCase(Locale.ROOT)))

@@ -24,7 +24,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.neo4j.driver.AuthTokens;
 import org.neo4j.driver.GraphDatabase;
 
-/** The metrics of a node. */
+/** The metrics of a server. */
 @Timeout(300)
 @SystemTier
 class MetricsTest {

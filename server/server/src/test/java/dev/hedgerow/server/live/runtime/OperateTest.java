@@ -16,7 +16,7 @@ import org.junit.jupiter.api.io.TempDir;
 import tools.jackson.databind.JsonNode;
 
 /**
- * What operators ask a node: which graphs need attention, what waits, and which queries are slow.
+ * What operators ask a server: which graphs need attention, what waits, and which queries are slow.
  */
 @Timeout(120)
 class OperateTest {

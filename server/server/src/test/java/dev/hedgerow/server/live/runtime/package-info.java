@@ -1,4 +1,4 @@
-/** Tests of a node's start, files, metrics and traces on a whole node. */
+/** Tests of a server's start, files, metrics and traces on a whole server. */
 @NullMarked
 package dev.hedgerow.server.live.runtime;
 

@@ -1,4 +1,4 @@
-/** Tests of sources on a whole node. */
+/** Tests of sources on a whole server. */
 @NullMarked
 package dev.hedgerow.server.live.sources;
 

@@ -27,7 +27,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Tables of a node: access keys, the REST route, the DynamoDB port and backups. */
+/** Tables of a server: access keys, the REST route, the DynamoDB port and backups. */
 @Timeout(300)
 class TablesTest {
     @TempDir static Path folder;

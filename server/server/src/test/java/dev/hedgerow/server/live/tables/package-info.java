@@ -1,4 +1,4 @@
-/** Tests of tables and their access keys on a whole node. */
+/** Tests of tables and their access keys on a whole server. */
 @NullMarked
 package dev.hedgerow.server.live.tables;
 

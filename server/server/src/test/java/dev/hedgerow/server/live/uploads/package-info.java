@@ -1,4 +1,4 @@
-/** Tests of imports on a whole node. */
+/** Tests of imports on a whole server. */
 @NullMarked
 package dev.hedgerow.server.live.uploads;
 
