@@ -171,13 +171,13 @@ def test_modes_of_an_open_graph(db: hedgerow.Client) -> None:
     assert graph.query("MATCH ()-[e:KNOWS]->() RETURN count(e)").scalar() == 2
     one, edge = {"Person": [{"id": 1}]}, [{"from": 1, "to": 9}]
     refused: list[tuple[Any, Any, dict[str, Any], str]] = [
-        (one, {}, {"mode": "insert"}, "Person with id '1' exists already"),
-        (one, {}, {"keys": {"Persn": "id"}}, "no label or relationship type of the load"),
-        (one, {"R": edge}, {}, "there is no Person with id '9'"),
-        (one, twice, {}, "with these ends is already in KNOWS:1"),
-        ({"Person": [{"id": 4}, {"id": 4}]}, {}, {}, "id '4' is already in Person:1"),
+        (one, {}, {"mode": "insert"}, "Person with id '1' already exists"),
+        (one, {}, {"keys": {"Persn": "id"}}, "the load has no such label or relationship type"),
+        (one, {"R": edge}, {}, "cannot find Person with id '9'"),
+        (one, twice, {}, "with these endpoints already appears in KNOWS:1"),
+        ({"Person": [{"id": 4}, {"id": 4}]}, {}, {}, "id '4' already appears in Person:1"),
         ({"Person": [{"id": 4}, {"id": None}]}, {}, {}, "Person:2.* has no `id`"),
-        ({"Log": [{"text": "a"}]}, {"R": edge}, {}, "need a key of Log"),
+        ({"Log": [{"text": "a"}]}, {"R": edge}, {}, "without a key for Log"),
         (one | {"Town": [{"id": 1}]}, {"R": edge}, {}, "name them like 'Person:R:Town'"),
     ]
     head = graph.commits()[0].commit

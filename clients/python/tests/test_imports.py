@@ -26,7 +26,7 @@ def test_error_has_its_only_reason(db: hedgerow.Client, tmp_path: Path) -> None:
     file = tmp_path / "a.gml"
     file.write_text("graph [ node [ id 1 ] node [ id 1 ] ]")
 
-    with pytest.raises(hedgerow.InvalidDataError, match="gml:1: an earlier node"):
+    with pytest.raises(hedgerow.InvalidDataError, match="gml:1: duplicate node id"):
         db.import_files("unreadable", file)
 
 

@@ -62,7 +62,7 @@ def test_modes(shop: Graph) -> None:
     assert preview.preview
     assert set(map(str, preview.diff)) == {'update Customer "a"', 'delete Customer "b"'}
     assert "visits: 1 → 2" in str(preview._repr_html_())
-    with pytest.raises(hedgerow.InvalidDataError, match="exists already"):
+    with pytest.raises(hedgerow.InvalidDataError, match="already exists"):
         shop.load({"Customer": [{"id_": "a"}]}, mode="insert")
     replaced = shop.load({"Customer": [{"id_": "a", "visits": 2}]}, mode="replace")
 

@@ -43,8 +43,7 @@ public final class DynamoDbServer implements AutoCloseable {
                     && (address.isUnresolved() || !address.getAddress().isLoopbackAddress())) {
                 throw HedgerowException.of(
                         Failure.INVALID_CONFIGURATION,
-                        ("Unsigned requests are taken on a loopback address only, not on %s:"
-                                        + " leave --dynamodb-unsigned out, or bind 127.0.0.1")
+                        "Unsigned requests are allowed only on a loopback address, not on %s: leave --dynamodb-unsigned out, or bind 127.0.0.1"
                                 .formatted(address.getHostString()));
             }
         }
@@ -112,7 +111,7 @@ public final class DynamoDbServer implements AutoCloseable {
         if (left > 0) {
             LOG.log(
                     Level.WARNING,
-                    "{0} requests did not finish within {1} and are broken off",
+                    "{0} requests did not finish within {1} and were aborted",
                     left,
                     limits.timeouts().grace());
         }

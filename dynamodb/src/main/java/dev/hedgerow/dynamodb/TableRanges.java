@@ -33,7 +33,7 @@ public final class TableRanges {
                 .map(found -> new TableRanges(found.schema()))
                 .orElseThrow(() ->
                         HedgerowException.of(
-                                Failure.NOT_FOUND, "There is no table '%s'".formatted(name)));
+                                Failure.NOT_FOUND, "Unknown table '%s'".formatted(name)));
     }
 
     /** Those of all tables. */
@@ -71,7 +71,7 @@ public final class TableRanges {
         if (segment < 0 || segment >= segments || segments > SEGMENTS_MAX) {
             throw HedgerowException.of(
                     Failure.INVALID_REQUEST,
-                    "There is no segment %d of %d: they count from 0, and a table has at most %d"
+                    "Invalid segment %d of %d: segments are numbered from 0, and there must be at most %d"
                             .formatted(segment, segments, SEGMENTS_MAX));
         }
         return ItemKeys.segment(table.id(), ItemKeys.TABLE_ITSELF, segment, segments);

@@ -283,7 +283,7 @@ final class StatementTest {
                 "SELECT m[-1] FROM items|Invalid path component",
                 "INSERT INTO items VALUE {^pk^:1,^pk^:2}|Duplicate attribute pk",
                 "INSERT INTO items VALUE {^pk^:<<>>}|A set may not be empty",
-                "INSERT INTO items VALUE {^pk^:<<1,^a^>>}|The members of a set have one type",
+                "INSERT INTO items VALUE {^pk^:<<1,^a^>>}|The members of a set must have the same type",
                 "UPDATE items WHERE pk = ^a^|Expected SET or REMOVE",
                 "DELETE items|Expected FROM"
             })

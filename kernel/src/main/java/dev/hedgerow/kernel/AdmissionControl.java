@@ -46,7 +46,7 @@ public final class AdmissionControl {
             checkOpen();
             throw HedgerowException.of(
                     Failure.OVERLOADED,
-                    "%d requests are running already: try again".formatted(requestsMax));
+                    "Too many requests (%d) are running: try again".formatted(requestsMax));
         }
     }
 
@@ -71,7 +71,7 @@ public final class AdmissionControl {
         if (closed) {
             throw HedgerowException.of(
                     Failure.SHUTTING_DOWN,
-                    "The node is shutting down and takes no more requests: try again",
+                    "The server is shutting down and takes no more requests: try again",
                     Map.of(NOT_BEGUN, true));
         }
     }

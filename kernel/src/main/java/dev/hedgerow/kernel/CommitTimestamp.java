@@ -21,7 +21,8 @@ public record CommitTimestamp(long value) implements Comparable<CommitTimestamp>
 
     public CommitTimestamp {
         if (value < 0) {
-            throw new IllegalArgumentException("a stamp is never negative: " + value);
+            throw new IllegalArgumentException(
+                    "a commit timestamp must not be negative, got " + value);
         }
     }
 

@@ -195,14 +195,14 @@ public final class DiskBudget implements AutoCloseable {
     private Optional<String> take(@Nullable String account, long bytes) {
         if (room() < promised.get()) {
             return Optional.of(
-                    "the last %d MiB of the disk are for the store. Free disk space"
+                    "the last %d MiB of the disk are reserved for the store. Free disk space"
                             .formatted(FLOOR >> 20));
         }
         return account == null
                 ? Optional.empty()
                 : callers.take(account, bytes)
                         .map(refusal ->
-                                "the temporary files of %s have %,d MiB together. Free disk space, or try again when other queries, loads and imports have ended"
+                                "the temporary files of %s are limited to %,d MiB in total. Free disk space, or try again when other queries, loads and imports have finished"
                                         .formatted(refusal.whose(), refusal.limit() >> 20));
     }
 

@@ -93,7 +93,7 @@ public final class FairShare {
                 return Optional.of(new Refusal("this tenant", part));
             }
             if (used + amount > available(total, total, isShared ? ofTenant : own)) {
-                return Optional.of(new Refusal("the node", total));
+                return Optional.of(new Refusal("the server", total));
             }
             accounts.put(account, own);
             tenants.put(tenant, ofTenant);

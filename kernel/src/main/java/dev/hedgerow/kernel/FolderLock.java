@@ -82,7 +82,7 @@ public final class FolderLock implements AutoCloseable {
     private static HedgerowException inUse(Path folder) {
         return HedgerowException.of(
                 Failure.LOCKED,
-                "The data in %s is in use by another node or program; stop that one first"
+                "The data in %s is in use by another server or program; stop that one first"
                         .formatted(folder));
     }
 

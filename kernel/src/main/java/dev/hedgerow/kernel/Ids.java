@@ -77,7 +77,8 @@ public final class Ids {
         if (body.length() != 26 || !Base32.isEncoded(body)) {
             throw HedgerowException.of(
                     Failure.INVALID_REQUEST,
-                    "'%s' is not an id: expected %s and 26 characters".formatted(value, prefix));
+                    "Invalid id '%s': expected %s followed by 26 characters"
+                            .formatted(value, prefix));
         }
         return value;
     }

@@ -22,7 +22,7 @@ public final class LocalPaths {
             if (name.endsWith(":")) {
                 throw HedgerowException.of(
                         Failure.INVALID_REQUEST,
-                        "'%s' begins a URL or a remote path, and only directories of the server's machine are supported; use a local directory, and copy it with another tool"
+                        "'%s' looks like the start of a URL or a remote path, but only directories of the server's machine are supported; use a local directory, and copy it with another tool"
                                 .formatted(name));
             }
         }

@@ -27,7 +27,7 @@ public record Page<T>(List<T> items, Optional<String> next) {
             if (limit < 1 || limit > LIMIT_MAX) {
                 throw HedgerowException.of(
                         Failure.INVALID_REQUEST,
-                        "page limit must be 1 to %d, not %d".formatted(LIMIT_MAX, limit));
+                        "page limit must be between 1 and %d, got %d".formatted(LIMIT_MAX, limit));
             }
         }
 

@@ -41,7 +41,7 @@ public final class SpellingSuggester {
                 .orElseGet(() ->
                         words.isEmpty() || words.size() > LISTED_MAX
                                 ? ""
-                                : "there is: " + String.join(", ", words));
+                                : "available: " + String.join(", ", words));
     }
 
     /** The edit distance: insertions, deletions, replacements and swaps of neighbours. */

@@ -55,7 +55,8 @@ class CommitTimestampTest {
     void beforeTheYear1970ThereIsNoStamp() {
         assertThat(CommitTimestamp.at(Instant.EPOCH.minusSeconds(1)))
                 .isEqualTo(CommitTimestamp.ZERO);
-        assertThatThrownBy(() -> new CommitTimestamp(-1)).hasMessageContaining("never negative");
+        assertThatThrownBy(() -> new CommitTimestamp(-1))
+                .hasMessageContaining("must not be negative");
     }
 
     @ParameterizedTest

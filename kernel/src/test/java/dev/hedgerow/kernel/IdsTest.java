@@ -69,7 +69,7 @@ class IdsTest {
                 .isInstanceOfSatisfying(
                         HedgerowException.class,
                         refused -> assertThat(refused.failure()).isEqualTo(Failure.INVALID_REQUEST))
-                .hasMessageContaining("'" + text + "' is not an id");
+                .hasMessageContaining("Invalid id '" + text + "'");
     }
 
     @Test

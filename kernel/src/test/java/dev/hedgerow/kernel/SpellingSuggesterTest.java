@@ -30,7 +30,7 @@ class SpellingSuggesterTest {
     void differentWordIsNot(String written) {
         assertThat(SpellingSuggester.word(written, WORDS)).isEmpty();
         assertThat(SpellingSuggester.fix(written, WORDS))
-                .isEqualTo("there is: Airport, Route, Person");
+                .isEqualTo("available: Airport, Route, Person");
     }
 
     @Test

@@ -70,7 +70,7 @@ final class Allocator {
         if (!open.contains(tier)) {
             throw HedgerowException.of(
                     Failure.INVALID_REQUEST,
-                    "There is no tier for the tenant %s with that name or cell; choose one of %s, or ask the operator"
+                    "The requested tier or cell is not available to the tenant %s; choose one of %s, or ask the operator"
                             .formatted(tenant, open));
         }
     }

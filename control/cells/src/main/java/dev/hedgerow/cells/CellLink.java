@@ -164,7 +164,7 @@ public final class CellLink {
                 .orElseThrow(() ->
                         HedgerowException.of(
                                 Failure.UNAVAILABLE,
-                                "This node knows no address of cell %d; see 'hedgerow fleet cell list'"
+                                "The address of cell %d is unknown to this server; see 'hedgerow fleet cell list'"
                                         .formatted(cell),
                                 Map.of(UNREACHABLE, cell)));
     }
@@ -299,7 +299,7 @@ public final class CellLink {
                 .isEmpty()) {
             throw HedgerowException.of(
                     Failure.UNAUTHENTICATED,
-                    "The calling cell was removed, or belongs to another fleet: stop its nodes");
+                    "The calling cell was removed, or belongs to another fleet: stop its servers");
         }
     }
 
@@ -312,7 +312,7 @@ public final class CellLink {
         if (handler == null) {
             throw HedgerowException.of(
                     Failure.UNAVAILABLE,
-                    "A node of cell %d does not serve %s".formatted(self, method));
+                    "A server of cell %d does not support the call %s".formatted(self, method));
         }
         return handler.apply(request);
     }
@@ -321,7 +321,7 @@ public final class CellLink {
         if (isStale(sender, Envelope.generation(answer))) {
             throw HedgerowException.of(
                     Failure.UNAVAILABLE,
-                    "A former store of the control cell has answered. Stop it, and start the restored one");
+                    "An outdated copy of the control cell responded. Stop it, and start the restored one");
         }
         try {
             return Envelope.open(answer);
@@ -348,7 +348,7 @@ public final class CellLink {
     static HedgerowException removal(int cell) {
         return HedgerowException.of(
                 Failure.UNAUTHENTICATED,
-                "Cell %d was removed from its fleet, or restored elsewhere: stop its nodes, and ask another one"
+                "Cell %d was removed from its fleet, or restored elsewhere: stop its servers, and ask another one"
                         .formatted(cell),
                 Map.of(REMOVED, cell));
     }

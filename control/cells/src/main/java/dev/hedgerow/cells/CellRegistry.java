@@ -53,13 +53,14 @@ public final class CellRegistry {
         if (before.filter(cell -> Membership.isTaken(tx, cell)).isPresent()) {
             throw HedgerowException.of(
                     Failure.ALREADY_EXISTS,
-                    "There is a cell '%s' already: choose another name".formatted(name));
+                    "The cell '%s' already exists: choose another name".formatted(name));
         }
         int number = before.map(Cell::number).orElseGet(() -> count(tx));
         if (number == CELLS_MAX) {
             throw HedgerowException.of(
                     Failure.LIMIT_EXCEEDED,
-                    "A fleet creates at most %,d cells".formatted(CELLS_MAX));
+                    "Cannot create the cell: the fleet has reached its limit of %,d cells"
+                            .formatted(CELLS_MAX));
         }
 
         return put(tx, new Cell(number, name, tier, Cell.State.JOINING));
@@ -123,7 +124,7 @@ public final class CellRegistry {
     private static HedgerowException missing(Object cell) {
         return HedgerowException.of(
                 Failure.NOT_FOUND,
-                "There is no cell '%s'; 'hedgerow fleet cell list' lists them".formatted(cell));
+                "Unknown cell '%s'; 'hedgerow fleet cell list' lists them".formatted(cell));
     }
 
     /**
@@ -162,7 +163,7 @@ public final class CellRegistry {
             if (tx.get(Rows.SPACE.key("replaced", member.instance())).isPresent()) {
                 throw HedgerowException.of(
                         Failure.STALE_EPOCH,
-                        "The instance %s was replaced, so it is no route to its cell; stop it"
+                        "The instance %s was replaced, so it can no longer serve its cell; stop it"
                                 .formatted(member.instance()));
             }
         }
@@ -196,7 +197,8 @@ public final class CellRegistry {
         if (cell.state() == Cell.State.JOINING) {
             throw HedgerowException.of(
                     Failure.WRONG_STATE,
-                    "The cell '%s' has no node yet: start one, or remove the cell".formatted(name));
+                    "The cell '%s' has no server yet: start one, or remove the cell"
+                            .formatted(name));
         }
         return put(tx, cell.in(isCordoned ? Cell.State.CORDONED : Cell.State.READY));
     }
@@ -209,7 +211,7 @@ public final class CellRegistry {
         if (time.isNegative() || time.compareTo(MAINTENANCE_MAX) > 0) {
             throw HedgerowException.of(
                     Failure.INVALID_REQUEST,
-                    "The maintenance of the cell '%s' can last up to %d days: renew it later"
+                    "Maintenance of the cell '%s' must last at most %d days: choose a shorter period and renew it later"
                             .formatted(name, MAINTENANCE_MAX.toDays()));
         }
         tx.put(
@@ -235,7 +237,7 @@ public final class CellRegistry {
         if (cell.number() == Cell.CONTROL) {
             throw HedgerowException.of(
                     Failure.WRONG_STATE,
-                    "The cell '%s' has the registry of the fleet: it can be drained, but not removed"
+                    "Cannot remove the cell '%s', because it holds the fleet registry. It can only be drained"
                             .formatted(name));
         }
         List<String> graphs =
@@ -251,7 +253,7 @@ public final class CellRegistry {
         if (!graphs.isEmpty()) {
             throw HedgerowException.of(
                     Failure.WRONG_STATE,
-                    "The cell '%s' has graphs: %s. Drain it. Deleted graphs stay until they expire, or until 'graph delete --purge' with a token of their tenant"
+                    "Cannot remove the cell '%s', which still has graphs: %s. Drain it. Deleted graphs stay until they expire, or until 'graph delete --purge' with a token of their tenant"
                             .formatted(name, String.join(", ", graphs)));
         }
         return put(tx, cell.in(Cell.State.REMOVED));
@@ -263,7 +265,8 @@ public final class CellRegistry {
                 >= TIERS_MAX) {
             throw HedgerowException.of(
                     Failure.LIMIT_EXCEEDED,
-                    "A fleet has at most %d tiers: change one of them".formatted(TIERS_MAX));
+                    "The fleet has reached its limit of %d tiers: change an existing tier"
+                            .formatted(TIERS_MAX));
         }
         tx.put(Rows.SPACE.key("tier", tier.name()), Rows.JSON.writeValueAsBytes(tier));
         tx.add(VERSION, 1);
@@ -281,7 +284,7 @@ public final class CellRegistry {
                 .orElseThrow(() ->
                         HedgerowException.of(
                                 Failure.INVALID_REQUEST,
-                                "There is no tier '%s'; choose one of %s"
+                                "Unknown tier '%s'; choose one of %s"
                                         .formatted(
                                                 name,
                                                 tiers(reader).stream().map(Tier::name).toList())));

@@ -41,7 +41,7 @@ public record CellStatus(
                             + (cell.state() == Cell.State.CORDONED ? ": uncordon it" : ""));
         }
         if (isSilent) {
-            return Optional.of("it sends no heartbeat: start its nodes");
+            return Optional.of("it sends no heartbeat: start its servers");
         }
         if (graphs >= tier.slots()) {
             return Optional.of(

@@ -27,7 +27,7 @@ record Invitation(int cell, String secret, Topology.Peer control) {
         } catch (RuntimeException _) {
             throw HedgerowException.of(
                     Failure.INVALID_CONFIGURATION,
-                    "This is not the token of a cell; 'hedgerow fleet cell create' prints one");
+                    "Invalid cell token; 'hedgerow fleet cell create' prints one");
         }
     }
 

@@ -227,7 +227,7 @@ public final class Membership {
                 .ifPresent(member -> {
                     throw HedgerowException.of(
                             Failure.WRONG_STATE,
-                            "The cell %s still answers at %s. Stop its nodes first, or start this one with --restore-as copy"
+                            "The cell %s still answers at %s. Stop its servers first, or start this one with --restore-as copy"
                                     .formatted(own.name(), member.url()));
                 });
         if (link.isControl()) {
@@ -325,7 +325,7 @@ public final class Membership {
                 .anyMatch(member -> isWildcard(member.url()))) {
             throw HedgerowException.of(
                     Failure.WRONG_STATE,
-                    "The control cell listens on all addresses, so other cells would not know where to reach it: restart its nodes with --advertise HOST");
+                    "The control cell listens on all addresses, so other cells would not know where to reach it: restart its servers with --advertise HOST");
         }
         String secret = Tickets.secret(environment);
         tx.put(
@@ -353,7 +353,7 @@ public final class Membership {
                         .orElseThrow(() ->
                                 HedgerowException.of(
                                         Failure.UNAUTHENTICATED,
-                                        "The token of the cell is used, replaced or older than an hour. 'hedgerow fleet cell create' prints a new one; further nodes of a cell join with 'hedgerow cluster token'"));
+                                        "The cell token was already used, was replaced, or expired after an hour. 'hedgerow fleet cell create' prints a new one; further servers of a cell join with 'hedgerow cluster token'"));
         tx.put(at, Tuple.of(row.string(0), row.number(1), join.instance()));
         return new Welcome(Tickets.key(key, join.cell()), topology(tx.snapshot(), join.cell()));
     }
@@ -387,7 +387,7 @@ public final class Membership {
             if (self.get().number(0) == Cell.CONTROL || !self.get().string(2).equals(receipt)) {
                 throw HedgerowException.of(
                         Failure.WRONG_STATE,
-                        "This node has run before, alone or as another cell. A new cell needs a new directory: choose one with --data");
+                        "This server has run before, alone or as another cell. A new cell needs a new directory: choose one with --data");
             }
             return;
         }

@@ -122,7 +122,7 @@ public final class Placements {
                         .orElseThrow(() ->
                                 HedgerowException.of(
                                         Failure.GRAPH_NOT_FOUND,
-                                        "There is no graph '%s' to be the parent".formatted(name)));
+                                        "Unknown parent graph '%s'".formatted(name)));
         if (parent.parent().isPresent()) {
             throw HedgerowException.of(
                     Failure.INVALID_REQUEST,
@@ -179,7 +179,7 @@ public final class Placements {
             holder.get().requireSettled();
             throw HedgerowException.of(
                     Failure.ALREADY_EXISTS,
-                    "The tenant %s has a graph '%s' already: choose another name"
+                    "The tenant %s already has a graph '%s': choose another name"
                             .formatted(intent.tenant(), intent.name()));
         }
     }
@@ -369,7 +369,7 @@ public final class Placements {
         if (first.parent().isPresent()) {
             throw HedgerowException.of(
                     Failure.WRONG_STATE,
-                    "The graph '%s' stays with its parent: move '%s'"
+                    "Cannot move the subgraph '%s' on its own: move its parent '%s'"
                             .formatted(first.name(), require(reader, first.parent().get()).name()));
         }
         if (first.state() != State.ACTIVE || destination == first.cell()) {
@@ -482,7 +482,7 @@ public final class Placements {
         if (!find(reader, graph).equals(seen)) {
             throw HedgerowException.of(
                     Failure.PRECONDITION_FAILED,
-                    "The placement of %s has changed meanwhile; compare again".formatted(graph));
+                    "The placement of %s has changed concurrently; compare again".formatted(graph));
         }
     }
 
@@ -496,7 +496,7 @@ public final class Placements {
         if (!cells.status(tx, cell).isSilent()) {
             throw HedgerowException.of(
                     Failure.WRONG_STATE,
-                    "The cell '%s' is not silent, so it is not lost: drain it"
+                    "Cannot treat the cell '%s' as lost, because it still sends heartbeats: drain it instead"
                             .formatted(cell.name()));
         }
         List<Placement> rows = in(tx, cell.number(), "").limit(BATCH).toList();

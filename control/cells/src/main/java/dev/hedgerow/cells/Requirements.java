@@ -25,7 +25,7 @@ public record Requirements(
                 .map(_ -> "its tier is " + status.cell().tier())
                 .or(() ->
                         zone.filter(name -> !status.zones().contains(name))
-                                .map(name -> "it has no node in the zone " + name))
+                                .map(name -> "it has no server in the zone " + name))
                 .or(() ->
                         cell.filter(name -> !name.equals(status.cell().name()))
                                 .map(name -> "it is not " + name));

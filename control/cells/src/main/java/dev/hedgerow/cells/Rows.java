@@ -54,7 +54,7 @@ final class Rows {
         if (!WORD.matcher(name).matches()) {
             throw HedgerowException.of(
                     Failure.INVALID_REQUEST,
-                    "'%s' cannot name a %s: use 1 to 63 of a-z, 0-9, '.', '_' and '-', beginning with a letter"
+                    "'%s' is not a valid %s name: use 1 to 63 characters from a-z, 0-9, '.', '_' and '-', beginning with a letter"
                             .formatted(name, what));
         }
     }

@@ -24,13 +24,13 @@ public record Tier(
         if (slots < 1 || slots > SLOTS_MAX || graphBytes < 0 || queryBytes < 0) {
             throw HedgerowException.of(
                     Failure.INVALID_REQUEST,
-                    "The tier '%s' needs 1 to %,d slots, and sizes that are not negative"
+                    "The tier '%s' must have 1 to %,d slots and non-negative sizes"
                             .formatted(name, SLOTS_MAX));
         }
         if (tenants.filter(all -> all.size() > TENANTS_MAX).isPresent()) {
             throw HedgerowException.of(
                     Failure.LIMIT_EXCEEDED,
-                    "The tier '%s' can list %,d tenants: open it to all"
+                    "The tier '%s' must list at most %,d tenants: open it to all tenants instead"
                             .formatted(name, TENANTS_MAX));
         }
     }

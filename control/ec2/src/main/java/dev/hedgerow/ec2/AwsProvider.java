@@ -202,7 +202,7 @@ final class AwsProvider implements Provider {
         if (found.size() != 1) {
             throw HedgerowException.of(
                     Failure.UNAVAILABLE,
-                    "%d resources of %s have the tag %s=%s, and exactly one must"
+                    "Found %d resources of %s with the tag %s=%s, expected exactly one"
                             .formatted(found.size(), name(), ID, id));
         }
         return found.getFirst();
@@ -248,7 +248,7 @@ final class AwsProvider implements Provider {
         if (zone.isPresent()) {
             throw HedgerowException.of(
                     Failure.INVALID_CONFIGURATION,
-                    "The zone of an EC2 instance is its availability zone: leave out --zone");
+                    "Cannot set the zone of an EC2 instance, which uses its availability zone: leave out --zone");
         }
         Path assetTag = system.resolve("sys/devices/virtual/dmi/id/board_asset_tag");
         try {
@@ -256,7 +256,7 @@ final class AwsProvider implements Provider {
             if (findMachines(having(id)).stream().anyMatch(other -> !other.handle().equals(self))) {
                 throw HedgerowException.of(
                         Failure.WRONG_STATE,
-                        "Another EC2 instance is %s already: start this one with an empty --data"
+                        "Another EC2 instance is already registered as %s: start this one with an empty --data"
                                 .formatted(id));
             }
             call(ec2 ->
@@ -271,7 +271,7 @@ final class AwsProvider implements Provider {
             throw HedgerowException.causedBy(
                     e,
                     Failure.INVALID_CONFIGURATION,
-                    "%s cannot be read: a node on an EBS volume needs an EC2 instance of the Nitro system"
+                    "%s cannot be read: a server on an EBS volume needs an EC2 instance of the Nitro system"
                             .formatted(assetTag));
         }
     }
@@ -344,7 +344,7 @@ final class AwsProvider implements Provider {
         }
         Machine holder = only(found, machine);
         if (!holder.isStopped()) {
-            throw HedgerowException.of(Failure.LOCKED, holder.handle() + " still runs");
+            throw HedgerowException.of(Failure.LOCKED, holder.handle() + " is still running");
         }
         VolumeAttachment at = attachment(volume).orElseThrow();
         if (at.state() == VolumeAttachmentState.ATTACHED) {

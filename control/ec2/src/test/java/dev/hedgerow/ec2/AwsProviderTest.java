@@ -163,7 +163,7 @@ class AwsProviderTest {
         complete(() -> aws.attach(volume, old, 1));
         assertThatThrownBy(() -> aws.attach(volume, spare, 2))
                 .hasMessageContaining("is attached to " + old);
-        assertThatThrownBy(() -> aws.detach(volume, old)).hasMessageContaining("still runs");
+        assertThatThrownBy(() -> aws.detach(volume, old)).hasMessageContaining("is still running");
         complete(() -> aws.stop(old, false));
         complete(() -> aws.detach(volume, old));
         assertThatThrownBy(() -> aws.attach(volume, far, 2)).hasMessageContaining("ZoneMismatch");

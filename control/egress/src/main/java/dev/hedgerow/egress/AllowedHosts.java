@@ -74,7 +74,7 @@ public final class AllowedHosts {
                                 && actual == (each.getPort() < 0 ? defaultPort : each.getPort()))) {
             throw HedgerowException.of(
                     Failure.FORBIDDEN,
-                    "The node may not connect to %.255s:%d. Its operator can allow hosts with the setting %s."
+                    "The server may not connect to %.255s:%d. Its operator can allow hosts with the setting %s."
                             .formatted(host, actual, setting));
         }
         for (InetAddress address : InetAddress.getAllByName(host)) {
@@ -85,7 +85,7 @@ public final class AllowedHosts {
         }
         throw HedgerowException.of(
                 Failure.FORBIDDEN,
-                "The node may not connect to %s, because its address is not public. Its operator can add that address to the setting %s."
+                "The server may not connect to %s, because its address is not public. Its operator can add that address to the setting %s."
                         .formatted(host, setting));
     }
 

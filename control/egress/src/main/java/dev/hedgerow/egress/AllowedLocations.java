@@ -72,7 +72,7 @@ public final class AllowedLocations {
                 || !(isS3(address) || Platform.isAbsolute(address))) {
             throw HedgerowException.of(
                     Failure.INVALID_REQUEST,
-                    "A location is an absolute path or s3://BUCKET/PREFIX, of at most %d characters"
+                    "A location must be an absolute path or s3://BUCKET/PREFIX, of at most %d characters"
                             .formatted(ADDRESS_MAX));
         }
         if (!isS3(address)) {
@@ -125,7 +125,7 @@ public final class AllowedLocations {
                     && LocalPaths.real(path).startsWith(LocalPaths.real(folder.normalize()))) {
                 return HedgerowException.of(
                         Failure.INVALID_CONFIGURATION,
-                        "The directory %s of the setting %s is missing. The node's operator can mount its disk, or create it"
+                        "The directory %s of the setting %s is missing. The server's operator can mount its disk, or create it"
                                 .formatted(folder, setting));
             }
         }
@@ -135,7 +135,7 @@ public final class AllowedLocations {
     private HedgerowException forbidden(String address) {
         return HedgerowException.of(
                 Failure.FORBIDDEN,
-                "The location %s is not allowed. The node's operator can allow it with the setting %s"
+                "The location %s is not allowed. The server's operator can allow it with the setting %s"
                         .formatted(address, setting));
     }
 
@@ -151,7 +151,7 @@ public final class AllowedLocations {
                     || part.chars().anyMatch(Character::isISOControl)) {
                 throw HedgerowException.of(
                         Failure.INVALID_REQUEST,
-                        "The path '%.200s' has an empty part, '.', '..' or a control character"
+                        "The path '%.200s' must not contain an empty segment, '.', '..' or a control character"
                                 .formatted(name));
             }
         }

@@ -36,7 +36,7 @@ record BucketLocation(String bucket, String prefix, S3Service s3) implements Loc
             // the address is not quoted, because people put keys into it
             throw HedgerowException.of(
                     Failure.INVALID_REQUEST,
-                    "Expected s3://BUCKET/PREFIX with a valid name of a bucket, and without credentials");
+                    "Expected s3://BUCKET/PREFIX with a valid bucket name, and without credentials");
         }
         return new BucketLocation(
                 parts.group(1),
@@ -102,13 +102,13 @@ record BucketLocation(String bucket, String prefix, S3Service s3) implements Loc
                     e.statusCode() >= 500 || e.isThrottlingException()
                             ? Failure.UNAVAILABLE
                             : Failure.INPUT_OUTPUT,
-                    "Cannot %s: S3 answered %d %s. Check the bucket, and the node's s3 settings"
+                    "Cannot %s: S3 answered %d %s. Check the bucket, and the server's s3 settings"
                             .formatted(action, e.statusCode(), e.awsErrorDetails().errorCode()));
         } catch (SdkException | UncheckedIOException e) {
             throw HedgerowException.causedBy(
                     e,
                     Failure.UNAVAILABLE,
-                    "Cannot %s: S3 does not answer, or the node has no credentials. Check the node's s3 settings"
+                    "Cannot %s: S3 does not answer, or the server has no credentials. Check the server's s3 settings"
                             .formatted(action));
         }
     }

@@ -59,7 +59,7 @@ public record Egress(
                             address.orElseThrow(() ->
                                     HedgerowException.of(
                                             Failure.WRONG_STATE,
-                                            "This node has no place for hibernated graphs and backups. Its operator can name one with the setting archive-location"))
+                                            "This server has no storage location for hibernated graphs and backups. Its operator can name one with the setting archive-location"))
                                     + "/"
                                     + AllowedLocations.relative(directory));
             return isReadOnly ? new ReadOnlyLocation(location) : location;

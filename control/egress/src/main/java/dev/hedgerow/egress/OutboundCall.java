@@ -170,7 +170,7 @@ public final class OutboundCall implements Closeable {
      */
     public InputStream body() throws IOException {
         if (!header("Content-Encoding").orElse("identity").equals("identity")) {
-            throw new IOException("the response has an encoding that was not asked for");
+            throw new IOException("the response has an unsupported content encoding");
         }
         if (!MessageSupport.canResponseHaveBody(response)) {
             return InputStream.nullInputStream();

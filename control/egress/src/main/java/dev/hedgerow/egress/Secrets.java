@@ -95,7 +95,7 @@ public final class Secrets {
                 plaintext.orElseThrow(() ->
                         HedgerowException.of(
                                 Failure.WRONG_STATE,
-                                "A stored credential was encrypted with another key, which backups do not contain. Set the credential again, or copy the file cluster/secret from the original data directory and restart the node")),
+                                "A stored credential was encrypted with another key, which backups do not contain. Set the credential again, or copy the file cluster/secret from the original data directory and restart the server")),
                 UTF_8);
     }
 

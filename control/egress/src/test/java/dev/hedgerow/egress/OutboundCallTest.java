@@ -132,7 +132,7 @@ final class OutboundCallTest {
                         CHUNKED + "secret\r\n",
                         "not HTTP",
                         OK + "Content-Encoding: gzip\r\n\r\n",
-                        "not asked for",
+                        "unsupported content encoding",
                         "",
                         "ended before",
                         CHUNKED + "9\r\nab",

@@ -11,8 +11,8 @@ import dev.hedgerow.fleet.registry.FieldLimits;
  */
 public record Capacity(int graphs, long bytes, long memoryBytes) {
     public Capacity {
-        FieldLimits.within("an instance's capacity of graphs", graphs, 1, 10_000_000);
-        FieldLimits.within("an instance's bytes", bytes, 0, Long.MAX_VALUE);
+        FieldLimits.within("an instance's graph capacity", graphs, 1, 10_000_000);
+        FieldLimits.within("an instance's disk capacity", bytes, 0, Long.MAX_VALUE);
         FieldLimits.within("an instance's memory", memoryBytes, 0, Long.MAX_VALUE);
     }
 }

@@ -24,7 +24,7 @@ public record InstanceSpec(
         if (labels.size() > LABELS_MAX) {
             throw HedgerowException.of(
                     Failure.LIMIT_EXCEEDED,
-                    "an instance has at most %d labels, not %d"
+                    "an instance must have at most %d labels, got %d"
                             .formatted(LABELS_MAX, labels.size()));
         }
         labels.forEach((name, value) -> {

@@ -160,7 +160,7 @@ public final class AutomaticReplacement {
         if (!others.isEmpty() && 2 * heard.size() <= others.size()) {
             return blocked(
                     Rule.MOST_CELLS_HEARD,
-                    "Only %d of the %d other cells are heard: check the network of the control cell"
+                    "Only %d of the %d other cells send heartbeats: check the network of the control cell"
                             .formatted(heard.size(), others.size()));
         }
         Collection<Boolean> reached =
@@ -176,12 +176,12 @@ public final class AutomaticReplacement {
         if (reached.isEmpty()) {
             return blocked(
                     Rule.WITNESSES,
-                    "The instance runs, and no third cell confirms that it is lost: stop it, or run 'hedgerow fleet instance replace'");
+                    "The instance is running, and no third cell confirms that it is lost: stop it, or run 'hedgerow fleet instance replace'");
         }
         return reached.contains(true)
                 ? blocked(
                         Rule.WITNESSES,
-                        "Another cell reaches it: check its log, and its network to the control cell")
+                        "Another cell can still reach the instance: check its log, and its network to the control cell")
                 : Optional.empty();
     }
 
@@ -215,18 +215,20 @@ public final class AutomaticReplacement {
         if (isUsed) {
             return blocked(
                     Rule.CELL_LIMIT,
-                    "The cell has had its automatic replacement of this hour, so its volume may be damaged: read its log, then run 'hedgerow fleet instance replace'");
+                    "The cell already had an automatic replacement in the last hour, so its volume may be damaged: read its log, then run 'hedgerow fleet instance replace'");
         }
         if (ofFleet >= FLEET_MAX) {
             return blocked(
                     Rule.FLEET_LIMIT,
-                    "The fleet has had its %d automatic replacements of this hour: run 'hedgerow fleet instance replace'"
+                    "The fleet has reached its limit of %d automatic replacements per hour: run 'hedgerow fleet instance replace'"
                             .formatted(FLEET_MAX));
         }
         return all.stream()
                         .anyMatch(each ->
                                 !each.state().ended() && each.created().plus(TURN).isAfter(now))
-                ? blocked(Rule.ONE_AT_A_TIME, "Another replacement runs; this one follows it")
+                ? blocked(
+                        Rule.ONE_AT_A_TIME,
+                        "Another replacement is running; this one starts after it")
                 : Optional.empty();
     }
 

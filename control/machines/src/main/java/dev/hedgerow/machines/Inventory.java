@@ -62,7 +62,7 @@ public record Inventory(
             } else if (machine.isStopped()
                     && own.stream().anyMatch(disk -> cellOf(disk.id()).isPresent())) {
                 problems.add(
-                        "The instance %s has a cell and is stopped: start it, or run 'hedgerow fleet instance replace %<s'"
+                        "The instance %s hosts a cell but is stopped: start it, or run 'hedgerow fleet instance replace %<s'"
                                 .formatted(machine.id()));
             }
         }
@@ -92,12 +92,12 @@ public record Inventory(
     }
 
     static String silent(InstanceId machine) {
-        return "No process waits for a volume on the instance %s: it has ended or hangs. Start 'hedgerow up --on-volume' there"
+        return "No process is waiting for a volume on the instance %s: it has exited or is hung. Start 'hedgerow up --on-volume' there"
                 .formatted(machine);
     }
 
     static String several(InstanceId machine, List<Disk> disks) {
-        return "The instance %s has the volumes %s, and a node serves only one: detach the others with the provider's tools"
+        return "The instance %s has the volumes %s, and a server serves only one: detach the others with the provider's tools"
                 .formatted(machine, disks.stream().map(Disk::id).toList());
     }
 
@@ -121,7 +121,7 @@ public record Inventory(
                 .orElseThrow(() ->
                         HedgerowException.of(
                                 Failure.VOLUME_NOT_FOUND,
-                                "%s has no volume of %s, and no empty one takes its place; see 'hedgerow fleet instance list --provider'. A member of a cluster is replaced by a join"
+                                "Cannot replace %s: it has no volume from the provider %s; see 'hedgerow fleet instance list --provider'. To replace a cluster member, join a new server"
                                         .formatted(machine, provider)));
     }
 

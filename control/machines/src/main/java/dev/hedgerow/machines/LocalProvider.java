@@ -106,8 +106,7 @@ final class LocalProvider implements Provider {
                     ? Optional.of(JsonMapper.shared().readValue(file, type))
                     : Optional.empty();
         } catch (JacksonException e) {
-            throw HedgerowException.causedBy(
-                    e, Failure.CORRUPT, "%s is not as it was written".formatted(file));
+            throw HedgerowException.causedBy(e, Failure.CORRUPT, "%s is corrupt".formatted(file));
         }
     }
 

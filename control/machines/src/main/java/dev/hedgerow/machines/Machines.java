@@ -123,7 +123,7 @@ public final class Machines {
         void attach(VolumeId volume, InstanceId machine, long epoch, Poll poll) {
             requireFree(machine, volume);
             poll.until(
-                    "The volume %s does not attach to %s".formatted(volume, machine),
+                    "The volume %s failed to attach to %s".formatted(volume, machine),
                     () -> provider.attach(volume, machine, epoch));
         }
 
@@ -145,7 +145,7 @@ public final class Machines {
                                 && Inventory.hangs(found, environment.clock().instant())) {
                             throw HedgerowException.of(
                                     Failure.PRECONDITION_FAILED,
-                                    "The instance %s has the volume %s, but its process has ended or hangs: start it again, or replace it"
+                                    "The instance %s has the volume %s, but its process has exited or is hung: start it again, or replace it"
                                             .formatted(machine, volume));
                         }
                         var _ = cells.link().refresh();
@@ -288,7 +288,7 @@ public final class Machines {
                         .orElseThrow(() ->
                                 HedgerowException.of(
                                         Failure.WRONG_STATE,
-                                        "%s is no free spare in the zone %s of the volume %s: start one with 'hedgerow up --on-volume'"
+                                        "%s is not a free spare in the zone %s of the volume %s: start one with 'hedgerow up --on-volume'"
                                                 .formatted(
                                                         wanted.with()
                                                                 .map(InstanceId::value)
@@ -314,7 +314,7 @@ public final class Machines {
                         .orElseThrow(() ->
                                 HedgerowException.of(
                                         Failure.WRONG_STATE,
-                                        "%s does not wait for an empty volume: start an instance with --on-volume and the token of 'hedgerow fleet cell create'"
+                                        "%s is not waiting for an empty volume: start an instance with --on-volume and the token of 'hedgerow fleet cell create'"
                                                 .formatted(wanted.instance())));
         return new VolumeOperation.Create(
                 new Ids(context.environment()).volume().value(),
@@ -327,7 +327,7 @@ public final class Machines {
         if (gibibytes < min || gibibytes > Disk.GIBIBYTES_MAX) {
             throw HedgerowException.of(
                     Failure.INVALID_REQUEST,
-                    "The size of this volume can be %d to %d GiB, not %d"
+                    "The volume size must be between %d and %d GiB, got %d"
                             .formatted(min, Disk.GIBIBYTES_MAX, gibibytes));
         }
     }
@@ -336,7 +336,7 @@ public final class Machines {
         if (!name.matches("[a-z0-9][a-z0-9._-]{0,62}")) {
             throw HedgerowException.of(
                     Failure.INVALID_REQUEST,
-                    "'%.64s' is not the name of a snapshot: use 1 to 63 of a-z, 0-9, '.', '_' and '-'"
+                    "Invalid snapshot name '%.64s': use 1 to 63 characters from a-z, 0-9, '.', '_' and '-'"
                             .formatted(name));
         }
     }

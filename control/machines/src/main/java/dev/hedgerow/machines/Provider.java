@@ -43,7 +43,7 @@ public interface Provider {
         }
         throw HedgerowException.of(
                 Failure.INVALID_CONFIGURATION,
-                "'%s' is not a provider: expected local:/DIRECTORY or aws:NAME".formatted(setting));
+                "Unknown provider '%s': expected local:/DIRECTORY or aws:NAME".formatted(setting));
     }
 
     /** Creates the provider {@code aws}. The optional module {@code ec2} provides this service. */

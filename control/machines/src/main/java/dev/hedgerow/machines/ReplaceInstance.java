@@ -167,7 +167,7 @@ record ReplaceInstance(Machines.Context context) implements OperationType<Replac
                 || registry.maintainedUntil(reader, request.cell()).isPresent()) {
             throw HedgerowException.of(
                     Failure.PRECONDITION_FAILED,
-                    "The cell %s was heard again, or is in maintenance, so %s stays. Nothing was stopped"
+                    "The cell %s sends heartbeats again, or is in maintenance, so %s is not replaced. Nothing was stopped"
                             .formatted(request.cellName(), request.from()));
         }
     }
@@ -181,11 +181,11 @@ record ReplaceInstance(Machines.Context context) implements OperationType<Replac
         if (provider.disksOf(from).stream().allMatch(own -> own.id().equals(volume))
                 && provider.machines().stream().anyMatch(each -> each.id().equals(from))) {
             poll.until(
-                    "The instance %s does not stop, so it keeps its volume".formatted(from),
+                    "The instance %s failed to stop, so it keeps its volume".formatted(from),
                     () -> provider.stop(from, grace.passed(poll.clock())));
         }
         poll.until(
-                "The volume %s does not detach, so its graphs stay with %s, which can be started again"
+                "The volume %s failed to detach, so its graphs stay with %s, which can be started again"
                         .formatted(volume, from),
                 () -> provider.detach(volume, from));
     }
@@ -238,7 +238,7 @@ record ReplaceInstance(Machines.Context context) implements OperationType<Replac
     private Set<String> graphs(Request request, boolean awake, Poll poll) {
         var found = new TreeSet<String>();
         poll.untilStarted(
-                "%s does not list its graphs".formatted(request.to()),
+                "%s failed to list its graphs".formatted(request.to()),
                 () ->
                         !found.addAll(
                                 context.cells()
@@ -271,7 +271,7 @@ record ReplaceInstance(Machines.Context context) implements OperationType<Replac
         var problems = new ArrayList<String>();
         if (!absent.isEmpty()) {
             problems.add(
-                    "The volume %s lacks %d: %s. Restore them from a backup"
+                    "The volume %s is missing %d of its graphs: %s. Restore them from a backup"
                             .formatted(request.volume(), absent.size(), some(absent)));
         }
         if (!archive.missing().isEmpty()) {

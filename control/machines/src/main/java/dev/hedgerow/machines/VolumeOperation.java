@@ -49,13 +49,13 @@ record VolumeOperation<Q extends VolumeOperation.Work>(
                     "grow",
                     () ->
                             poll.until(
-                                    "The volume %s does not grow".formatted(id),
+                                    "The volume %s failed to grow".formatted(id),
                                     () -> context.provider().grow(id, gibibytes)));
             steps.run(
                     "file system",
                     () ->
                             poll.until(
-                                    "The file system of %s does not grow".formatted(id),
+                                    "The file system of %s failed to grow".formatted(id),
                                     () ->
                                             CellAgent.ask(
                                                     context.cells().link(),
@@ -80,13 +80,13 @@ record VolumeOperation<Q extends VolumeOperation.Work>(
                         if (names.contains(snapshot)) {
                             throw HedgerowException.of(
                                     Failure.ALREADY_EXISTS,
-                                    "The volume %s has a snapshot '%s' already: choose another name"
+                                    "The volume %s already has a snapshot '%s': choose another name"
                                             .formatted(id, snapshot));
                         }
                         if (names.size() >= SNAPSHOTS_MAX) {
                             throw HedgerowException.of(
                                     Failure.LIMIT_EXCEEDED,
-                                    "The volume %s has %d snapshots: delete one"
+                                    "The volume %s has reached its limit of %d snapshots: delete one"
                                             .formatted(id, names.size()));
                         }
                     });

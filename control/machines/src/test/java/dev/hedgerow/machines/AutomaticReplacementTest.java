@@ -185,7 +185,7 @@ class AutomaticReplacementTest {
         CellRegistry cells = cloud.control().registry();
         assertThatThrownBy(() ->
                         cloud.registry(tx -> cells.maintain(tx, "cell1", Duration.ofDays(31))))
-                .hasMessageContaining("up to 30 days");
+                .hasMessageContaining("at most 30 days");
         cloud.registry(tx -> cells.maintain(tx, "cell1", LONG));
         cloud.stop(cloud.instance(1), true);
         cloud.pass(SILENT, 2, 3, 4);

@@ -70,7 +70,7 @@ final class Departure {
                 if (deadline.passed(clock)) {
                     throw HedgerowException.of(
                             Failure.LOCKED,
-                            "Operations, bulk loads or undelivered events keep the graph busy: wait for them, or cancel them");
+                            "Cannot move the graph while it has running operations, bulk loads or undelivered events: wait for them, or cancel them");
                 }
                 clock.sleep(BUSY_PAUSE);
                 renewLease();
@@ -122,7 +122,7 @@ final class Departure {
             if (skew.compareTo(SKEW_MAX) > 0) {
                 throw HedgerowException.of(
                         Failure.PRECONDITION_FAILED,
-                        "The clock of cell %d differs from the source's by %d s, and %d s are allowed: correct the wrong one"
+                        "The clock of cell %d differs from the source's by %d s, but the limit is %d s: correct the wrong one"
                                 .formatted(row.peer(), skew.toSeconds(), SKEW_MAX.toSeconds()));
             }
             renewLease();

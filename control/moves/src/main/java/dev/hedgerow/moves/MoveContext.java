@@ -86,7 +86,8 @@ record MoveContext(
 
     static HedgerowException stale(String root, long epoch) {
         return HedgerowException.of(
-                Failure.STALE_EPOCH, "Move %d of the graph %s has ended".formatted(epoch, root));
+                Failure.STALE_EPOCH,
+                "Move %d of the graph %s is no longer running".formatted(epoch, root));
     }
 
     Custody put(

@@ -411,7 +411,7 @@ public final class Moves {
                                     instanceof MoveStatus.Aborted))) {
                 throw HedgerowException.of(
                         Failure.LOCKED,
-                        "Cell %d owns the graph %s".formatted(context.cell(), graph));
+                        "Cell %d still owns the graph %s".formatted(context.cell(), graph));
             }
             try {
                 takeNextStep(row);

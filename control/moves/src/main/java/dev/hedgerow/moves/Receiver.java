@@ -156,7 +156,7 @@ final class Receiver {
         if (!store.hasRoom() || context.settings().freeBytes().getAsLong() < 2 * bytes) {
             throw HedgerowException.of(
                     Failure.DISK_FULL,
-                    "Cell %d has no room for twice the graph's %,d bytes: free some space, or choose another cell"
+                    "Cell %d needs free disk space of twice the graph's %,d bytes: free some space, or choose another cell"
                             .formatted(context.cell(), bytes));
         }
     }
@@ -177,7 +177,7 @@ final class Receiver {
         if (all.stream().anyMatch(graph -> context.cargo().exists(tx, graph))) {
             throw HedgerowException.of(
                     Failure.ALREADY_EXISTS,
-                    "Cell %d has the graph %s already".formatted(context.cell(), root));
+                    "Cell %d already has the graph %s".formatted(context.cell(), root));
         }
         var _ = accept(tx, graphs, begin.manifest());
         all.forEach(graph -> reassignToRoot(tx, graph, root));
@@ -199,7 +199,7 @@ final class Receiver {
                             || other.state() == State.RELEASED) {
                         throw HedgerowException.of(
                                 Failure.LOCKED,
-                                "An earlier move of the graph %s has not ended; try again"
+                                "An earlier move of the graph %s has not finished; try again"
                                         .formatted(graph));
                     }
                     context.put(
@@ -264,7 +264,7 @@ final class Receiver {
         if (stored != sent) {
             throw HedgerowException.of(
                     Failure.CORRUPT,
-                    "The destination has %d of %d pages of the graph %s"
+                    "The destination received only %d of %d pages of the graph %s"
                             .formatted(stored, sent, row.root()));
         }
     }
@@ -347,7 +347,8 @@ final class Receiver {
         Manifest manifest = readStaged(reader, row.root());
         if (manifest.size() == 0) {
             // A concurrent activation has erased it, also for this snapshot.
-            throw HedgerowException.of(Failure.NOT_READY, "The graph is being activated");
+            throw HedgerowException.of(
+                    Failure.NOT_READY, "The graph is being activated; try again");
         }
         return manifest;
     }

@@ -46,7 +46,8 @@ final class Sender {
         if (!slots.tryAcquire()) {
             throw HedgerowException.of(
                     Failure.OVERLOADED,
-                    "%d graphs are leaving this node already; try again".formatted(DEPARTURES_MAX));
+                    "This server is already moving %d graphs, which is the limit; try again later"
+                            .formatted(DEPARTURES_MAX));
         }
         Optional<Custody> begun = Optional.empty();
         try {
@@ -171,7 +172,8 @@ final class Sender {
             return new MoveStatus.Undecided(0);
         }
         if (row.epoch() > epoch) {
-            return new MoveStatus.Aborted(Failure.STALE_EPOCH, "A later move has begun");
+            return new MoveStatus.Aborted(
+                    Failure.STALE_EPOCH, "The move was superseded by a later one");
         }
         return switch (row.state()) {
             case COPYING, SEALED -> new MoveStatus.Undecided(row.detail(Detail.Sent.class).bytes());

@@ -141,13 +141,13 @@ public final class Operations {
         if (!earlier.state().ended() || earlier.state() == State.SUCCEEDED) {
             throw HedgerowException.of(
                     Failure.WRONG_STATE,
-                    "The operation %s is %s: only one that ended without success can run again"
+                    "Cannot retry operation %s in state %s: only an operation that finished unsuccessfully can be retried"
                             .formatted(id, earlier.state().name().toLowerCase(Locale.ROOT)));
         }
         if (earlier.work().attached()) {
             throw HedgerowException.of(
                     Failure.WRONG_STATE,
-                    "The operation %s ran as part of a request; send that request again"
+                    "Cannot retry operation %s, because it ran as part of a request; send that request again"
                             .formatted(id));
         }
         return enqueue.repeat(transaction, earlier, origin);

@@ -77,7 +77,7 @@ public final class OperationsRunner {
      */
     public void start(InstanceId instance, long incarnation) {
         if (workerPool != null) {
-            throw new IllegalStateException("a runner is started once");
+            throw new IllegalStateException("the runner is already started");
         }
         OperationsContext operationsContext = operations.core();
         var claims =

@@ -124,7 +124,7 @@ final class DependenciesTest {
                             fixture.operations.enqueue(
                                     QUICK, TestRequest.on("a"), Origin.of("bob", "other"));
                     assertThatThrownBy(() -> after(fixture, List.of(foreign), List.of(), DAY))
-                            .hasMessageContaining("There is no operation");
+                            .hasMessageContaining("Unknown operation");
                 });
     }
 }

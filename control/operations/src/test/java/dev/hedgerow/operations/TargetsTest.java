@@ -195,7 +195,8 @@ class TargetsTest {
                     }
 
                     assertThatThrownBy(() -> fixture.enqueue(QUICK, "~a"))
-                            .hasMessageContaining("10000 operations wait for thing a");
+                            .hasMessageContaining(
+                                    "Too many operations (10000) are waiting for thing a");
                     assertThat(fixture.state(fixture.enqueue(QUICK, "b"))).isEqualTo(State.READY);
                 });
     }

@@ -386,7 +386,7 @@ public enum ErrorMessage implements Message {
     ITERATOR_INVALID("Invalid ShardIterator"),
     ITERATOR_EXPIRED(
             ErrorType.EXPIRED_ITERATOR,
-            "The shard iterator was created at %s and is not valid any more: it is so for 15 minutes"),
+            "The shard iterator created at %s has expired: iterators are valid for 15 minutes"),
     SEQUENCE_INVALID("Invalid SequenceNumber"),
     SEQUENCE_MISSING("The parameter 'SequenceNumber' is required when ShardIteratorType is %s"),
     SEQUENCE_ALONE(
@@ -434,7 +434,8 @@ public enum ErrorMessage implements Message {
     OPERATION_UNKNOWN(ErrorType.UNKNOWN_OPERATION, ""),
     OPERATION_UNSUPPORTED(ErrorType.UNKNOWN_OPERATION, "Hedgerow does not support %s"),
     INTERNAL_ERROR(ErrorType.INTERNAL_SERVER_ERROR, "Internal server error"),
-    SERVICE_UNAVAILABLE(ErrorType.SERVICE_UNAVAILABLE, "The service cannot answer now; try again"),
+    SERVICE_UNAVAILABLE(
+            ErrorType.SERVICE_UNAVAILABLE, "The service is temporarily unavailable; try again"),
 
     // invalid JSON
     JSON(ErrorType.SERIALIZATION, ""),

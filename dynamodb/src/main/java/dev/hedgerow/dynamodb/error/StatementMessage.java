@@ -40,7 +40,7 @@ public enum StatementMessage implements Message {
     NESTING("Nesting Levels have exceeded supported limits under %s"),
     // the following messages were not seen on AWS word for word
     TOKEN("Invalid NextToken"),
-    MIXED("Statements that read and statements that write cannot be in one request"),
+    MIXED("Cannot mix read and write statements in one request"),
     INDEX("Statements that change or check an item cannot name an index");
 
     private final ErrorType type;

@@ -79,7 +79,7 @@ public enum VectorMessage implements Message {
     SEARCH_DIMENSIONS("Input search vector dimension %s does not match vector index dimension %s"),
     // not of AWS, whose search is not exact
     TOO_LONG(
-            "The search has read items for %s seconds. An index with a HASH attribute has less to search"),
+            "The search timed out after %s seconds. Use an index with a HASH attribute to search fewer items"),
     QUERY("Query operation not supported on this index type."),
     SCAN("Scan operation not supported on this index type");
 

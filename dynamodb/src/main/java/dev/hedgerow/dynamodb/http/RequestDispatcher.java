@@ -71,7 +71,7 @@ public final class RequestDispatcher {
         if (sharedLimits.requests().isClosed()) {
             deliver(
                     refused(
-                            ErrorResponses.unavailable("The node is shutting down; try again"),
+                            ErrorResponses.unavailable("The server is shutting down; try again"),
                             responseContext),
                     loop,
                     deliver);
@@ -145,7 +145,7 @@ public final class RequestDispatcher {
 
     /** The response to a request above a limit. */
     static Reply overloaded() {
-        return ErrorResponses.unavailable("Too many requests are running already; try again");
+        return ErrorResponses.unavailable("Too many requests are running; try again");
     }
 
     /** The response to a refused request. */

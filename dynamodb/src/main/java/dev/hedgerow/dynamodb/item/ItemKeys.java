@@ -86,7 +86,7 @@ public final class ItemKeys {
             byte[] whole = MessageDigest.getInstance("SHA-256").digest(tuple.encode());
             return Arrays.copyOf(whole, DIGEST_BYTES);
         } catch (NoSuchAlgorithmException e) {
-            throw new IllegalStateException("every Java has SHA-256", e);
+            throw new IllegalStateException("SHA-256 is not available", e);
         }
     }
 

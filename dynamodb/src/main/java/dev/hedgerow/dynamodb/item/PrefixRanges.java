@@ -14,9 +14,11 @@ final class PrefixRanges {
             case Value.Text(String text, _) -> after(text).map(Value.Text::new);
             case Value.Binary(byte[] bytes) -> after(bytes).map(Value.Binary::new);
             case Value.Numeric _, Value.Bool _, Value.Null _ ->
-                    throw new IllegalArgumentException("has no beginning: " + prefix.type());
+                    throw new IllegalArgumentException(
+                            "type does not support prefixes: " + prefix.type());
             case Value.Set _, Value.Sequence _, Value.Document _ ->
-                    throw new IllegalArgumentException("has no beginning: " + prefix.type());
+                    throw new IllegalArgumentException(
+                            "type does not support prefixes: " + prefix.type());
         };
     }
 

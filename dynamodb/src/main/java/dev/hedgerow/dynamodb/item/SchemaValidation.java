@@ -30,7 +30,7 @@ public final class SchemaValidation {
     /** The value of an attribute that an earlier check has found. */
     public static <T> T require(@Nullable T value) {
         if (value == null) {
-            throw new IllegalStateException("it was checked to be there");
+            throw new IllegalStateException("a validated member is missing");
         }
         return value;
     }

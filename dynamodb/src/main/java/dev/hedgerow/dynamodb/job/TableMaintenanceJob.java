@@ -101,7 +101,7 @@ public final class TableMaintenanceJob extends RecurringJob {
             if (e.failure() != Failure.TRANSACTION_CONFLICT) {
                 throw e;
             }
-            LOG.log(Level.INFO, "The table " + table.name() + " will be retried", e);
+            LOG.log(Level.INFO, "Maintenance of table " + table.name() + " will be retried", e);
             return false;
         }
     }

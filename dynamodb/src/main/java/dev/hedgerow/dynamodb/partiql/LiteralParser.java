@@ -121,7 +121,7 @@ final class LiteralParser {
                     default -> throw StatementTokens.malformed("Unexpected member of a set");
                 };
         if (members.stream().anyMatch(member -> member.type() != type.member())) {
-            throw StatementTokens.malformed("The members of a set have one type");
+            throw StatementTokens.malformed("The members of a set must have the same type");
         }
         return ScalarOrder.sorted(members)
                 .map(sorted -> new Value.Set(type, sorted))

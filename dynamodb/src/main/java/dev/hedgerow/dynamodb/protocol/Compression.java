@@ -84,7 +84,7 @@ public final class Compression {
         try (var out = new GZIPOutputStream(whole)) {
             out.write(body);
         } catch (IOException e) {
-            throw new UncheckedIOException("memory does not fail", e);
+            throw new UncheckedIOException("in-memory compression failed", e);
         }
         return whole.toByteArray();
     }

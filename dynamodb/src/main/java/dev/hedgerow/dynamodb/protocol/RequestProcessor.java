@@ -32,7 +32,7 @@ public final class RequestProcessor {
     private static final int SHORT_BYTES = 64 << 10;
 
     private static final String NO_MEMORY =
-            "Requests that are running take the memory for this one; try again";
+            "Not enough memory for this request while others are running; try again";
 
     /** The maximum number of bytes that one compressed byte can become. */
     private static final long INFLATION_MAX = 1032;
@@ -182,8 +182,7 @@ public final class RequestProcessor {
         } else if (!isOfThisMachine(request)) {
             return ErrorResponses.accessDenied(
                     type,
-                    "This port takes unsigned requests, and those from programs of this machine"
-                            + " only, not from pages in a browser");
+                    "This port accepts unsigned requests only from local programs, not from web pages");
         }
         if (operation.get().equals(ApiAction.DESCRIBE_ENDPOINTS.wireName())) {
             return Endpoints.at(request.header("host").orElse(""), type);

@@ -34,7 +34,7 @@ public record EncryptionRequest(Optional<String> key) {
         }
         if (key.length() > KEY_CHARS_MAX) {
             throw ErrorMessage.ENCRYPTION.refusal(
-                    "KMSMasterKeyId has more than %d characters".formatted(KEY_CHARS_MAX));
+                    "KMSMasterKeyId must have at most %d characters".formatted(KEY_CHARS_MAX));
         }
         return new EncryptionRequest(isEnabled[0] ? Optional.of(key) : Optional.empty());
     }

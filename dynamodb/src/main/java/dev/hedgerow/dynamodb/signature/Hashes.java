@@ -39,6 +39,6 @@ final class Hashes {
     }
 
     static IllegalStateException everyPlatform(Exception e) {
-        return new IllegalStateException("every Java platform has SHA-256 and its HMAC", e);
+        return new IllegalStateException("SHA-256 or its HMAC is not available", e);
     }
 }

@@ -25,7 +25,7 @@ final class ItemCursor {
                 return number;
             }
         }
-        throw HedgerowException.of(Failure.CORRUPT, "A stored item has a number without an end");
+        throw HedgerowException.of(Failure.CORRUPT, "A stored item has an unterminated number");
     }
 
     byte tag() {
@@ -87,14 +87,14 @@ final class ItemCursor {
     private int length() {
         int length = number();
         if (length < 0 || length > bytes.length - at) {
-            throw HedgerowException.of(Failure.CORRUPT, "A stored item ends early");
+            throw HedgerowException.of(Failure.CORRUPT, "A stored item is truncated");
         }
         return length;
     }
 
     private byte next() {
         if (at >= bytes.length) {
-            throw HedgerowException.of(Failure.CORRUPT, "A stored item ends early");
+            throw HedgerowException.of(Failure.CORRUPT, "A stored item is truncated");
         }
         return bytes[at++];
     }

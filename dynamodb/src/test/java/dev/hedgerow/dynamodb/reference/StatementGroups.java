@@ -13,8 +13,7 @@ import java.util.function.Supplier;
 /** Several statements in one request: independent ones, or a transaction. */
 final class StatementGroups {
     private static final Expected MIXED =
-            Expected.wrong(
-                    "Statements that read and statements that write cannot be in one request");
+            Expected.wrong("Cannot mix read and write statements in one request");
 
     private static final String KEY_ONLY =
             "Select statements within %s must specify the primary key in the where clause.";

@@ -139,7 +139,7 @@ class SearchTest {
                     CALL db.index.fulltext.queryNodes('titles', '/[ab]*a[ab]{40}/') => too complex
                     CALL db.index.fulltext.queryNodes('titles', reduce(s = '', i IN range(1, 2000) | s + ' w' + i)) => more than 1,024 terms
                     CALL db.index.fulltext.queryNodes('titles', reduce(s = '(', i IN range(1, 15) | s + s)) => is invalid
-                    CALL db.index.fulltext.queryNodes('titles', 'a', {analyzer: 'elvish'}) => there is no analyzer 'elvish'
+                    CALL db.index.fulltext.queryNodes('titles', 'a', {analyzer: 'elvish'}) => unknown analyzer 'elvish'
                     CALL db.index.fulltext.queryNodes('titles', 'a', {top: 1}) => is not supported
                     CALL hedgerow.search.text('titles', 'a', {syntax: 'lucene', maxEdits: 1}) => Only words
                     CALL hedgerow.search.text({labels: ['Note']}, 'a') => needs a list

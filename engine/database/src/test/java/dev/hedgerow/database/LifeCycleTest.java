@@ -95,7 +95,7 @@ final class LifeCycleTest {
 
             // another process fails at the lock of the directory, before it touches the store
             assertThat(output(java(Writer.class.getName(), "data")))
-                    .contains("in use by another node or program");
+                    .contains("in use by another server or program");
             db.createGraph("shop");
         }
         try (Database db = Database.open(folder.resolve("data"))) {

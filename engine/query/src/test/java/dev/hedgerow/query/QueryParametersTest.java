@@ -35,7 +35,7 @@ class QueryParametersTest {
                 .hasMessageContaining("expected a list of 2 values");
         assertThatThrownBy(() ->
                         rows(Integer.MAX_VALUE, Map.of("a", Map.of("type", "float", "data", ""))))
-                .hasMessageContaining("'data' is not the base64 of 17179869176 bytes");
+                .hasMessageContaining("'data' must be the base64 encoding of 17179869176 bytes");
         assertThatThrownBy(
                         () -> rows(1, Map.of("a", Map.of("type", "date", "data", "/////////38="))))
                 .hasMessageContaining("The column 'a' of a $rows is not valid");

@@ -148,7 +148,7 @@ class ImportFoldersTest {
                                         "a.csv",
                                         Optional.empty(),
                                         new ByteArrayInputStream(content)))
-                        .hasMessageContaining("temporary files of the node");
+                        .hasMessageContaining("temporary files of the server");
                 folders.end("t/a", "first");
                 free.addAndGet(content.length);
                 second.receive("a.csv", Optional.empty(), new ByteArrayInputStream(content));

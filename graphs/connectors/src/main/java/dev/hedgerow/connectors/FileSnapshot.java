@@ -171,7 +171,7 @@ public final class FileSnapshot implements AutoCloseable {
                         problem.column().isEmpty() ? "" : ", column " + problem.column(),
                         switch (problem.kind()) {
                             case CREATED_NODE ->
-                                    "a referenced node is missing, and gets only its key,";
+                                    "a referenced node is missing, and is created with only its key,";
                             case NO_KEY, NO_END -> "a key is missing, so the row is left out,";
                             default ->
                                     problem.kind()

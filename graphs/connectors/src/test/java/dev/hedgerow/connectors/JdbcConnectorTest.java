@@ -195,7 +195,7 @@ final class JdbcConnectorTest {
             assertThat(evolved.drift())
                     .satisfiesExactly(
                             each -> assertThat(each).contains("PRICE", "Decimal(9,2) to String"),
-                            each -> assertThat(each).contains("LIKES is gone"));
+                            each -> assertThat(each).contains("LIKES no longer exists"));
             assertThat(SourcePlan.complete(database, tables).problems())
                     .extracting(Violation::place)
                     .containsExactly("PUBLIC.LIKES");
@@ -214,7 +214,7 @@ final class JdbcConnectorTest {
                     jdbc:h2:tcp://sa@HOST/shop?INIT=x     | FORBIDDEN       | jdbc-parameters
                     jdbc:h2:tcp://sa@127.0.0.1:1/shop     | FORBIDDEN       | source-hosts
                     jdbc:mysql://sa@HOST/shop             | FORBIDDEN       | jdbc-drivers
-                    postgresql://sa@HOST/shop?sslkey=x    | INVALID_REQUEST | The parameters of
+                    postgresql://sa@HOST/shop?sslkey=x    | INVALID_REQUEST | Invalid postgresql:// parameter
                     postgresql://sa@127.0.0.1:1/shop      | FORBIDDEN       | source-hosts
                     """)
     void addressReachesOnlyWhatTheOperatorAllows(String address, Failure failure, String message) {

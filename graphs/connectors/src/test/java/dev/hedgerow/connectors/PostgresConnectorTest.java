@@ -232,7 +232,8 @@ final class PostgresConnectorTest {
                     () -> assertThat(log.extent().orElseThrow().oldest()).isEqualTo(between));
             log.seek(between);
             assertThat(next(log)).isEqualTo(second);
-            assertThatThrownBy(() -> log.seek(start)).hasMessageContaining("advanced the slot");
+            assertThatThrownBy(() -> log.seek(start))
+                    .hasMessageContaining("advanced the replication slot");
         }
     }
 
@@ -296,7 +297,7 @@ final class PostgresConnectorTest {
                 .satisfiesExactly(
                         each -> assertThat(each).contains("computed", "generated column twice"),
                         each -> assertThat(each).contains("shared REPLICA IDENTITY FULL"),
-                        each -> assertThat(each).contains("unlogged", "table is logged"));
+                        each -> assertThat(each).contains("unlogged", "table must be logged"));
     }
 
     @Test

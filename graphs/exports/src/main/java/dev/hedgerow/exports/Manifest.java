@@ -69,7 +69,7 @@ public record Manifest(
 
         public File {
             if (!NAME.matcher(name).matches() || bytes < 0 || sha256.length() != 64) {
-                throw new IllegalArgumentException("not a file of an export");
+                throw new IllegalArgumentException("invalid file entry in the export manifest");
             }
         }
 
@@ -121,7 +121,7 @@ public record Manifest(
             Objects.requireNonNull(head);
             log = List.copyOf(log);
             if (!folder.matches("snapshots/[\\w-]{1,100}/")) {
-                throw new IllegalArgumentException("not the folder of a snapshot");
+                throw new IllegalArgumentException("invalid snapshot directory");
             }
         }
     }
@@ -178,7 +178,7 @@ public record Manifest(
                     .orElseThrow(() ->
                             HedgerowException.of(
                                     Failure.INVALID_REQUEST,
-                                    "'%.40s' is not a format of tables: expected parquet or csv"
+                                    "Unknown table format '%.40s': expected parquet or csv"
                                             .formatted(name)));
         }
 

@@ -46,7 +46,7 @@ public final class Compression {
         return HedgerowException.causedBy(
                 cause,
                 Failure.ROWS_INVALID,
-                "Cannot unpack %s: it is damaged or cut off".formatted(file.getFileName()));
+                "Cannot unpack %s: it is damaged or truncated".formatted(file.getFileName()));
     }
 
     /** The name of a file without the endings of compression. */

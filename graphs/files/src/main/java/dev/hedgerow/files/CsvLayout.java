@@ -96,7 +96,7 @@ public record CsvLayout(
     private static CsvLayout parse(Shape shape, String text) {
         Matcher type = TYPE.matcher(text);
         if (!type.lookingAt()) {
-            throw invalid(text, "it begins with a type and =, as in Airport=airports.csv");
+            throw invalid(text, "it must begin with a type and =, as in Airport=airports.csv");
         }
         var rest = text.substring(type.end());
         var columns = COLUMNS.matcher(rest);
@@ -106,7 +106,7 @@ public record CsvLayout(
             rest = rest.substring(0, columns.start());
         }
         if (rest.isEmpty()) {
-            throw invalid(text, "a file follows the =");
+            throw invalid(text, "a file name must follow the =");
         }
         var targets = new LinkedHashMap<String, String>();
         var leftOut = new java.util.LinkedHashSet<String>();

@@ -132,7 +132,7 @@ public final class CypherScript {
         if (current.length() == STATEMENT_MAX) {
             throw HedgerowException.of(
                     Failure.LIMIT_EXCEEDED,
-                    "The statement in line %d has more than 2 MiB: a semicolon or a quote may be missing"
+                    "The statement in line %d exceeds 2 MiB: a semicolon or a quote may be missing"
                             .formatted(begin));
         }
         line += character == '\n' ? 1 : 0;

@@ -118,7 +118,9 @@ public final class JsonRows {
         private Row node() throws Refusal {
             if (!json.containsKey("type")) {
                 throw refuse(
-                        "", "the row is neither a node nor an edge", "add \"type\" or \"edge\"");
+                        "",
+                        "the row is neither a node nor a relationship",
+                        "add \"type\" or \"edge\"");
             }
             checkFields(NODE_FIELDS);
             return new Row.NodeRow(
@@ -143,7 +145,7 @@ public final class JsonRows {
                 if (!known.contains(field)) {
                     throw refuse(
                             field,
-                            "the field '" + field + "' is not known here",
+                            "unknown field '" + field + "'",
                             "the fields are "
                                     + String.join(", ", known)
                                     + "; properties belong in data");
@@ -161,7 +163,8 @@ public final class JsonRows {
                             ? RowOperation.parse(word)
                             : Optional.<RowOperation>empty();
             if (op.isEmpty()) {
-                throw refuse("op", "op is " + show(value), "it is one of " + RowOperation.words());
+                throw refuse(
+                        "op", "unknown op " + show(value), "use one of " + RowOperation.words());
             }
             return op.get();
         }
@@ -170,7 +173,7 @@ public final class JsonRows {
             if (json.get(field) instanceof String name && !name.isEmpty()) {
                 return name;
             }
-            throw refuse(field, field + " is " + show(json.get(field)) + ", not a type's name", "");
+            throw refuse(field, field + " must be a type name, got " + show(json.get(field)), "");
         }
 
         private Optional<String> text(String field) throws Refusal {
@@ -178,7 +181,7 @@ public final class JsonRows {
                 case null -> Optional.empty();
                 case String text -> Optional.of(text);
                 case Object other ->
-                        throw refuse(field, field + " is " + show(other) + ", not a string", "");
+                        throw refuse(field, field + " must be a string, got " + show(other), "");
             };
         }
 
@@ -198,7 +201,7 @@ public final class JsonRows {
                 throw refuse(
                         field,
                         field + " has " + list.size() + " values",
-                        "a key has 1 to " + MAX_KEY_VALUES);
+                        "a key must have 1 to " + MAX_KEY_VALUES + " values");
             }
             var key = new ArrayList<Object>();
             for (var part : list) {
@@ -213,7 +216,7 @@ public final class JsonRows {
                 throw refuse(
                         field,
                         field + " is " + found,
-                        "it is the key of a node: a value, or an array for a composite key");
+                        "it must be a node key: a value, or an array for a composite key");
             }
             return value;
         }
@@ -224,7 +227,7 @@ public final class JsonRows {
                 return Map.of();
             }
             if (!(data instanceof Map<?, ?> map)) {
-                throw refuse("data", "data is " + show(data) + ", not an object of properties", "");
+                throw refuse("data", "data must be an object of properties, got " + show(data), "");
             }
             var values = LinkedHashMap.<String, @Nullable Object>newLinkedHashMap(map.size());
             map.forEach((name, value) -> values.put(String.valueOf(name), value));

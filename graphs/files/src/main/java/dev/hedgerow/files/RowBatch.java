@@ -86,7 +86,8 @@ public record RowBatch(
         for (RawVector part : key) {
             if (part.isNull(row)) {
                 return Optional.of(
-                        "the edge has no '%s': column '%s' is empty".formatted(end, part.name()));
+                        "the relationship has no '%s': column '%s' is empty"
+                                .formatted(end, part.name()));
             }
         }
         return Optional.empty();

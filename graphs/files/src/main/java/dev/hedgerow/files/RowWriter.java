@@ -101,7 +101,8 @@ public final class RowWriter implements AutoCloseable {
                 });
                 generator.writeEndObject();
             }
-            case Object other -> throw new IllegalStateException("Not plain: " + other.getClass());
+            case Object other ->
+                    throw new IllegalStateException("Unsupported value type: " + other.getClass());
         }
     }
 

@@ -139,7 +139,7 @@ final class CsvTest {
         assertThat(Rows.csv(CsvLayout.node("A=a.csv:b=a"), "a,b\n1,2\n"))
                 .singleElement()
                 .extracting(Rows::problem)
-                .isEqualTo("a.csv:1: two columns go to 'b' (leave one out with _=b)");
+                .isEqualTo("a.csv:1: two columns are mapped to 'b' (leave one out with _=b)");
     }
 
     @ParameterizedTest
@@ -166,11 +166,11 @@ final class CsvTest {
         assertThat(rows.getFirst()).isInstanceOf(Row.NodeRow.class);
         assertThat(Rows.problem(rows.get(1)))
                 .isEqualTo(
-                        "airports.csv:3: column 2 has a value and no name in the header"
-                                + " (name it there)");
+                        "airports.csv:3: column 2 has a value but no name in the header"
+                                + " (add its name to the header)");
         assertThat(Rows.problem(rows.get(2)))
                 .isEqualTo(
-                        "airports.csv:4: the header has the column 'a' twice, with other values here"
+                        "airports.csv:4: the header has the column 'a' twice, with different values in this row"
                                 + " (map the second one, which is 'a.1', or leave it out with"
                                 + " _=a.1)");
         var mapped = CsvLayout.node("Airport=airports.csv:b=a.1");
@@ -192,7 +192,8 @@ final class CsvTest {
     void edgeWithoutAnEndIsRefused() {
         var rows = Rows.csv(ROUTES, "origin,destination,count\nABE,,853\n");
         assertThat(Rows.problem(rows.getFirst()))
-                .isEqualTo("routes.csv:2: the edge has no 'to': column 'destination' is empty");
+                .isEqualTo(
+                        "routes.csv:2: the relationship has no 'to': column 'destination' is empty");
     }
 
     @Test

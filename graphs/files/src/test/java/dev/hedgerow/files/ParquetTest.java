@@ -124,7 +124,7 @@ class ParquetTest {
     @Test
     void namesOfMembersCountTowardsTheSizeOfARow() {
         assertThatThrownBy(() -> rows(bytes("long-member.parquet"), ResourceAccount.UNLIMITED))
-                .hasMessageContaining("a row has more than 16 MiB");
+                .hasMessageContaining("a row exceeds 16 MiB");
     }
 
     /** A load would sort the expanded rows on disk. */

@@ -90,7 +90,7 @@ final class RowWriterTest {
     void rowOfARequestIsReadFromItsMembers() {
         var row =
                 JsonRows.read(new SourceLocation("ops", 3), Map.of("type", "A", "datum", Map.of()));
-        assertThat(Rows.problem(row)).startsWith("ops:3: the field 'datum' is not known here");
+        assertThat(Rows.problem(row)).startsWith("ops:3: unknown field 'datum'");
         var good = JsonRows.read(new SourceLocation("ops", 4), Map.of("type", "A", "op", "delete"));
         assertThat(Rows.node(good).op()).isEqualTo(RowOperation.DELETE);
     }

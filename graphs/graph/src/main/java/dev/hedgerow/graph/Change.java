@@ -155,7 +155,8 @@ public sealed interface Change {
                             edge.entity(),
                             Optional.ofNullable((Edge) before),
                             Optional.ofNullable((Edge) after));
-            case null, default -> throw new IllegalArgumentException("expected a node or an edge");
+            case null, default ->
+                    throw new IllegalArgumentException("expected a node or a relationship");
         };
     }
 

@@ -233,7 +233,7 @@ public record Commit(
                 } catch (IllegalArgumentException _) {
                     throw HedgerowException.of(
                             Failure.INVALID_REQUEST,
-                            "'%s' is not a position: use the 'next' of the page before"
+                            "Invalid page position '%s': pass the 'next' value of the previous page"
                                     .formatted(position));
                 }
             }

@@ -113,8 +113,7 @@ public final class DeletedGraphs {
         Key mark = GraphKeys.deleted(deleted.tenant(), deleted.id());
         if (tx.get(mark).isEmpty()) {
             throw HedgerowException.of(
-                    Failure.GRAPH_NOT_FOUND,
-                    "There is no deleted graph %s".formatted(deleted.id()));
+                    Failure.GRAPH_NOT_FOUND, "Unknown deleted graph %s".formatted(deleted.id()));
         }
         tx.delete(mark);
     }
@@ -163,7 +162,7 @@ public final class DeletedGraphs {
                     .isEmpty()) {
                 throw HedgerowException.of(
                         Failure.WRONG_STATE,
-                        "The graph %s is not deleted permanently".formatted(id));
+                        "The graph %s must be permanently deleted first".formatted(id));
             }
         }
         RangeCleaner.all(store, keys);

@@ -190,7 +190,7 @@ public final class Graphs {
         if (reader.get(GraphKeys.name(tenant, BranchName.checked("graph", name))).isPresent()) {
             throw HedgerowException.of(
                     Failure.ALREADY_EXISTS,
-                    "The tenant %s has a graph '%s' already: choose another name"
+                    "The tenant %s already has a graph '%s': choose another name"
                             .formatted(tenant, name));
         }
     }
@@ -369,7 +369,7 @@ public final class Graphs {
                 .orElseThrow(() ->
                         HedgerowException.of(
                                 Failure.GRAPH_NOT_FOUND,
-                                "There is no graph %s, or it was deleted".formatted(id)));
+                                "The graph %s does not exist, or was deleted".formatted(id)));
     }
 
     /** The entry of a graph that exists or has existed. */

@@ -90,7 +90,7 @@ public record MergeConflict(
         if (id.matches("Node\\[[0-9a-f-]{36}]=Node\\[[0-9a-f-]{36}]")) {
             throw HedgerowException.of(
                     Failure.INVALID_REQUEST,
-                    "No side can be chosen for the duplicate %s: unify the nodes with 'hedgerow branch unify', or change one of them"
+                    "Cannot resolve the duplicate %s by choosing a side: unify the nodes with 'hedgerow branch unify', or change one of them"
                             .formatted(id));
         }
     }

@@ -131,7 +131,7 @@ public final class UniqueClaims {
     private static HedgerowException conflict() {
         return HedgerowException.of(
                 Failure.TRANSACTION_CONFLICT,
-                "Another commit has taken a unique value of the transaction. Nothing was written. Run it again.");
+                "A concurrent commit wrote the same unique value as this transaction. Nothing was written. Run it again.");
     }
 
     private static void refuse(RowMapper rows, Move move, Ref other) {

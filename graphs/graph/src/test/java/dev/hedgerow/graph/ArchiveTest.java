@@ -64,7 +64,7 @@ class ArchiveTest {
                 for (byte[] bad : List.of(damaged, Arrays.copyOf(dump, at))) {
                     assertThatThrownBy(() -> test.loadDump("copy", bad))
                             .as("seed " + seed)
-                            .hasMessageContaining("refused at line " + line + " ");
+                            .hasMessageContaining("Invalid dump at line " + line + " ");
                 }
             }
             var withoutPage = new ArrayList<>(lines);
@@ -73,7 +73,7 @@ class ArchiveTest {
                     .hasMessageContaining("line 3 ");
             assertThatThrownBy(
                             () -> test.loadDump("copy", file(lines.subList(0, lines.size() - 1))))
-                    .hasMessageContaining("is cut");
+                    .hasMessageContaining("is truncated");
             assertThat(test.graphs.find("default", "copy")).isEmpty();
             assertThat(TestGraph.state(test.loadDump("copy", dump), ViewAddress.MAIN))
                     .isEqualTo(test.state("main"));
@@ -95,7 +95,7 @@ class ArchiveTest {
                                             .formatted(tomorrow)));
 
             assertThatThrownBy(() -> test.loadDump("copy", dump))
-                    .hasMessageContaining("in the future");
+                    .hasMessageContaining("later than this server's time");
         }
     }
 
@@ -144,7 +144,7 @@ class ArchiveTest {
                     .map(name -> TestGraph.state(copy, new ViewAddress.Head(name)))
                     .isEqualTo(states);
             assertThatThrownBy(() -> copy.view(new ViewAddress.AtCommit(lost)))
-                    .hasMessageContaining("not kept");
+                    .hasMessageContaining("no longer retained");
             assertThat(copy.log("main", Optional.empty(), 10))
                     .isEqualTo(test.graph.log("main", Optional.empty(), 10));
         }

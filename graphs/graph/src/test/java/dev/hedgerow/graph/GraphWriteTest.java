@@ -122,13 +122,14 @@ class GraphWriteTest {
 
             assertThat(problems(outcome))
                     .satisfiesExactly(
-                            text -> assertThat(text).contains("Person[ann] exists already"),
-                            text -> assertThat(text).contains("there is no Person[nobody]"),
-                            text -> assertThat(text).contains("there is no Person[nobody]"),
+                            text -> assertThat(text).contains("Person[ann] already exists"),
+                            text -> assertThat(text).contains("Person[nobody] does not exist"),
+                            text -> assertThat(text).contains("Person[nobody] does not exist"),
                             text ->
                                     assertThat(text)
                                             .contains("Knows[bob]->[nobody]")
-                                            .contains("there is no Person[nobody] ('to')"),
+                                            .contains(
+                                                    "the node Person[nobody] ('to') does not exist"),
                             text ->
                                     assertThat(text)
                                             .contains("Person[bob] and Person[ann]")
@@ -208,7 +209,7 @@ class GraphWriteTest {
             assertThat(problems(test.write(test.edge(RowOperation.DEFAULT, "Owns", "ann", 3))))
                     .singleElement()
                     .asString()
-                    .contains("at least 3 outgoing edges of type Owns; 0..2 are allowed");
+                    .contains("at least 3 outgoing relationships of type Owns; 0..2 are allowed");
             test.commit(
                     test.edge(RowOperation.DEFAULT, "Owns", "ann", 3),
                     test.edge(RowOperation.DELETE, "Owns", "ann", 1));

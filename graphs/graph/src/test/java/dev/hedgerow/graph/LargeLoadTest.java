@@ -409,7 +409,7 @@ class LargeLoadTest {
             assertThatThrownBy(() ->
                             test.graph.diff(
                                     ViewAddress.MAIN, dev, Difference.Selection.first(TOO_MANY)))
-                    .hasMessageContaining("More than 250,000 rows");
+                    .hasMessageContaining("more than 250,000 changed rows");
             assertThat(test.graph.log(Branch.MAIN, Optional.empty(), 10)).hasSize(1);
         }
     }

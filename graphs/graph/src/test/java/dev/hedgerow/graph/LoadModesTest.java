@@ -138,7 +138,7 @@ class LoadModesTest {
                     .singleElement()
                     .satisfies(v ->
                             assertThat(v.toString())
-                                    .startsWith("p.csv:3: Person[ann] exists already"));
+                                    .startsWith("p.csv:3: Person[ann] already exists"));
         }
     }
 
@@ -153,8 +153,8 @@ class LoadModesTest {
             assertThat(rejected.violations())
                     .extracting(v -> v.place() + ": " + v.problem())
                     .containsExactlyInAnyOrder(
-                            "p.csv:4: Person[x] is already in p.csv:2",
-                            "k.csv:3: Knows[ann]->[bob] is already in k.csv:2");
+                            "p.csv:4: Person[x] already appears in p.csv:2",
+                            "k.csv:3: Knows[ann]->[bob] already appears in k.csv:2");
         }
     }
 
@@ -217,7 +217,7 @@ class LoadModesTest {
             var request = LoadRequest.of("main", List.of(people("name,rank\nx,1\nx,2\n")), "ann");
             assertThatThrownBy(() -> test.graph.previewLoad(request))
                     .isInstanceOf(HedgerowException.class)
-                    .hasMessageContaining("Person[x] is already in p.csv:2");
+                    .hasMessageContaining("Person[x] already appears in p.csv:2");
         }
     }
 
@@ -236,7 +236,7 @@ class LoadModesTest {
                         .singleElement()
                         .satisfies(v ->
                                 assertThat(v.problem())
-                                        .startsWith("Knows[ann]->[bob]: there is no Person[")
+                                        .startsWith("Knows[ann]->[bob]: the node Person[")
                                         .contains("[%s]".formatted(deleted)));
             }
         }

@@ -347,7 +347,7 @@ class MergeEquivalenceTest {
                                         side(c.base().value()),
                                         side(c.ours().value()),
                                         side(c.theirs().value()),
-                                        c.problem().replaceAll(" the edge .* here$", "")))
+                                        c.problem().replaceAll(" the relationship .* here$", "")))
                 .sorted()
                 .toList();
     }

@@ -125,7 +125,7 @@ class MergeHistoryTest {
         resolve(new Resolution.Ours());
 
         assertThat(preview.counts().of("Knows").deleted()).isEqualTo(1);
-        assertThat(preview.conflicts().getFirst().problem()).contains("3 edges");
+        assertThat(preview.conflicts().getFirst().problem()).contains("3 relationships");
         assertThat(test.state(MAIN))
                 .containsOnlyKeys(
                         "Person[ann]", "Person[bob]", edge("ann", "bob"), edge("ann", "ann"));

@@ -284,7 +284,7 @@ class SeveralEndsModelTest {
         try (var test = diverged(SCHEMA + change, SCHEMA + VIDEO)) {
             var request = MergeRequest.of("dev", Branch.MAIN, "ann");
             assertThatThrownBy(() -> test.graph.merge(request))
-                    .hasMessageContaining("apply one schema to both");
+                    .hasMessageContaining("apply the same schema to both");
             apply(test, "dev", SCHEMA + change + "\n" + VIDEO);
             apply(test, Branch.MAIN, SCHEMA + change + "\n" + VIDEO);
             assertThat(test.graph.merge(request)).isInstanceOf(MergeOutcome.Merged.class);

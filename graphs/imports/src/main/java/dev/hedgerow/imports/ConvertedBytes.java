@@ -95,7 +95,7 @@ public final class ConvertedBytes {
         if (CURRENT.isBound() && CURRENT.get().written > CURRENT.get().max) {
             throw HedgerowException.of(
                     Failure.LIMIT_EXCEEDED,
-                    "The files become more than %,d MiB of rows, the limit for their size: send them unpacked, shorten long default values and names, or use 'hedgerow load'"
+                    "The files expand to more than %,d MiB of rows, the limit for their size: send them unpacked, shorten long default values and names, or use 'hedgerow load'"
                             .formatted(CURRENT.get().max >> 20));
         }
     }

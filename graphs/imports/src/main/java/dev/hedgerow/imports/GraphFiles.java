@@ -192,7 +192,7 @@ final class GraphFiles {
                 given.isEmpty() ? List.of(space.isEmpty() ? file.typeName() : space) : given;
         if (all.getFirst().length() > NAME_MAX) {
             throw new IllegalArgumentException(
-                    "the label has more than %d characters".formatted(NAME_MAX));
+                    "the label is longer than %d characters".formatted(NAME_MAX));
         }
         return all;
     }
@@ -220,7 +220,7 @@ final class GraphFiles {
         if (count >= TABLES_MAX) {
             throw HedgerowException.of(
                     Failure.LIMIT_EXCEEDED,
-                    "The files have more than %d labels and kinds of edges: load them into an open graph"
+                    "The files have more than %d labels and kinds of relationships: load them into an open graph"
                             .formatted(TABLES_MAX));
         }
     }
@@ -232,7 +232,7 @@ final class GraphFiles {
                                 .get(id.id())
                                 .orElseThrow(() ->
                                         new IllegalArgumentException(
-                                                "no file has a node for an end of the edge")));
+                                                "an endpoint of the relationship is not a node in any file")));
     }
 
     private String unused(String name) {
@@ -302,7 +302,7 @@ final class GraphFiles {
         values.put(TO, to.text());
         List<String> types = labels(file, row, "");
         if (types.size() > 1) {
-            throw new IllegalArgumentException("the edge has several types");
+            throw new IllegalArgumentException("the relationship has several types");
         }
         return List.of(types.getFirst(), labelOf(from), labelOf(to));
     }

@@ -164,7 +164,7 @@ public enum GraphFormat {
         if (found.size() > 1) {
             throw HedgerowException.of(
                     Failure.ROWS_INVALID,
-                    "One import reads one format, but %s"
+                    "All files of an import must have the same format, but %s"
                             .formatted(
                                     found.entrySet().stream()
                                             .map(each ->
@@ -172,7 +172,7 @@ public enum GraphFormat {
                                                             + " is "
                                                             + each.getKey()
                                                                     .map(GraphFormat::title)
-                                                                    .orElse("of another"))
+                                                                    .orElse("in another format"))
                                             .collect(Collectors.joining(", and "))));
         }
         return found.isEmpty() ? Optional.empty() : found.firstEntry().getKey();
@@ -270,7 +270,7 @@ public enum GraphFormat {
                 } else {
                     throw file.invalid(
                             statement.line(),
-                            "of the commands of a shell, a script can have only :begin and :commit, in turn");
+                            "unsupported shell command: a script may contain only alternating :begin and :commit");
                 }
             }
             if (begun > 0) {

@@ -124,7 +124,7 @@ public record InputFile(
                 throw HedgerowException.causedBy(
                         e,
                         Failure.INVALID_REQUEST,
-                        "'%.40s' is not an encoding: expected a name such as windows-1252 or UTF-16"
+                        "Unknown encoding '%.40s': expected a name such as windows-1252 or UTF-16"
                                 .formatted(name));
             }
         }
@@ -140,7 +140,7 @@ public record InputFile(
             if (text.length() != 1 || "\"\r\n".contains(text)) {
                 throw HedgerowException.of(
                         Failure.INVALID_REQUEST,
-                        "'%.40s' is not a separator: expected 'tab', or one character that is neither a double quote nor a line break"
+                        "Invalid separator '%.40s': expected 'tab', or one character that is neither a double quote nor a line break"
                                 .formatted(text));
             }
             return text.charAt(0);
@@ -297,7 +297,7 @@ public record InputFile(
                     || !refersOnlyByEnds) {
                 throw HedgerowException.of(
                         Failure.INVALID_REQUEST,
-                        "The rows cannot be edges between %s: do not make them nodes too, and name two different columns, which each refer to one node. Rows with more references must be nodes"
+                        "Cannot import the rows as relationships between %s: name two different columns that each refer to one node, and do not also import the rows as nodes. Rows with more references must be nodes"
                                 .formatted(ends));
             }
         }

@@ -40,7 +40,8 @@ final class LegacyCypher {
             return constraint(statement);
         }
         if (index.group(4) == null) {
-            notes.accept("Indexes of a label or type alone are left out: the graph needs none.");
+            notes.accept(
+                    "Label-only and type-only indexes are skipped: the graph does not need them.");
             return List.of();
         }
         String kind = index.group(2) == null ? "" : index.group(2);

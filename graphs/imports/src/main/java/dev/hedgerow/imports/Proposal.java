@@ -81,7 +81,7 @@ public final class Proposal {
         if (schema.isOpen()) {
             throw HedgerowException.of(
                     Failure.INVALID_REQUEST,
-                    "Tables become the types of a new typed graph, and this schema is open: leave it out, or create the open graph first");
+                    "Cannot create a graph from tables with an open schema: omit the schema to get a typed graph, or create the open graph first");
         }
         return of(
                 files,

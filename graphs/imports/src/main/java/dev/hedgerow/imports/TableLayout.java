@@ -159,7 +159,7 @@ final class TableLayout {
                 && found.get(1).declaredName().equals(edge.declaredName())) {
             throw HedgerowException.of(
                     Failure.SCHEMA_INVALID,
-                    "%s does not say which node types its edges of %s connect: name the file after the pair, such as %s.csv"
+                    "%s does not say which node types its %s relationships connect: name the file after the pair, such as %s.csv"
                             .formatted(
                                     table.name(),
                                     edge.declaredName(),
@@ -285,7 +285,7 @@ final class TableLayout {
                                         .orElseThrow(() ->
                                                 HedgerowException.of(
                                                         Failure.SCHEMA_INVALID,
-                                                        "The edge type %s finds its nodes by '%s', which is not a property of %s"
+                                                        "The relationship type %s finds its nodes by '%s', which is not a property of %s"
                                                                 .formatted(
                                                                         edge.name(),
                                                                         name,
@@ -309,8 +309,7 @@ final class TableLayout {
                         .orElseThrow(() ->
                                 HedgerowException.of(
                                         Failure.SCHEMA_INVALID,
-                                        ("%s has no column '%s' for the ends of the edge type %s: name both"
-                                                        + " columns with @description(\"%s\")")
+                                        "%s has no column '%s' for the endpoints of the relationship type %s: name both columns with @description(\"%s\")"
                                                 .formatted(
                                                         table.name(),
                                                         column,
@@ -450,7 +449,7 @@ final class TableLayout {
         List<String> own =
                 isEdge() ? ends.stream().map(end -> end.column().name()).toList() : List.of();
         if (choice.isNode() ? isEdge() : !(choice.ends().isEmpty() || choice.ends().equals(own))) {
-            throw contradiction(isEdge() ? "edges between " + own : "nodes", stored);
+            throw contradiction(isEdge() ? "relationships between " + own : "nodes", stored);
         }
         List<String> parts =
                 ends.stream()
@@ -477,7 +476,7 @@ final class TableLayout {
     private HedgerowException contradiction(String decision, Optional<TargetGraph> stored) {
         return HedgerowException.of(
                 Failure.INVALID_REQUEST,
-                "For %s, the schema decides otherwise: %s has %s. "
+                "The options for %s conflict with the schema: %s has %s. "
                                 .formatted(table.name(), type.name(), decision)
                         + stored.map(graph -> graph.remedy(type.name()))
                                 .orElse("Change the schema, or delete its file"));

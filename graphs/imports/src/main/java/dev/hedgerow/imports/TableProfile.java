@@ -228,7 +228,7 @@ final class TableProfile {
             if (!names.contains(name) && !isCompositeEnd && rows > 0 && !choice.isDeclared()) {
                 throw HedgerowException.of(
                         Failure.INVALID_REQUEST,
-                        "%s has no column '%s' with values for its key or its ends: choose among %s"
+                        "%s has no column '%s' with values for its key or its endpoints: choose among %s"
                                 .formatted(name(), name, names));
             }
         }

@@ -113,7 +113,8 @@ public final class ZipArchive {
                         || path.chars().anyMatch(c -> c < ' ' || c == ':')) {
                     throw refused(
                             Failure.ROWS_INVALID,
-                            "the name '%.100s' is no path inside it".formatted(path));
+                            "the entry '%.100s' is not a valid path inside the archive"
+                                    .formatted(path));
                 }
                 if (name.isEmpty() || isLeftOut(path)) {
                     copy(zip, OutputStream.nullOutputStream());
@@ -134,7 +135,7 @@ public final class ZipArchive {
         if (before.size() == FILES_MAX || name.length() > NAME_MAX) {
             throw refused(
                     Failure.LIMIT_EXCEEDED,
-                    "an import has at most %d files, with names of at most %d characters"
+                    "an import must have at most %d files, with names of at most %d characters"
                             .formatted(FILES_MAX, NAME_MAX));
         }
         if (Files.exists(file)

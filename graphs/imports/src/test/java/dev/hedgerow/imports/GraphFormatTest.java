@@ -193,20 +193,20 @@ final class GraphFormatTest {
             quoteCharacter = '`',
             textBlock =
                     """
-                    a.gml  ~ graph [ node [ id 1 ]\\nnode [ id 1 ] ]                  ~ a.gml:2: an earlier node has the id '1' too
+                    a.gml  ~ graph [ node [ id 1 ]\\nnode [ id 1 ] ]                  ~ a.gml:2: duplicate node id '1'
                     a.gml  ~ graph [ node [ id 1 ]\\nedge [ source 1 target 2 ] ]     ~ a.gml:2: no file has a node with the id '2'
                     a.gml  ~ graph [ node [ id 1 ]\\n                                 ~ a.gml:1: the file ends inside
                     a.json ~ {"nodes": [{"id": 1}],\\n"links": [{"source": 1,         ~ a.json:2:
                     a.txt  ~ 1 2\\n2 3\\n3                                            ~ a.txt:3: expected 2 fields, got 1
-                    a.edges ~ New York Los Angeles                                    ~ a.edges:1: the third field, 'Los', is no weight
+                    a.edges ~ New York Los Angeles                                    ~ a.edges:1: the third field, 'Los', is not a numeric weight
                     a.edges ~ Bonn Ulm\\nBonn New York                                 ~ a.edges:2: expected 2 fields, got 3. If names have spaces
                     a.edges ~ Bonn\tUlm\\nNew York                                     ~ a.edges:2: expected 2 fields, got 1
-                    a.nt   ~ <a:a> <a:b> <a:c> .\\n<a:a> <a:b> "cut                   ~ a.nt:2: the line is no triple
+                    a.nt   ~ <a:a> <a:b> <a:c> .\\n<a:a> <a:b> "cut                   ~ a.nt:2: invalid triple
                     a.json ~ {"nodes": [{"id": 1}], "adjacency": [[{"id": 1}]]}       ~ without 'links' or 'edges'
                     a.gexf ~ <gexf><graph><node id="1"><nodes/></node></graph></gexf> ~ a.gexf:1: the GEXF cannot be read: nested
                     a.gexf ~ <!DOCTYPE gexf [<!ENTITY e SYSTEM "a.gexf">]><gexf>&e;</gexf> ~ "e" was referenced, but not declared
                     a.jsonl ~ {"type":"entity","name":"Ines","entityType":"person"}   ~ add it to a memory with
-                    a.nq   ~ <a:a> <a:b> <a:c> <a:d> .                                ~ a.nq:1: the file is N-Quads
+                    a.nq   ~ <a:a> <a:b> <a:c> <a:d> .                                ~ a.nq:1: N-Quads are not supported
                     """)
     void errorNamesFileAndLine(String name, String content, String error) throws IOException {
         List<Path> files = write(Map.of(name, content.replace("\\n", "\n")), false);

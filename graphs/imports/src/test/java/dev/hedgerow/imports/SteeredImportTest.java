@@ -141,11 +141,11 @@ class SteeredImportTest {
         assertThatThrownBy(() -> propose(key(sales, "shop")))
                 .hasMessageContaining("no column 'shop'");
         assertThatThrownBy(() -> after(propose(shops, sales), key(sales, "shop_id")))
-                .hasMessageContainingAll("decides otherwise", "Remove Sale");
+                .hasMessageContainingAll("conflict with the schema", "Remove Sale");
         assertThatThrownBy(() -> after(propose(shops, sales), ends(sales, "id", "shop_id")))
                 .hasMessageContaining("Sale has nodes");
         assertThatThrownBy(() -> ref(ends(sales, "id", "shop_id"), "id", ""))
-                .hasMessageContaining("cannot be edges");
+                .hasMessageContaining("Cannot import the rows as relationships");
     }
 
     @Test
@@ -493,7 +493,7 @@ class SteeredImportTest {
                                 file("e.csv", "~id,~from,~to,~label\n9,1,2,k\n")))
                 .satisfiesExactly(
                         node -> assertThat(node).contains("n.csv:3", "'age' is not a valid int"),
-                        edge -> assertThat(edge).contains("e.csv:2", "no file has a node"));
+                        edge -> assertThat(edge).contains("e.csv:2", "is not a node in any file"));
     }
 
     @Test

@@ -57,7 +57,8 @@ final class ZipArchiveTest {
     @ParameterizedTest
     @ValueSource(strings = {"../x", "a/../../x", "..\\x", "/x", "C:x", "a/.."})
     void entryCannotLeaveTheFolder(String name) {
-        assertThatThrownBy(() -> unpack(zip(3, name))).hasMessageContaining("no path inside");
+        assertThatThrownBy(() -> unpack(zip(3, name)))
+                .hasMessageContaining("not a valid path inside");
         assertThat(DurableFiles.names(folder)).containsExactlyInAnyOrder("a.zip", "out");
     }
 

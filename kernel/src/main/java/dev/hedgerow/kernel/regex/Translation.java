@@ -144,7 +144,7 @@ public final class Translation {
         String upper = quantifier.group(3);
         long copies = upper == null || upper.isEmpty() ? Math.max(1, min) : Long.parseLong(upper);
         if (copies > 1_000) {
-            throw new IllegalArgumentException("a repetition count is at most 1,000");
+            throw new IllegalArgumentException("a repetition count must be at most 1,000");
         }
         text.append(
                 quantifier.group(1) == null

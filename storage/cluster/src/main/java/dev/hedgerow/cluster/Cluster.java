@@ -128,7 +128,7 @@ public final class Cluster {
                 .isPresent()) {
             throw HedgerowException.of(
                     Failure.INVALID_CONFIGURATION,
-                    "The node in %s is a member of the cluster %s, and the join token is of another one; choose a new directory with --data"
+                    "The server in %s is a member of the cluster %s, but the join token belongs to another cluster; choose a new directory with --data"
                             .formatted(data, id()));
         }
     }
@@ -153,7 +153,7 @@ public final class Cluster {
         MemberStart.Member part = member;
         if (part == null) {
             throw HedgerowException.of(
-                    Failure.NOT_READY, "The node is starting; try again in a moment");
+                    Failure.NOT_READY, "The server is starting; try again in a moment");
         }
         return part;
     }
@@ -243,7 +243,7 @@ public final class Cluster {
             if (other.node().equals(node.value()) || other.address().equals(request.address())) {
                 throw HedgerowException.of(
                         Failure.ALREADY_EXISTS,
-                        "The cluster has a member %1$s at %2$s already. If it is lost, run 'hedgerow cluster remove %1$s' first"
+                        "The cluster already has a member %1$s at %2$s. If it is lost, run 'hedgerow cluster remove %1$s' first"
                                 .formatted(other.node(), other.address()));
             }
         }
@@ -339,7 +339,7 @@ public final class Cluster {
         if (group < 0 || group >= requests().groups().count()) {
             throw HedgerowException.of(
                     Failure.NOT_FOUND,
-                    "There is no group %d; 'hedgerow cluster ranges' lists them".formatted(group));
+                    "Unknown group %d; 'hedgerow cluster ranges' lists them".formatted(group));
         }
         return requests().ask(group, Kind.TRANSFER, node.value(), "");
     }

@@ -55,8 +55,7 @@ final class ClusterFolder {
         try {
             return Optional.of(Json.read(read(name), type));
         } catch (JacksonException e) {
-            throw HedgerowException.causedBy(
-                    e, Failure.CORRUPT, "%s is not as it was written".formatted(file));
+            throw HedgerowException.causedBy(e, Failure.CORRUPT, "%s is corrupt".formatted(file));
         }
     }
 

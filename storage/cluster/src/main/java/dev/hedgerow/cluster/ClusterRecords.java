@@ -113,7 +113,7 @@ final class ClusterRecords {
             throw HedgerowException.causedBy(
                     e,
                     Failure.CORRUPT,
-                    "The key of the cluster's authority cannot be read with the secret of this node");
+                    "Cannot decrypt the key of the cluster's certificate authority with this server's secret");
         }
     }
 
@@ -155,7 +155,7 @@ final class ClusterRecords {
         Tuple row = tx.get(key).map(Reader.Entry::tuple).orElseThrow(() -> refused("is unknown"));
         byte[] expected = JoinToken.sign(row.bytes(0), request.signed());
         if (!MessageDigest.isEqual(expected, decode(request.signature()))) {
-            throw refused("does not fit to the request");
+            throw refused("does not match the request");
         }
         if (row.number(1) < store.time().toEpochMilli()) {
             throw refused("has expired");
@@ -171,7 +171,7 @@ final class ClusterRecords {
         try {
             return Base64.getDecoder().decode(text);
         } catch (IllegalArgumentException _) {
-            throw refused("does not fit to the request");
+            throw refused("does not match the request");
         }
     }
 

@@ -66,7 +66,7 @@ public final class ClusterSetup {
         this.node = node;
         this.address = withPort(address);
         if (WILDCARDS.contains(ClusterSettings.host(this.address))) {
-            throw unreachable("it stands for all addresses");
+            throw unreachable("it is a wildcard address");
         }
         this.environment = environment;
     }
@@ -93,7 +93,7 @@ public final class ClusterSetup {
         }
         throw HedgerowException.of(
                 Failure.INVALID_CONFIGURATION,
-                "'%s' is not an address of this node: expected HOST:PORT".formatted(address));
+                "Invalid cluster address '%s': expected HOST:PORT".formatted(address));
     }
 
     /** Fails before the join token is used. A founder can be prepared on another machine. */
@@ -108,7 +108,7 @@ public final class ClusterSetup {
     private HedgerowException unreachable(String reason) {
         return HedgerowException.of(
                 Failure.INVALID_CONFIGURATION,
-                "Other nodes cannot reach this one at %s (%s): repeat the command with a name or address of this machine in --cluster-address"
+                "Other servers cannot reach this one at %s (%s): repeat the command with a name or address of this machine in --cluster-address"
                         .formatted(address, reason));
     }
 
@@ -128,7 +128,7 @@ public final class ClusterSetup {
                 .isPresent()) {
             throw HedgerowException.of(
                     Failure.ALREADY_EXISTS,
-                    "The node in %s is a member of a cluster already".formatted(data));
+                    "The server in %s is already a member of a cluster".formatted(data));
         }
     }
 
@@ -257,7 +257,7 @@ public final class ClusterSetup {
                         LogListener.NONE);
         try (var log = groups.system()) {
             groups.listen();
-            var failure = HedgerowException.of(Failure.UNAVAILABLE, "No member is known");
+            var failure = HedgerowException.of(Failure.UNAVAILABLE, "No cluster member is known");
             for (String member : settings.members().keySet()) {
                 try {
                     groups.requireReachableFrom(new InstanceId(member));
@@ -312,16 +312,16 @@ public final class ClusterSetup {
             Map<?, ?> problem = Json.read(response.body(), Map.class);
             throw HedgerowException.of(
                     Failure.UNAUTHENTICATED,
-                    "%s rejected this node: %s".formatted(member, problem.get("detail")));
+                    "%s rejected this server: %s".formatted(member, problem.get("detail")));
         } catch (IOException | JacksonException e) {
             throw HedgerowException.causedBy(
                     e,
                     Failure.UNAVAILABLE,
-                    "No node answers at %s: name the address of a running member with --join"
+                    "No server answers at %s: name the address of a running member with --join"
                             .formatted(member));
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
-            throw HedgerowException.causedBy(e, Failure.CANCELLED, "The node was interrupted");
+            throw HedgerowException.causedBy(e, Failure.CANCELLED, "The server was interrupted");
         }
     }
 

@@ -60,7 +60,7 @@ record JoinToken(String id, byte[] secret, byte[] fingerprint) {
         }
         throw HedgerowException.of(
                 Failure.INVALID_CONFIGURATION,
-                "This is not a join token; create one with 'hedgerow cluster token' on a member");
+                "Invalid join token; create one with 'hedgerow cluster token' on a member");
     }
 
     /** Whether the certificate is the one of the cluster that issued the token. */

@@ -124,7 +124,7 @@ final class MemberChecks extends ForwardingStore {
     private void handOver() {
         LOG.log(
                 Level.WARNING,
-                "The disk of this node is full, so another member leads the cluster if it can. Free some space");
+                "The disk of this server is full, so it hands leadership to another member if possible. Free some space");
         members.stepDown();
     }
 

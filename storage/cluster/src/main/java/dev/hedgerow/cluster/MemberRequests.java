@@ -168,11 +168,11 @@ final class MemberRequests {
                             .orElseThrow(() ->
                                     HedgerowException.of(
                                             Failure.WRONG_STATE,
-                                            "%s is the only voting node that runs"
+                                            "Cannot remove %s: it is the only running voting member"
                                                     .formatted(node)));
             members.transfer(next);
             throw HedgerowException.of(
-                    Failure.NOT_READY, "%s leads the cluster now".formatted(next));
+                    Failure.NOT_READY, "Leadership has moved to %s; try again".formatted(next));
         }
         if (group != RaftGroups.SYSTEM) {
             members.remove(node, this::isRunning);
@@ -226,7 +226,10 @@ final class MemberRequests {
         try {
             reconcile();
         } catch (HedgerowException e) {
-            LOG.log(Level.DEBUG, "The members of the groups are checked again", e);
+            LOG.log(
+                    Level.DEBUG,
+                    "Could not check the members of the Raft groups; retrying later",
+                    e);
         }
     }
 
@@ -293,7 +296,10 @@ final class MemberRequests {
                 successor(members).ifPresent(members::transfer);
             }
         } catch (HedgerowException e) {
-            LOG.log(Level.INFO, "The members elect the next leader: {0}", e.getMessage());
+            LOG.log(
+                    Level.INFO,
+                    "Leadership transfer failed, so the members will elect a leader: {0}",
+                    e.getMessage());
         }
     }
 

@@ -175,7 +175,7 @@ final class MemberStart {
         if (MemberRequests.isRunning(transport, settings.self())) {
             throw HedgerowException.of(
                     Failure.WRONG_STATE,
-                    "%s runs already at %s, so %s is a copy of its data directory. A copy cannot be used: let a new node join with an empty directory"
+                    "%s is already running at %s, so %s is a copy of its data directory. A copy cannot be used: let a new server join with an empty directory"
                             .formatted(settings.self(), settings.address(), data));
         }
     }
@@ -192,7 +192,7 @@ final class MemberStart {
                 report = environment.clock().deadline(REPORT_EVERY);
                 LOG.log(
                         Level.WARNING,
-                        "This node starts when {0} has {1} MB of free space",
+                        "This server starts when {0} has {1} MB of free space",
                         data,
                         ROOM_MIN >> 20);
             }
@@ -204,7 +204,7 @@ final class MemberStart {
         failure.complete(
                 HedgerowException.of(
                         Failure.UNAVAILABLE,
-                        "This node is further behind than the log of the cluster reaches, so its next start copies the store"));
+                        "This server is too far behind to catch up from the cluster's log: restart it, and it will copy the store"));
     }
 
     /** What the log of this node has reported since it was opened. */
@@ -245,7 +245,7 @@ final class MemberStart {
                     report = environment.clock().deadline(REPORT_EVERY);
                     LOG.log(
                             Level.WARNING,
-                            "This node waits for a majority of its cluster: {0}. If the majority is lost for good, see ''hedgerow cluster recover --help''",
+                            "This server is waiting for a majority of its cluster: {0}. If the majority is lost for good, see ''hedgerow cluster recover --help''",
                             e.getMessage());
                 }
                 if (!events.outdated.isDone()) {

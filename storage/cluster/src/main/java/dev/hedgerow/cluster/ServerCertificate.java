@@ -102,7 +102,9 @@ public record ServerCertificate(PrivateKey key, List<X509Certificate> chain) {
             return context;
         } catch (GeneralSecurityException | IOException e) {
             throw HedgerowException.causedBy(
-                    e, Failure.INVALID_CONFIGURATION, "The certificate for clients cannot be used");
+                    e,
+                    Failure.INVALID_CONFIGURATION,
+                    "The TLS certificate for client connections cannot be used");
         }
     }
 

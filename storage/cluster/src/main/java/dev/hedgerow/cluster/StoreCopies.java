@@ -124,7 +124,8 @@ final class StoreCopies {
         Copy copy = open.get(node);
         if (copy == null) {
             throw HedgerowException.of(
-                    Failure.NOT_FOUND, "This node has no copy of the store for %s".formatted(node));
+                    Failure.NOT_FOUND,
+                    "This server has no copy of the store for %s".formatted(node));
         }
         copy.renew();
         return copy;
@@ -160,7 +161,7 @@ final class StoreCopies {
                 throw HedgerowException.causedBy(
                         made.exceptionNow(),
                         Failure.UNAVAILABLE,
-                        "The other node could not make a copy: %s"
+                        "The other server could not make a copy: %s"
                                 .formatted(made.exceptionNow().getMessage()));
             }
             return made.isDone() ? Optional.of(made.join()) : Optional.empty();
@@ -242,7 +243,7 @@ final class StoreCopies {
         } catch (IOException e) {
             // INPUT_OUTPUT would make the other node blame its own disk
             throw HedgerowException.causedBy(
-                    e, Failure.UNAVAILABLE, "The other node could not read %s".formatted(file));
+                    e, Failure.UNAVAILABLE, "The other server could not read %s".formatted(file));
         }
     }
 

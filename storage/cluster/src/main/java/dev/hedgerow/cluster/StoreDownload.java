@@ -66,7 +66,7 @@ record StoreDownload(
         }
         throw HedgerowException.of(
                 Failure.UNAVAILABLE,
-                "No member of the cluster gave this node a copy of its store: start one of %s, and then this node"
+                "Cannot copy the store from any cluster member: start one of %s, and then this server"
                         .formatted(sources.stream().map(Source::address).toList()));
     }
 
@@ -126,14 +126,14 @@ record StoreDownload(
             if (copied.get(number) < own.get(number)) {
                 throw HedgerowException.of(
                         Failure.NOT_READY,
-                        "%s has applied entry %d of group %d, and this node needs entry %d"
+                        "%s has applied entry %d of group %d, and this server needs entry %d"
                                 .formatted(member, copied.get(number), number, own.get(number)));
             }
         }
     }
 
     private boolean fetch(RatisGroups groups, InstanceId member, Path image) {
-        LOG.log(Level.INFO, "This node copies the store of {0}", member);
+        LOG.log(Level.INFO, "This server is copying the store of {0}", member);
         try {
             StoreCopies.fetch(groups.transport(), member, image, environment.clock());
             requireNewer(member, image);
@@ -144,7 +144,7 @@ record StoreDownload(
                 throw HedgerowException.causedBy(
                         e,
                         e.failure(),
-                        "The copy of the store cannot be written: %s. Free disk space in %s, and start the node again; it continues to join"
+                        "The copy of the store cannot be written: %s. Free disk space in %s, and start the server again; it continues to join"
                                 .formatted(e.getMessage(), data));
             }
             LOG.log(Level.WARNING, "The store could not be copied: {0}", e.getMessage());

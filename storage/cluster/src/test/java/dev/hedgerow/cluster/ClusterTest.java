@@ -104,7 +104,7 @@ class ClusterTest extends ClusterFixture {
         assertFailure(
                 () -> third.store().move(List.of(KeyRange.all(ROWS)), 2),
                 Failure.WRONG_STATE,
-                "two voting nodes");
+                "two voting members");
         // as if a leader had failed in the middle of this removal
         third.cluster().transfer(0, third.cluster().self());
         new ClusterRecords(third.store(), new byte[32], new Ids(environment))
@@ -272,7 +272,7 @@ class ClusterTest extends ClusterFixture {
         assertFailure(
                 () -> joins.join(founder.url(), "hedgerow"),
                 Failure.INVALID_CONFIGURATION,
-                "not a join token");
+                "Invalid join token");
         assertThat(Files.exists(folder.resolve("joins"))).isFalse();
     }
 
@@ -328,7 +328,10 @@ class ClusterTest extends ClusterFixture {
         // as after a crash in the middle of a copy from a member that is down now
         new ClusterFolder(second).write(new StoreDownload.Replaced(List.of(0L, 900L)));
 
-        assertFailure(() -> start(second), Failure.UNAVAILABLE, "No member of the cluster gave");
+        assertFailure(
+                () -> start(second),
+                Failure.UNAVAILABLE,
+                "Cannot copy the store from any cluster member");
     }
 
     @Test
@@ -401,7 +404,7 @@ class ClusterTest extends ClusterFixture {
         assertThat(failure)
                 .succeedsWithin(Duration.ofMinutes(1))
                 .asString()
-                .contains("its next start copies the store");
+                .contains("restart it, and it will copy the store");
     }
 
     @Test

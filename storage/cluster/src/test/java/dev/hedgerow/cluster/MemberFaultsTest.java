@@ -169,7 +169,9 @@ class MemberFaultsTest extends ClusterFixture {
         member.checkToken(Optional.of(member.createToken()));
 
         assertFailure(
-                () -> member.checkToken(foreign), Failure.INVALID_CONFIGURATION, "of another one");
+                () -> member.checkToken(foreign),
+                Failure.INVALID_CONFIGURATION,
+                "belongs to another cluster");
     }
 
     @Test

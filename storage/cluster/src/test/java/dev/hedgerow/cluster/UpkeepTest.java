@@ -82,7 +82,7 @@ class UpkeepTest extends ClusterFixture {
     void nodeJoinsALeaderThatHasMoved() throws IOException {
         Member first = founder();
         write(first.store(), 1);
-        assertFailure(() -> move("first"), Failure.WRONG_STATE, "runs already");
+        assertFailure(() -> move("first"), Failure.WRONG_STATE, "is already running");
         first.store().close();
         move("first");
         assertThat(has(join(start(folder.resolve("first")), "second").store(), 1)).isTrue();

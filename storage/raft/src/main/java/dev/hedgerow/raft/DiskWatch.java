@@ -107,7 +107,9 @@ final class DiskWatch {
             // before the message, which can wait for the same disk
             isStalled = is;
             if (is != was) {
-                LOG.log(Level.WARNING, is ? stalled().getMessage() : "The disk answers again");
+                LOG.log(
+                        Level.WARNING,
+                        is ? stalled().getMessage() : "The disk is responding again");
             }
             environment.clock().sleep(TICK);
         }
@@ -120,7 +122,7 @@ final class DiskWatch {
     private HedgerowException stalled() {
         return HedgerowException.of(
                 Failure.UNAVAILABLE,
-                "The disk of %s has not completed a write for %d s; the node takes no part in its cluster until it does"
+                "The disk of %s has not completed a write for %d s; the server takes no part in its cluster until it does"
                         .formatted(self, STALL_MAX.toSeconds()));
     }
 

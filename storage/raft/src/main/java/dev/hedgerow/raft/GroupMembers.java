@@ -246,7 +246,7 @@ public final class GroupMembers {
         if (running <= voters / 2) {
             throw HedgerowException.of(
                     Failure.WRONG_STATE,
-                    "Without %s, %d of %d voting nodes would run, and the cluster could not write; start the others first"
+                    "Without %s, only %d of %d voting members would be running, and the cluster could not write; start the others first"
                             .formatted(node, running, voters));
         }
     }
@@ -286,13 +286,15 @@ public final class GroupMembers {
                         .orElseThrow(() ->
                                 HedgerowException.of(
                                         Failure.WRONG_STATE,
-                                        "%s does not vote, so it cannot lead".formatted(node)));
+                                        "%s is not a voting member, so it cannot become the leader"
+                                                .formatted(node)));
         if (next.isLeader()) {
             return;
         }
         if (!answers(node)) {
             throw HedgerowException.of(
-                    Failure.WRONG_STATE, "%s does not answer, so it cannot lead".formatted(node));
+                    Failure.WRONG_STATE,
+                    "%s does not answer, so it cannot become the leader".formatted(node));
         }
         ((RatisStateMachine) log.division().getStateMachine()).releaseLeadership();
         try {
@@ -373,7 +375,7 @@ public final class GroupMembers {
     public void requireLeader() {
         if (!isLeading()) {
             throw HedgerowException.of(
-                    Failure.NOT_READY, "This node does not lead the cluster; ask another one");
+                    Failure.NOT_READY, "This server is not the cluster leader; ask another member");
         }
     }
 

@@ -72,7 +72,7 @@ public record MemberCertificate(
 
     private static HedgerowException unusable(Exception e) {
         return HedgerowException.causedBy(
-                e, Failure.CORRUPT, "The certificate of this node cannot be used");
+                e, Failure.CORRUPT, "The certificate of this server cannot be used");
     }
 
     /** Without the key, so that it is in no message or log. */

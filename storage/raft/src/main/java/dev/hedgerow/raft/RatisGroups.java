@@ -193,7 +193,7 @@ public final class RatisGroups implements RaftGroups {
         } catch (HedgerowException e) {
             // INPUT_OUTPUT would make the other node blame its own disk
             throw HedgerowException.causedBy(
-                    e, Failure.UNAVAILABLE, "On the other node, " + e.getMessage());
+                    e, Failure.UNAVAILABLE, "On the other server, " + e.getMessage());
         }
     }
 
@@ -256,7 +256,7 @@ public final class RatisGroups implements RaftGroups {
             // a concurrent removal would leave the new group without a majority
             throw HedgerowException.of(
                     Failure.WRONG_STATE,
-                    "A cluster with two voting nodes cannot get another group; let a third node join first");
+                    "Cannot add a Raft group to a cluster with two voting members; add a third member first");
         }
         return voters.stream()
                 .map(voter -> voter.node() + " " + voter.address())

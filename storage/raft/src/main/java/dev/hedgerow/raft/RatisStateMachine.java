@@ -87,7 +87,7 @@ final class RatisStateMachine extends BaseStateMachine {
             RoleInfoProto role, TermIndex firstAvailable) {
         LOG.log(
                 Level.WARNING,
-                "This node is too far behind: the log begins at entry {0} now",
+                "This server is too far behind: the log begins at entry {0} now",
                 firstAvailable.getIndex());
         RaftPeerProto leader = role.getFollowerInfo().getLeaderInfo().getId();
         listener.outdated(new InstanceId(leader.getId().toStringUtf8()), leader.getAddress());
@@ -135,7 +135,7 @@ final class RatisStateMachine extends BaseStateMachine {
     /** The entries of the leader cannot be added to the log any more. */
     void appendFailed(Throwable cause) {
         if (!isClosed && !failed) {
-            fail(cause, "This node cannot follow the leader any more");
+            fail(cause, "This server cannot follow the leader any more");
         }
     }
 
@@ -156,7 +156,7 @@ final class RatisStateMachine extends BaseStateMachine {
             listener.failed(
                     HedgerowException.of(
                             Failure.WRONG_STATE,
-                            "The replicated log has stopped: this node was removed from the cluster, or an error before this message is the cause"));
+                            "The replicated log has stopped: this server was removed from the cluster, or an error before this message is the cause"));
         }
     }
 
@@ -203,7 +203,7 @@ final class RatisStateMachine extends BaseStateMachine {
         long now = term.getAsLong();
         if (EntryParts.term(part) != now) {
             throw new StateMachineException(
-                    "The entry is of term %d, and it is term %d now"
+                    "The entry belongs to term %d, but the current term is %d"
                             .formatted(EntryParts.term(part), now),
                     null,
                     false);
@@ -235,7 +235,7 @@ final class RatisStateMachine extends BaseStateMachine {
     }
 
     private static IllegalStateException stopped() {
-        return new IllegalStateException("This node does not apply the log any more");
+        return new IllegalStateException("This server does not apply the log any more");
     }
 
     /** Ratis drops the log up to here. Nodes that were stopped need the entries after it. */

@@ -53,7 +53,7 @@ public final class StoppedGroups implements RaftGroups {
     @Override
     public byte[] configuration() {
         throw HedgerowException.of(
-                Failure.WRONG_STATE, "A stopped member cannot get another group");
+                Failure.WRONG_STATE, "Cannot add a Raft group to a stopped member");
     }
 
     @Override

@@ -50,7 +50,7 @@ final class VoteFile {
             long next = Math.addExact(earlier, TERMS_SKIPPED);
             LOG.log(
                     Level.WARNING,
-                    "The vote of this node was lost because its disk was full, so the cluster continues with term {0}",
+                    "The vote of this server was lost because its disk was full, so the cluster continues with term {0}",
                     Long.toString(next));
             text = "%s=%d\n%s=\n".formatted(TERM, next, VOTE);
             write(file, text);

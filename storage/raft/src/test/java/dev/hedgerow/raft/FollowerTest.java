@@ -205,7 +205,7 @@ final class FollowerTest {
                                     .getServerReply()
                                     .getSuccess();
                         } catch (HedgerowException e) {
-                            assertThat(e).hasMessageContaining("still writes");
+                            assertThat(e).hasMessageContaining("is still writing");
                             return false;
                         }
                     };

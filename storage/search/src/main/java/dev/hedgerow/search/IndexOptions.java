@@ -97,7 +97,7 @@ public record IndexOptions(
                             : new TreeSet<>(List.of("cosine", "l2", "dot"));
             if (!known.contains(value)) {
                 throw new IllegalArgumentException(
-                        "there is no %s '%.100s', only %s"
+                        "unknown %s '%.100s', expected one of %s"
                                 .formatted(name, value, String.join(", ", known)));
             }
         } else if (name.equals(EMBED) || name.equals(MODEL)) {
@@ -105,13 +105,13 @@ public record IndexOptions(
                     || value.length() > NAME_MAX
                     || value.chars().anyMatch(Character::isISOControl)) {
                 throw new IllegalArgumentException(
-                        "%s is a name of 1 to %d characters, without control characters"
+                        "%s must be a name of 1 to %d characters, without control characters"
                                 .formatted(name, NAME_MAX));
             }
         } else if (!value.matches("[1-9][0-9]{0,5}")
                 || Integer.parseInt(value) > MAXIMA.getOrDefault(name, 0)) {
             throw new IllegalArgumentException(
-                    "%s is an integer from 1 to %d, not '%.100s'"
+                    "%s must be an integer from 1 to %d, got '%.100s'"
                             .formatted(name, MAXIMA.get(name), value));
         }
         var changed = new TreeMap<>(settings);

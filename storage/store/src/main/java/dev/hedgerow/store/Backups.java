@@ -118,8 +118,7 @@ public final class Backups {
 
     private static HedgerowException damaged(Path file) {
         return HedgerowException.of(
-                Failure.CORRUPT,
-                "%s is missing or not as the backup wrote it; use another backup".formatted(file));
+                Failure.CORRUPT, "%s is missing or corrupt; use another backup".formatted(file));
     }
 
     /**

@@ -139,7 +139,7 @@ final class ReplicaStore implements Store {
         if (!replica.state().hasOneGroup()) {
             throw HedgerowException.of(
                     Failure.WRONG_STATE,
-                    "This store is a replica of several Raft groups; start its node as a member, or restore a backup");
+                    "This store is a replica of several Raft groups; start its server as a member, or restore a backup");
         }
         state.time().startAlone(replica.visible().instant());
         var log = new LocalLog(replica, state.environment().clock());
@@ -310,7 +310,8 @@ final class ReplicaStore implements Store {
     public void move(List<KeyRange> keys, int group) {
         if (!(coordinator instanceof ClusterCoordinator cluster)) {
             throw HedgerowException.of(
-                    Failure.WRONG_STATE, "This node runs alone, so its store has no Raft groups");
+                    Failure.WRONG_STATE,
+                    "This server is not in a cluster, so its store has no Raft groups");
         }
         new RangeMove(keys, group).run(this, cluster::configuration);
     }

@@ -29,7 +29,8 @@ public record StoreOptions(Duration retention, Duration pace, long loadPartBytes
         public Memory {
             if (storage < STORAGE_MIN || recent < 0) {
                 throw new IllegalArgumentException(
-                        "%d bytes for the storage, %d for rows".formatted(storage, recent));
+                        "invalid cache sizes: %d bytes for storage, %d for rows"
+                                .formatted(storage, recent));
             }
         }
     }
@@ -59,7 +60,7 @@ public record StoreOptions(Duration retention, Duration pace, long loadPartBytes
     public StoreOptions {
         if (retention.isNegative() || !pace.isPositive() || loadPartBytes < 1) {
             throw new IllegalArgumentException(
-                    "retention %s, pace %s, parts of %d bytes"
+                    "invalid store options: retention %s, pace %s, parts of %d bytes"
                             .formatted(retention, pace, loadPartBytes));
         }
     }

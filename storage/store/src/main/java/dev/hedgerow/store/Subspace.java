@@ -10,7 +10,8 @@ package dev.hedgerow.store;
 public record Subspace(int number, String name) {
     public Subspace {
         if (number < 1 || number > 0xffff) {
-            throw new IllegalArgumentException("a subspace's number is 1 to 65535: " + number);
+            throw new IllegalArgumentException(
+                    "a subspace number must be between 1 and 65535, got " + number);
         }
     }
 

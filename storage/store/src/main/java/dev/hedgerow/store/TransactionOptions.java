@@ -20,7 +20,8 @@ public record TransactionOptions(
     public TransactionOptions {
         if (timeout.compareTo(TIMEOUT_MAX) > 0 || attempts < 1) {
             throw new IllegalArgumentException(
-                    "timeout %s, attempts %d".formatted(timeout, attempts));
+                    "invalid transaction options: timeout %s, attempts %d"
+                            .formatted(timeout, attempts));
         }
     }
 
@@ -65,7 +66,7 @@ public record TransactionOptions(
             if (text.isEmpty() || text.length() > LENGTH_MAX) {
                 throw dev.hedgerow.kernel.HedgerowException.of(
                         dev.hedgerow.kernel.Failure.INVALID_REQUEST,
-                        "An idempotency key has 1 to %d characters, this one %d"
+                        "An idempotency key must have 1 to %d characters, got %d"
                                 .formatted(LENGTH_MAX, text.length()));
             }
         }

@@ -171,7 +171,7 @@ final class TupleDecoder {
     }
 
     private static HedgerowException early() {
-        return HedgerowException.of(Failure.CORRUPT, "A stored tuple ends early");
+        return HedgerowException.of(Failure.CORRUPT, "A stored tuple is truncated");
     }
 
     byte[] unescaped(int from, int to) {

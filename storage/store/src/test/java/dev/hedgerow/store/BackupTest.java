@@ -144,8 +144,7 @@ final class BackupTest {
         assertFails(Failure.CORRUPT, () -> Backups.verify(copy));
         Path manifest = copy.resolve("MANIFEST");
         Files.writeString(manifest, Files.readString(manifest).replace("\nformat ", "\nformat 1"));
-        assertThatThrownBy(() -> Backups.verify(copy))
-                .hasMessageContaining("MANIFEST is not as it was written");
+        assertThatThrownBy(() -> Backups.verify(copy)).hasMessageContaining("MANIFEST is corrupt");
         Files.delete(manifest);
         assertFails(Failure.NOT_FOUND, () -> Backups.verify(copy));
     }

@@ -68,7 +68,7 @@ final class SpillFileTest {
                                         file.add(new byte[0], record);
                                     }
                                 })
-                        .hasMessageContaining("temporary files of the node");
+                        .hasMessageContaining("temporary files of the server");
             }
             try (var file = new SpillFile(folder, "a/2")) {
                 file.add(new byte[0], new byte[400 << 10]);

@@ -158,7 +158,7 @@ final class StoreTest {
                                 tx.put(SPACE.key("b"), tooMuch);
                                 return null;
                             }))
-                    .hasMessageContaining("1048576 are allowed");
+                    .hasMessageContaining("exceeds the limit of 1048576");
             try (var snapshot = store.snapshot()) {
                 assertThat(snapshot.get(SPACE.key("a"))).isEmpty();
             }

@@ -105,7 +105,7 @@ final class TransactionConflictTest {
                             e -> {
                                 assertThat(e.failure()).isEqualTo(Failure.TRANSACTION_CONFLICT);
                                 assertThat(e)
-                                        .hasMessageContaining("Other writers")
+                                        .hasMessageContaining("conflicted with concurrent writes")
                                         .hasMessageNotContaining("hot");
                             });
         }

@@ -85,7 +85,7 @@ final class CheckersDetectFaultsTest {
     void K12_graphOnADiskThatLiesAboutSyncIsNoticed() {
         assertThat(firstFailure(new GraphScenario(true, UnaryOperator.identity())))
                 .containsPattern(
-                        "(had the commit|has no branch|There is no graph|had been acknowledged)");
+                        "(had the commit|has no branch|does not exist, or was deleted|had been acknowledged)");
     }
 
     @Test
@@ -140,7 +140,7 @@ final class CheckersDetectFaultsTest {
     @Test
     void P2_releaseThatTheStoreDoesNotKeepIsNoticed() {
         assertThat(firstFailure(new QueryScenario(false, BrokenStores::withoutProtections)))
-                .containsPattern("a query failed.*is not kept");
+                .containsPattern("a query failed.*is no longer retained");
     }
 
     @Test
@@ -193,6 +193,7 @@ final class CheckersDetectFaultsTest {
     @Test
     void K12_statementsOnADiskThatLiesAboutSyncAreNoticed() {
         assertThat(firstFailure(new UpdateScenario(true, UnaryOperator.identity())))
-                .containsPattern("(was acknowledged, and the head is|There is no graph)");
+                .containsPattern(
+                        "(was acknowledged, and the head is|does not exist, or was deleted)");
     }
 }

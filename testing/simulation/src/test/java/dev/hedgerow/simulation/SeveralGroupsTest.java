@@ -336,7 +336,7 @@ final class SeveralGroupsTest {
             Store store = groups.store(0);
             assertThatThrownBy(
                             () -> store.move(List.of(KeyRange.all(new Subspace(1, "tokens"))), 3))
-                    .hasMessageContaining("cannot move");
+                    .hasMessageContaining("Cannot move these keys");
             assertThatThrownBy(() -> store.move(List.of(rows(0, 1)), 4))
                     .hasMessageContaining("choose one from 0 to 3");
             assertThat(store.ranges()).extracting(Store.Range::group).containsExactly(0, 1, 2, 0);

@@ -71,7 +71,7 @@ public final class InstanceLifecycle {
         if (row.epoch() < claim.epoch()) {
             throw HedgerowException.of(
                     Failure.STALE_EPOCH,
-                    "The store is older than its data directory: it has the epoch %d of the volume %s, and the directory %d. Put the newer store back, or use 'hedgerow backup restore' with a new directory"
+                    "The store is older than its data directory: it is at epoch %d of the volume %s, but the directory is at epoch %d. Put the newer store back, or use 'hedgerow backup restore' with a new directory"
                             .formatted(row.epoch(), row.id(), claim.epoch()));
         }
         InstanceId holder = row.instance().orElse(node.id());

@@ -15,8 +15,7 @@ public final class FieldLimits {
     public static String word(String what, String value) {
         if (!WORD.matcher(value).matches()) {
             throw invalid(
-                    ("'%s' is not a %s: 1 to 63 of a-z, 0-9, '.', '_', "
-                                    + "'-', beginning with a letter or digit")
+                    "'%s' is not a valid %s: use 1 to 63 characters from a-z, 0-9, '.', '_', '-', beginning with a letter or digit"
                             .formatted(value, what));
         }
         return value;
@@ -25,7 +24,7 @@ public final class FieldLimits {
     public static String text(String what, String value) {
         if (value.isBlank() || value.length() > LENGTH_MAX) {
             throw invalid(
-                    "%s has 1 to %d characters, this one %d"
+                    "%s must have 1 to %d characters, got %d"
                             .formatted(what, LENGTH_MAX, value.length()));
         }
         return value;
@@ -33,7 +32,7 @@ public final class FieldLimits {
 
     public static long within(String what, long value, long min, long max) {
         if (value < min || value > max) {
-            throw invalid("%s is %d to %d, not %d".formatted(what, min, max, value));
+            throw invalid("%s must be between %d and %d, got %d".formatted(what, min, max, value));
         }
         return value;
     }

@@ -33,7 +33,7 @@ public final class InstanceRows {
                 .orElseThrow(() ->
                         HedgerowException.of(
                                 Failure.INSTANCE_NOT_FOUND,
-                                "there is no instance %s; it has to register first".formatted(id)));
+                                "unknown instance %s; it must register first".formatted(id)));
     }
 
     /** The row of the calling node, which must be the newest incarnation. */
@@ -42,8 +42,7 @@ public final class InstanceRows {
         if (row.epoch() != node.epoch()) {
             throw HedgerowException.of(
                     Failure.STALE_EPOCH,
-                    ("instance %s acts under epoch %d, but has joined "
-                                    + "again under %d; stop this process")
+                    "instance %s uses the stale epoch %d, and has since rejoined with epoch %d; stop this process"
                             .formatted(node.id(), node.epoch(), row.epoch()));
         }
         return row;

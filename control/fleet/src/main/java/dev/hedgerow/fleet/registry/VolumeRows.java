@@ -34,7 +34,7 @@ public final class VolumeRows {
                 .orElseThrow(() ->
                         HedgerowException.of(
                                 Failure.VOLUME_NOT_FOUND,
-                                "there is no volume %s; a node registers its volume when it starts"
+                                "unknown volume %s; a server registers its volume when it starts"
                                         .formatted(id)));
     }
 

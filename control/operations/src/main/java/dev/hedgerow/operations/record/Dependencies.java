@@ -50,12 +50,12 @@ public final class Dependencies {
                 origin.prerequisites().map(Origin.Prerequisites::all).orElse(List.of())) {
             if (!Records.require(reader, id).origin().tenant().equals(origin.tenant())) {
                 throw HedgerowException.of(
-                        Failure.OPERATION_NOT_FOUND, "There is no operation %s".formatted(id));
+                        Failure.OPERATION_NOT_FOUND, "Unknown operation %s".formatted(id));
             }
             if (dependents(reader, id).size() == Limits.DEPENDENCIES_MAX) {
                 throw HedgerowException.of(
                         Failure.LIMIT_EXCEEDED,
-                        "%d operations wait for %s already; wait for one of them instead"
+                        "Too many operations (%d) are waiting for %s; wait for one of them instead"
                                 .formatted(Limits.DEPENDENCIES_MAX, id));
             }
         }
@@ -99,7 +99,7 @@ public final class Dependencies {
                                 tx,
                                 operation,
                                 Failure.PRECONDITION_FAILED,
-                                "It depends on %s, which did not succeed".formatted(id),
+                                "The operation depends on %s, which did not succeed".formatted(id),
                                 id.value());
                 return false;
             }
@@ -117,7 +117,7 @@ public final class Dependencies {
                             tx,
                             operation,
                             Failure.DEADLINE_EXCEEDED,
-                            "It waited until %s for %s, which has not ended"
+                            "It waited until %s for %s, which has not finished"
                                     .formatted(limit, pending.getFirst()),
                             "timer");
         }

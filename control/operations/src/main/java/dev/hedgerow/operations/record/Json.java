@@ -42,7 +42,9 @@ public final class Json {
             return (ObjectNode) MAPPER.readTree(json);
         } catch (JacksonException | ClassCastException e) {
             throw HedgerowException.causedBy(
-                    e, Failure.CORRUPT, "A row of the operations layer is not a JSON object");
+                    e,
+                    Failure.CORRUPT,
+                    "A stored operation record is corrupt: expected a JSON object");
         }
     }
 

@@ -42,7 +42,7 @@ public final class Limits {
         if (text.isEmpty() || text.length() > charsMax) {
             throw HedgerowException.of(
                     Failure.INVALID_REQUEST,
-                    "The %s has 1 to %d characters, this one %d"
+                    "The %s must have 1 to %d characters, got %d"
                             .formatted(what, charsMax, text.length()));
         }
     }
@@ -51,7 +51,7 @@ public final class Limits {
         if (value < min || value > max) {
             throw HedgerowException.of(
                     Failure.INVALID_REQUEST,
-                    "The %s is between %d and %d, not %d".formatted(what, min, max, value));
+                    "The %s must be between %d and %d, got %d".formatted(what, min, max, value));
         }
     }
 
@@ -59,7 +59,7 @@ public final class Limits {
         if (json.length() > charsMax) {
             throw HedgerowException.of(
                     Failure.LIMIT_EXCEEDED,
-                    "The %s has %d characters as JSON; at most %d are kept, so keep it elsewhere"
+                    "The %s is too large: got %d characters of JSON, but the limit is %d"
                             .formatted(what, json.length(), charsMax));
         }
         return json;

@@ -231,7 +231,7 @@ public final class OperationCodec {
     private static JsonNode member(JsonNode row, String name) {
         JsonNode node = row.get(name);
         if (node == null) {
-            throw new IllegalArgumentException("no member " + name);
+            throw new IllegalArgumentException("missing field " + name);
         }
         return node;
     }

@@ -264,7 +264,7 @@ public final class OperationQueries {
             throw HedgerowException.causedBy(
                     e,
                     Failure.INVALID_REQUEST,
-                    "'%s' is not the end of a page; pass the 'next' of the previous page"
+                    "Invalid page position '%s': pass the 'next' value of the previous page"
                             .formatted(cursor));
         }
     }

@@ -42,7 +42,7 @@ public final class Records {
                 .orElseThrow(() ->
                         HedgerowException.of(
                                 Failure.OPERATION_NOT_FOUND,
-                                "There is no operation %s".formatted(id),
+                                "Unknown operation %s".formatted(id),
                                 Map.of("operation", id.value())));
     }
 

@@ -99,7 +99,7 @@ public final class RunOutcomeHandler {
             var reason =
                     new OperationError(
                             Failure.DEADLINE_EXCEEDED,
-                            "The operation of a restricted caller must end within %d hours, and within %d s once another operation waits for it. An administrator can retry it without the second limit"
+                            "The operation of a restricted caller must finish within %d hours, and within %d s once another operation waits for it. An administrator can retry it without the second limit"
                                     .formatted(
                                             OperationType.DEADLINE.toHours(),
                                             Limits.PREEMPTION_GRACE.toSeconds()),
@@ -157,7 +157,7 @@ public final class RunOutcomeHandler {
                     transaction,
                     running,
                     Failure.OUTCOME_UNKNOWN,
-                    "The node that ran the request was lost; send the request again with the same idempotency key",
+                    "The server that ran the request was lost; send the request again with the same idempotency key",
                     worker);
         }
         Operation after = running.withJournal(running.journal().lost());

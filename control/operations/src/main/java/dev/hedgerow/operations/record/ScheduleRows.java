@@ -24,7 +24,7 @@ public final class ScheduleRows {
                 .orElseThrow(() ->
                         HedgerowException.of(
                                 Failure.NOT_FOUND,
-                                "There is no schedule '%s'".formatted(name),
+                                "Unknown schedule '%s'".formatted(name),
                                 Map.of("schedule", name)));
     }
 

@@ -54,7 +54,7 @@ public final class TargetQueues {
                             == Limits.LINE_MAX) {
                 throw HedgerowException.of(
                         Failure.OVERLOADED,
-                        "%d operations wait for %s already; try again later"
+                        "Too many operations (%d) are waiting for %s; try again later"
                                 .formatted(Limits.LINE_MAX, target));
             }
             places.add(new Operation.QueuePosition(target, number));
@@ -67,7 +67,7 @@ public final class TargetQueues {
         if (preemptible(reader, target).size() == Limits.PREEMPTIBLE_MAX) {
             throw HedgerowException.of(
                     Failure.OVERLOADED,
-                    "Cannot queue more than %d operations of restricted callers for %s: try again when some have ended"
+                    "Cannot queue more than %d operations of restricted callers for %s: try again when some have finished"
                             .formatted(Limits.PREEMPTIBLE_MAX, target));
         }
     }

@@ -17,7 +17,7 @@ public final class Types {
         for (OperationType<?> type : types) {
             Limits.name("operation kind", type.kind(), Limits.KIND_CHARS_MAX);
             if (byKind.put(type.kind(), type) != null) {
-                throw new IllegalArgumentException("two operation types are " + type.kind());
+                throw new IllegalArgumentException("duplicate operation type " + type.kind());
             }
         }
     }

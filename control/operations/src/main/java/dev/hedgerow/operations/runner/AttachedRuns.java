@@ -91,7 +91,7 @@ public final class AttachedRuns {
             Operation blocker = blockers.getFirst();
             throw HedgerowException.of(
                     Failure.LOCKED,
-                    "The operation %s (%s) excludes this request; wait for it"
+                    "The operation %s (%s) blocks this request; wait for it to finish"
                             .formatted(blocker.id(), blocker.kind()));
         }
         return claims.claim(tx, Records.require(tx, id));

@@ -172,7 +172,7 @@ public final class Claims {
     static HedgerowException stale(Claim claim) {
         return HedgerowException.of(
                 Failure.STALE_EPOCH,
-                "Operation %s is not run by %s under epoch %d any more"
+                "Operation %s was taken over: worker %s no longer holds its lease with epoch %d"
                         .formatted(claim.id(), claim.lease().worker(), claim.lease().epoch()),
                 Map.of("operation", claim.id().value(), "epoch", claim.lease().epoch()));
     }

@@ -104,7 +104,10 @@ public final class Worker implements Runnable {
         if (claim.hint() == Claim.Hint.LOST) {
             LOG.log(Level.INFO, "{0} was taken over while it ran here", claim.id());
         } else {
-            LOG.log(Level.WARNING, "The end of " + claim.id() + " could not be recorded", cause);
+            LOG.log(
+                    Level.WARNING,
+                    "The outcome of " + claim.id() + " could not be recorded",
+                    cause);
         }
     }
 

@@ -319,7 +319,8 @@ final class WorkerSteps implements Steps {
             case EXPIRED ->
                     HedgerowException.of(
                             Failure.DEADLINE_EXCEEDED,
-                            "Operation %s did not end before %s".formatted(id(), claim.deadline()));
+                            "Operation %s did not finish before its deadline of %s"
+                                    .formatted(id(), claim.deadline()));
             case RELEASED ->
                     HedgerowException.of(
                             Failure.SHUTTING_DOWN,

@@ -91,7 +91,8 @@ public final class JdbcDatabase implements Database {
         if (query.orElse("").contains(";")) {
             throw HedgerowException.of(
                     Failure.INVALID_REQUEST,
-                    "The query of %s is one SELECT, without any semicolon".formatted(table));
+                    "The query for %s must be a single SELECT without a semicolon"
+                            .formatted(table));
         }
         return query.map(text -> "(" + text + "\n) q")
                 .orElseGet(() -> Objects.requireNonNull(relations.get(table)).sql());
@@ -174,7 +175,7 @@ public final class JdbcDatabase implements Database {
                                 target.name()));
             } else {
                 notes.add(
-                        "%s%s becomes no edge, because it does not refer to the primary key of %s"
+                        "%s%s is not mapped to a relationship, because it does not refer to the primary key of %s"
                                 .formatted(table.name(), each.getValue().values(), target.name()));
             }
         }
@@ -264,7 +265,7 @@ public final class JdbcDatabase implements Database {
                     && !tenant.get().value().equals(result.getString(columns.size() + 1))) {
                 throw HedgerowException.of(
                         Failure.SCHEMA_INVALID,
-                        "Write the tenant as the database prints it: '%s'"
+                        "The tenant value must be written exactly as the database prints it: '%s'"
                                 .formatted(result.getString(columns.size() + 1)));
             }
             return Optional.of(row);

@@ -106,7 +106,7 @@ public final class JdbcDrivers {
                     || pair[0].equalsIgnoreCase("password")) {
                 throw HedgerowException.of(
                         Failure.FORBIDDEN,
-                        "The parameter '%s' is not allowed. The node's operator can allow it with the setting jdbc-parameters."
+                        "The parameter '%s' is not allowed. The server's operator can allow it with the setting jdbc-parameters."
                                 .formatted(pair[0]));
             }
             properties.setProperty(pair[0], pair[1]);
@@ -137,7 +137,7 @@ public final class JdbcDrivers {
         }
         throw HedgerowException.of(
                 Failure.FORBIDDEN,
-                "The node has no driver for %s. Its operator can add one with the setting jdbc-drivers; postgresql:// needs none."
+                "The server has no driver for %s. Its operator can add one with the setting jdbc-drivers; postgresql:// needs none."
                         .formatted(parts.group("scheme")));
     }
 

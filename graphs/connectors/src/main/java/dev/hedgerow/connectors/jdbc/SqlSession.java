@@ -103,7 +103,7 @@ public final class SqlSession implements AutoCloseable {
         if (state.equals("55P03")) {
             return HedgerowException.of(
                     Failure.LOCKED,
-                    "A lock or an open transaction in %s is in the way: %s"
+                    "Blocked by a lock or an open transaction in %s: %s"
                             .formatted(address, message));
         }
         if (state.startsWith("28") || state.equals("08004")) {

@@ -65,10 +65,11 @@ public final class CatalogComparison {
 
     private void missing(String name) {
         if (evolves) {
-            drift.add(name + " is gone, and would be dropped");
+            drift.add(name + " no longer exists, and would be dropped");
         } else {
             problems.add(
-                    new Violation(name, "the database does not have it", "correct the mapping"));
+                    new Violation(
+                            name, "it does not exist in the database", "correct the mapping"));
         }
     }
 
@@ -91,7 +92,7 @@ public final class CatalogComparison {
         if (evolves || table.columns().isEmpty()) {
             if (evolves && columns.size() < table.columns().size() && !unlisted.isEmpty()) {
                 drift.add(
-                        "%s would get %s, with the values of the database"
+                        "%s would gain %s, with values from the database"
                                 .formatted(table.table(), unlisted.keySet()));
             }
             columns.addAll(unlisted.values());

@@ -94,7 +94,7 @@ public final class DirectMapper {
                 keys.add(key);
             } else {
                 notes.add(
-                        "%s%s becomes no edge, because %s is not among the tables"
+                        "%s%s is not mapped to a relationship, because %s is not among the tables"
                                 .formatted(table.name(), key.columns(), key.target()));
             }
         }

@@ -26,7 +26,7 @@ final class MappingRules {
         if (tables < 1 || tables > SourcePlan.TABLES_MAX) {
             throw HedgerowException.of(
                     Failure.INVALID_REQUEST,
-                    "A source has 1 to %d tables, not %,d"
+                    "A source must have 1 to %d tables, got %,d"
                             .formatted(SourcePlan.TABLES_MAX, tables));
         }
     }
@@ -73,7 +73,7 @@ final class MappingRules {
                                         .collect(Collectors.toSet())
                                         .equals(ValueMap.setOf(table.key()))),
                 table,
-                "an edge type has two 'ends' whose columns are its key, and no 'references'",
+                "a relationship type must have two 'ends' whose columns are its key, and no 'references'",
                 "map the table to a node type");
     }
 
@@ -96,7 +96,8 @@ final class MappingRules {
         require(
                 target != null && target.ends().isEmpty() && target.key().size() == columns.size(),
                 table,
-                "%s refers to %s, which is no node type with such a key".formatted(columns, name),
+                "%s refers to %s, which is not a node type with a matching key"
+                        .formatted(columns, name),
                 "correct the mapping");
     }
 

@@ -68,7 +68,7 @@ public final class PostgresServer {
                     || parameters.put(pair[0], pair[1]) != null) {
                 throw HedgerowException.of(
                         Failure.INVALID_REQUEST,
-                        "The parameters of postgresql:// are sslmode=disable|prefer|require|verify-ca|verify-full, and publication=NAME in lower case");
+                        "Invalid postgresql:// parameter: expected sslmode=disable|prefer|require|verify-ca|verify-full, or publication=NAME in lower case");
             }
         }
         return new PostgresServer(address, parameters, password, resolver);

@@ -130,7 +130,7 @@ record ReplicationCatalog(SqlSession session) {
         if (!rewritten.isEmpty()) {
             throw HedgerowException.of(
                     Failure.TRANSACTION_CONFLICT,
-                    "The tables %s were rewritten after the snapshot; another one follows"
+                    "The tables %s were rewritten after the snapshot; a new snapshot will be taken"
                             .formatted(rewritten));
         }
     }
@@ -144,7 +144,7 @@ record ReplicationCatalog(SqlSession session) {
             return List.of(
                     new Violation(
                             "the server",
-                            "it is no primary with wal_level = logical",
+                            "it must be a primary with wal_level = logical",
                             "set that and restart it, or use the mode 'refresh'"));
         }
         Optional<List<String>> published =
@@ -154,7 +154,9 @@ record ReplicationCatalog(SqlSession session) {
         for (TableMap table : tables) {
             List<Optional<String>> problems =
                     table.query().isPresent()
-                            ? List.of(Optional.of("a query has no log"))
+                            ? List.of(
+                                    Optional.of(
+                                            "a query cannot be followed through the replication log"))
                             : session.query(
                                     IDENTITY,
                                     row -> obstacle(row, table, tenant, published),
@@ -185,13 +187,13 @@ record ReplicationCatalog(SqlSession session) {
                 || !identity.matches("[df]")
                 || !row.getBoolean(4)) {
             return Optional.of(
-                    "a followed table is logged, has REPLICA IDENTITY DEFAULT or FULL like its partitions, and its key is a primary key that is not deferrable");
+                    "a followed table must be logged, have REPLICA IDENTITY DEFAULT or FULL (as must its partitions), and use a non-deferrable primary key as its key");
         }
         for (String column : (String[]) row.getArray(3).getArray()) {
             if (table.column(column).flatMap(TableMap.Column::property).isPresent()
                     || tenant.filter(each -> each.column().equals(column)).isPresent()) {
                 return Optional.of(
-                        "the log lacks the generated column %s: remove it from the mapping"
+                        "the replication log lacks the generated column %s: remove it from the mapping"
                                 .formatted(column));
             }
         }
@@ -201,14 +203,14 @@ record ReplicationCatalog(SqlSession session) {
                                 table.column(each).isPresent() && !table.key().contains(each))
                         .isPresent()) {
             return Optional.of(
-                    "the log does not name the tenant of a deleted row: run ALTER TABLE %s REPLICA IDENTITY FULL"
+                    "the replication log does not name the tenant of a deleted row: run ALTER TABLE %s REPLICA IDENTITY FULL"
                             .formatted(table.table()));
         }
         if (published.isPresent()) {
             return published.get().contains(table.table())
                     ? Optional.empty()
                     : Optional.of(
-                            "the publication must have this table, with all its rows, columns and operations");
+                            "the publication must include this table, with all its rows, columns and operations");
         }
         return row.getBoolean(5)
                 ? Optional.empty()

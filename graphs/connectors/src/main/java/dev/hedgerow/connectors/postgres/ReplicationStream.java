@@ -91,7 +91,8 @@ final class ReplicationStream implements ChangeLog {
         // the server silently starts later if another reader has confirmed more
         if (extent().filter(each -> each.oldest() <= position).isEmpty()) {
             throw HedgerowException.of(
-                    Failure.INPUT_OUTPUT, "Another reader has advanced the slot " + slot);
+                    Failure.INPUT_OUTPUT,
+                    "Another reader has advanced the replication slot " + slot);
         }
         decoder = new PgOutput(position);
         silence = clock.deadline(SILENCE_MAX);
@@ -110,7 +111,7 @@ final class ReplicationStream implements ChangeLog {
             byte[] bytes = open.copy().readFromCopy(open.socket().getInputStream().available() > 0);
             if (bytes == null) {
                 if (!open.copy().isActive() || silence.passed(clock)) {
-                    throw new IOException("the replication connection has ended");
+                    throw new IOException("the replication connection was closed");
                 }
                 if (idle.passed(clock)) {
                     break;

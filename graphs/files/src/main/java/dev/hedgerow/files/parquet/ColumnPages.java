@@ -209,7 +209,7 @@ final class ColumnPages implements PageReader {
             throw HedgerowException.causedBy(
                     e,
                     e.failure(),
-                    "a page of column '%s' needs %,d MiB, more memory than is left. Write the file with smaller row groups, such as to_parquet(…, row_group_size=50) for long texts, or give the node more memory, such as HEDGEROW_HEAP=4g"
+                    "a page of column '%s' needs %,d MiB, more memory than is left. Write the file with smaller row groups, such as to_parquet(…, row_group_size=50) for long strings, or give the server more memory, such as HEDGEROW_HEAP=4g"
                             .formatted(
                                     String.join(".", column.getPath()),
                                     Math.ceilDiv(pageBytes + bytes, 1 << 20)));

@@ -55,7 +55,7 @@ final class PageCodec {
                                             : lz4().decompress(page, offset, length, plain, 0);
                             case LZO ->
                                     throw new IOException(
-                                            "it is compressed with LZO: write it with Snappy or Zstandard");
+                                            "LZO compression is not supported: write the file with Snappy or Zstandard");
                         };
         if (found != size) {
             throw new IOException("a page does not have its declared size");

@@ -94,7 +94,7 @@ public final class ParquetSource extends BatchSource {
             throw new IOException(
                     text.endsWith("PARE")
                             ? "it is encrypted"
-                            : "it is cut off, or has another format");
+                            : "it is truncated, or has another format");
         }
         int length = ByteBuffer.wrap(tail).order(ByteOrder.LITTLE_ENDIAN).getInt();
         if (length <= 0 || length > end) {

@@ -268,14 +268,15 @@ final class ParquetValue {
                         : field.element().getScale();
         if (scale < 0 || scale > DIGITS_MAX) {
             throw new IllegalArgumentException(
-                    "column '%s' has the scale %d".formatted(field.name(), scale));
+                    "column '%s' has the unsupported scale %d".formatted(field.name(), scale));
         }
         return scale;
     }
 
     private static Object decimal(byte[] bytes, int scale) {
         if (bytes.length > DIGITS_MAX) {
-            throw new IllegalArgumentException("a decimal has %,d bytes".formatted(bytes.length));
+            throw new IllegalArgumentException(
+                    "a decimal of %,d bytes is too large".formatted(bytes.length));
         }
         var number = new BigInteger(bytes);
         if (scale > 0) {

@@ -86,7 +86,7 @@ final class RowAssembler extends RecordMaterializer<RowAssembler> {
         bytes += more;
         if (bytes > ROW_BYTES_MAX) {
             throw new IllegalArgumentException(
-                    "a row has more than %d MiB".formatted(ROW_BYTES_MAX >> 20));
+                    "a row exceeds %d MiB".formatted(ROW_BYTES_MAX >> 20));
         }
     }
 
@@ -326,7 +326,8 @@ final class RowAssembler extends RecordMaterializer<RowAssembler> {
         Group(Field field, String column, boolean isWrapper, Consumer<@Nullable Object> parent) {
             if (field.logical().isSetVARIANT()) {
                 throw new IllegalArgumentException(
-                        "column '%s' is a VARIANT: write it as JSON".formatted(field.name()));
+                        "column '%s' has the unsupported type VARIANT: write it as JSON"
+                                .formatted(field.name()));
             }
             this.field = field;
             this.column = column;

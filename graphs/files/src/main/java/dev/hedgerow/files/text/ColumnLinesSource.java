@@ -99,7 +99,7 @@ public final class ColumnLinesSource extends BatchSource {
                     "expected rows and columns, with type, or with edge, from and to");
         }
         if (!(json.get("rows") instanceof Long size) || size < 1 || size > RowBatch.ROWS) {
-            throw new IllegalArgumentException("'rows' is 1 to " + RowBatch.ROWS);
+            throw new IllegalArgumentException("'rows' must be between 1 and " + RowBatch.ROWS);
         }
         int rows = size.intValue();
         var values = new LinkedHashMap<String, RawVector>();
@@ -120,7 +120,7 @@ public final class ColumnLinesSource extends BatchSource {
     private List<RawVector> end(String name, @Nullable Object json, int rows) {
         if (!(json instanceof List<?> key) || key.isEmpty()) {
             throw new IllegalArgumentException(
-                    "'%s' is a list with a column for each part of the key".formatted(name));
+                    "'%s' must be a list with a column for each part of the key".formatted(name));
         }
         return key.stream().map(column -> vector(name, column, rows)).toList();
     }
@@ -136,7 +136,7 @@ public final class ColumnLinesSource extends BatchSource {
             }
         } else {
             throw new IllegalArgumentException(
-                    "the column '%.100s' does not have %d values".formatted(name, rows));
+                    "the column '%.100s' must have %d values".formatted(name, rows));
         }
         return vector;
     }

@@ -63,7 +63,7 @@ final class CsvErrors {
                                 .formatted(found, found == 1 ? "field" : "fields", expected),
                         found < expected
                                 ? "write a separator for each empty field too"
-                                : "put a field that contains a comma or a line end in quotes"));
+                                : "put a field that contains a comma or a line break in quotes"));
     }
 
     static Row.BadRow notUtf8(SourceLocation sourceLocation, String column) {
@@ -88,8 +88,8 @@ final class CsvErrors {
                 sourceLocation,
                 new Violation(
                         sourceLocation.toString(),
-                        "column " + column + " has a value and no name in the header",
-                        "name it there"));
+                        "column " + column + " has a value but no name in the header",
+                        "add its name to the header"));
     }
 
     static Row.BadRow differs(SourceLocation sourceLocation, String column, String repeated) {
@@ -97,7 +97,9 @@ final class CsvErrors {
                 sourceLocation,
                 new Violation(
                         sourceLocation.toString(),
-                        "the header has the column '" + column + "' twice, with other values here",
+                        "the header has the column '"
+                                + column
+                                + "' twice, with different values in this row",
                         "map the second one, which is '"
                                 + repeated
                                 + "', or leave it out with _="

@@ -46,7 +46,7 @@ public final class GexfSource extends XmlSource {
             switch (advance() == XMLStreamConstants.START_ELEMENT ? xml().getLocalName() : "") {
                 case "graph" -> {
                     if (!direction.isEmpty()) {
-                        throw new XMLStreamException("it has several graphs");
+                        throw new XMLStreamException("files with several graphs are not supported");
                     }
                     direction = attribute("defaultedgetype", "undirected");
                 }

@@ -34,7 +34,7 @@ public final class GraphMlSource extends XmlSource {
                 case "key" -> key();
                 case "graph" -> {
                     if (hasGraph) {
-                        throw new XMLStreamException("it has several graphs");
+                        throw new XMLStreamException("files with several graphs are not supported");
                     }
                     hasGraph = true;
                     isDirected = !attribute("edgedefault", "").equals("undirected");
@@ -76,7 +76,7 @@ public final class GraphMlSource extends XmlSource {
 
     private Row element(String kind) throws XMLStreamException {
         if (!hasGraph) {
-            throw new XMLStreamException("a %s is outside of the graph".formatted(kind));
+            throw new XMLStreamException("a <%s> element is outside <graph>".formatted(kind));
         }
         var place = new SourceLocation(name(), xml().getLocation().getLineNumber());
         var values = new LinkedHashMap<String, @Nullable Object>();

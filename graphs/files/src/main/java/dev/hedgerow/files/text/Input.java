@@ -55,7 +55,7 @@ public final class Input extends FilterInputStream {
     private static String reason(IOException cause) {
         return switch (cause) {
             case NoSuchFileException _ -> "there is no such file";
-            case AccessDeniedException _ -> "this process may not read it";
+            case AccessDeniedException _ -> "permission denied";
             default -> String.valueOf(cause.getMessage());
         };
     }

@@ -46,7 +46,7 @@ public final class JsonArraySource extends DocumentSource {
                         ? Optional.empty()
                         : bad(
                                 place.line(),
-                                "something follows the JSON "
+                                "unexpected content after the JSON "
                                         + (members.isEmpty() ? "array" : "object"));
             }
             return Optional.of(

@@ -122,7 +122,7 @@ public final class JsonTreeParser {
             return refused(column(), problem);
         }
         if (parser.nextToken() != null) {
-            return refused(column(), "something follows the object; one object per line");
+            return refused(column(), "unexpected content after the object; write one object per line");
         }
         return new Parsed(members, columns);
     }
@@ -154,7 +154,7 @@ public final class JsonTreeParser {
             case VALUE_STRING -> {
                 var text = parser.getString();
                 if (!JsonTree.isWellFormed(text)) {
-                    return "the string contains half of a surrogate pair";
+                    return "the string contains an unpaired surrogate";
                 }
                 to.accept(text);
             }
@@ -162,7 +162,7 @@ public final class JsonTreeParser {
             case VALUE_NUMBER_FLOAT -> {
                 var number = parser.getDecimalValue();
                 if (Math.abs((long) number.scale()) > MAX_EXPONENT) {
-                    return "the number's exponent is beyond " + MAX_EXPONENT;
+                    return "the number's exponent exceeds " + MAX_EXPONENT;
                 }
                 to.accept(fraction(number));
             }
@@ -176,7 +176,7 @@ public final class JsonTreeParser {
                 to.accept(list);
                 return elements(list);
             }
-            default -> throw new IllegalStateException("Token " + parser.currentToken());
+            default -> throw new IllegalStateException("Unexpected token " + parser.currentUnexpected token());
         }
         return null;
     }

@@ -59,7 +59,7 @@ public final class TablePlan {
                     return new Refused(
                             new Violation(
                                     sourceLocation.toString(),
-                                    "the column '%s' has more than %d targets"
+                                    "the column '%s' is mapped to more than %d targets"
                                             .formatted(column, TARGETS_MAX),
                                     "copy its values with Cypher after the load"));
                 }
@@ -88,7 +88,7 @@ public final class TablePlan {
             String target =
                     name.equals(CsvLayout.ID) ? name : CsvLayout.target(mapping.shape(), name);
             if (own && targets.putIfAbsent(target, List.of(i)) != null) {
-                var problem = "two columns go to '" + names.get(i) + "'";
+                var problem = "two columns are mapped to '" + names.get(i) + "'";
                 var fix = "leave one out with _=" + names.get(i);
                 return new Refused(new Violation(sourceLocation.toString(), problem, fix));
             }

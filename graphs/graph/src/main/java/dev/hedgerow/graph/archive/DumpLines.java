@@ -122,7 +122,7 @@ final class DumpLines {
             String text = line(HEADER_MAX);
             Matcher header = HEADER.matcher(text);
             if (!header.matches()) {
-                throw refusal("it is not the header of a dump");
+                throw refusal("expected a dump header");
             }
             if (Integer.parseInt(header.group(1)) != FORMAT) {
                 throw refusal(
@@ -141,13 +141,13 @@ final class DumpLines {
             if (trailer.matches()) {
                 verify(trailer, line - 2);
                 if (hasMore()) {
-                    throw refusal("more follows the trailer");
+                    throw refusal("unexpected data after the trailer");
                 }
                 return Optional.empty();
             }
             Matcher page = PAGE.matcher(text);
             if (!page.matches()) {
-                throw refusal("it is neither a page nor the trailer");
+                throw refusal("expected a page or the trailer");
             }
             byte[] records;
             try (var inflated =
@@ -164,8 +164,7 @@ final class DumpLines {
 
         private void verify(Matcher found, long page) {
             if (Long.parseLong(found.group(1)) != page) {
-                throw refusal(
-                        "it has the page number %s instead of %d".formatted(found.group(1), page));
+                throw refusal("found page %s instead of page %d".formatted(found.group(1), page));
             }
             if (Long.parseLong(found.group(2)) != crc.getValue()) {
                 throw refusal("the checksum is wrong");
@@ -186,13 +185,13 @@ final class DumpLines {
                 offset += next - used;
                 used = next;
                 if (text.size() > max) {
-                    throw refusal("it is no line of a dump");
+                    throw refusal("the line is too long");
                 }
                 if (end < filled) {
                     return text.toString(StandardCharsets.US_ASCII).stripTrailing();
                 }
             }
-            throw refusal("the file is cut after %,d bytes".formatted(offset));
+            throw refusal("the file is truncated after %,d bytes".formatted(offset));
         }
 
         private boolean hasMore() {
@@ -214,7 +213,7 @@ final class DumpLines {
         HedgerowException refusal(String problem) {
             return HedgerowException.of(
                     Failure.INVALID_REQUEST,
-                    "The dump is refused at line %,d (byte %,d): %s. No graph was created; use a complete file of 'graph dump'"
+                    "Invalid dump at line %,d (byte %,d): %s. No graph was created; use a complete file written by 'graph dump'"
                             .formatted(line, lineOffset, problem));
         }
     }

@@ -104,7 +104,7 @@ public final class DumpWriter {
                 // the dump would have the pending schema without the operation that ends it
                 throw HedgerowException.of(
                         Failure.LOCKED,
-                        "The schema of '%s' is being changed: dump the graph when that has ended"
+                        "The schema of '%s' is being changed: dump the graph after the change finishes"
                                 .formatted(branch.name()));
             }
         }

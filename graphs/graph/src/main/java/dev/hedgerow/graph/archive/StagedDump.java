@@ -85,8 +85,7 @@ public final class StagedDump extends StagedGraph {
         Duration ahead = Duration.between(context.store().time(), upTo.instant().plusMillis(2));
         if (ahead.compareTo(AHEAD_MAX) > 0) {
             throw input.refusal(
-                    "it is from %s, which is in the future of this store"
-                            .formatted(upTo.instant()));
+                    "its timestamp %s is later than this server's time".formatted(upTo.instant()));
         }
         if (ahead.isPositive()) {
             context.environment().clock().sleep(ahead);
@@ -122,7 +121,7 @@ public final class StagedDump extends StagedGraph {
             }
         }
         if (created == null || scope == null) {
-            throw input.refusal("it lacks the branch main or the retention");
+            throw input.refusal("the branch main or the retention setting is missing");
         }
         if (!hasHashKey) {
             throw input.refusal(

@@ -124,7 +124,7 @@ public final class Branches {
                 && detached >= Math.max(DETACHED_MAX, (long) DETACHED_FACTOR * quota.actor())) {
             throw HedgerowException.of(
                     Failure.LIMIT_EXCEEDED,
-                    "%s has %,d deleted branches that forks or merges still need, and so can fork only main: merge the tip of a long line and delete it, have the forks of others deleted, or raise max-branches-per-token"
+                    "%s has %,d deleted branches that forks or merges still need, so it can branch only from main: merge the tip of a long branch chain and delete it, ask others to delete their forks, or raise max-branches-per-token"
                             .formatted(actor, detached));
         }
         count(tx, actor, 1);
@@ -169,7 +169,7 @@ public final class Branches {
         if (isTag || BranchRecord.find(tx, graphContext.id(), request.name()).isPresent()) {
             throw HedgerowException.of(
                     Failure.ALREADY_EXISTS,
-                    "The graph has a %s '%s' already: choose another name"
+                    "The graph already has a %s '%s': choose another name"
                             .formatted(isTag ? "tag" : "branch", request.name()));
         }
         ResolvedView resolvedView = ResolvedView.resolve(tx, graphContext, request.from());
@@ -228,7 +228,8 @@ public final class Branches {
     public List<BranchRecord> children(Reader reader, BranchRecord parent) {
         if (parent.number() == BranchRecord.MAIN) {
             throw HedgerowException.of(
-                    Failure.WRONG_STATE, "The branch main cannot be deleted: delete the graph");
+                    Failure.WRONG_STATE,
+                    "The branch main cannot be deleted: delete the graph instead");
         }
         var children = new ArrayList<BranchRecord>();
         for (Entry entry :

@@ -189,7 +189,7 @@ public final class History {
         if (keys > KEYS_MAX) {
             throw HedgerowException.of(
                     Failure.LIMIT_EXCEEDED,
-                    "More than %,d rows have changed, which is more than can be compared: compare views that are closer together"
+                    "Cannot compare more than %,d changed rows: compare revisions that are closer together"
                             .formatted(KEYS_MAX));
         }
     }

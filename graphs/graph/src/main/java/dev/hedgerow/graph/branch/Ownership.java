@@ -38,13 +38,13 @@ public final class Ownership {
     /** Stands for all types and the schema, in a clone. No type has an empty name. */
     public static final String ALL = "";
 
-    private static final String CLONE = "only a pull changes the branch main of a clone";
+    private static final String CLONE = "the main branch of a clone can be changed only by a pull";
     private static final String CLONE_ADVICE = "create a branch, or write to the origin";
 
     private static final Ownership NONE = new Ownership(Map.of());
     private static final ScopedValue<Consumer<Transaction>> OWNER = ScopedValue.newInstance();
     private static final String ADVICE =
-            "change it in the source, or end that with 'hedgerow source remove'";
+            "change it in the source, or detach the source with 'hedgerow source remove'";
 
     private final Map<String, List<String>> types;
 
@@ -130,7 +130,7 @@ public final class Ownership {
                                 .findFirst()
                                 .map(each -> type.name() + "." + each.name());
         return changed.map(
-                name -> new Violation(place, name + " belongs to the source of the graph", ADVICE));
+                name -> new Violation(place, name + " is managed by the graph's source", ADVICE));
     }
 
     /**
@@ -148,7 +148,7 @@ public final class Ownership {
             if (!numbers(before, name, properties).equals(numbers(after, name, properties))) {
                 throw HedgerowException.of(
                         Failure.SCHEMA_INVALID,
-                        "%s belongs to the source of the graph, and so do its properties %s: %s"
+                        "Cannot change %s or its properties %s, which are managed by the graph's source: %s"
                                 .formatted(name, properties, ADVICE));
             }
         });

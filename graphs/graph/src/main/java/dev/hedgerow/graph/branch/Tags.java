@@ -40,7 +40,7 @@ public final class Tags {
                         > quota.actor()) {
             throw HedgerowException.of(
                     Failure.LIMIT_EXCEEDED,
-                    "A graph has at most %,d tags, and %,d of one actor: delete some first"
+                    "Tag limit reached (%,d per graph, %,d per actor): delete some first"
                             .formatted(quota.graph(), quota.actor()));
         }
         Tuple tagged = Tuple.of(forked.state().head(), message);

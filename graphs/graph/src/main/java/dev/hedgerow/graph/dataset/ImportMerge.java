@@ -236,7 +236,7 @@ final class ImportMerge implements AutoCloseable {
                 && row.files.stream().anyMatch(each -> each.table().equals(file.table()))) {
             refuse(
                     row,
-                    "is also the row in " + locations.decode(file.location()),
+                    "also matches the row in " + locations.decode(file.location()),
                     "keep one of the rows, or correct its key in the graph");
         } else {
             row.files.add(file);
@@ -328,13 +328,13 @@ final class ImportMerge implements AutoCloseable {
         if (identity == Identity.POSITION && !(request.files().syncs() && request.overwrites())) {
             refuse(
                     row,
-                    "has no key but its row number, and an earlier file of the same name had another row there",
+                    "is identified only by its row number, and an earlier file of the same name had a different row there",
                     "to add the rows, give the file a new name. To replace the whole table, import ALL its files with --sync --overwrite. To keep manual edits, remove the table and import it with --key");
         } else if (identity == Identity.ENDS) {
             refuse(
                     row,
-                    "would overwrite the relationship of another file, because only its ends identify it",
-                    "if it is the same relationship, name its ends with --key, or use --sync. Otherwise, import the table anew with a --key that tells them apart");
+                    "would overwrite a relationship imported from another file, because only its endpoints identify it",
+                    "if it is the same relationship, name its endpoints with --key, or use --sync. Otherwise, import the table again with a --key that tells them apart");
         }
         return identity != Identity.POSITION;
     }
@@ -523,7 +523,7 @@ final class ImportMerge implements AutoCloseable {
         if (Objects.requireNonNull(table(from)).identity() == Identity.FILE) {
             refuse(
                     from,
-                    "is from another file, and these files have its key with other ends",
+                    "was imported from another file, and these files use its key with different endpoints",
                     "if it has moved, supply all files of the table with --sync. Otherwise, give it another key");
         }
         Map<Integer, Object> base = Objects.requireNonNull(from.base());
@@ -540,7 +540,7 @@ final class ImportMerge implements AutoCloseable {
                                 base,
                                 from.ours(),
                                 base,
-                                "the files give it other ends, and it was %s in the graph"
+                                "the files change its endpoints, and it was %s in the graph"
                                         .formatted(from.isInGraph() ? "changed" : "deleted")));
         forget(from, stays ? from.ours() : null);
         if (stays) {
@@ -685,7 +685,7 @@ final class ImportMerge implements AutoCloseable {
 
         private void removeOrphan(MergedRow row) {
             if (row.isInFiles()) {
-                refuse(row, "has an end that the sync deletes", "add that node to the files");
+                refuse(row, "refers to a node that the sync deletes", "add that node to the files");
             }
             if (isReference(row) && enterSource(row)) {
                 removed.put(tableName(row), row);
@@ -741,7 +741,7 @@ final class ImportMerge implements AutoCloseable {
             if (lastAdded != null && lastMissing.equals(parallels(lastAdded))) {
                 refuse(
                         lastAdded,
-                        "can be new or changed, because the files lack an earlier relationship with the same ends",
+                        "is ambiguous: it could be new or changed, because the files omit an earlier relationship with the same endpoints",
                         "name their key (--by TYPE=PROPERTY, or @key in a schema), or replace them with --sync");
                 lastAdded = null;
             }

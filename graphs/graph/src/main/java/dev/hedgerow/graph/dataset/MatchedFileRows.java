@@ -272,7 +272,7 @@ final class MatchedFileRows implements FileRows {
         if (keys.isEmpty()) {
             violations.add(
                     node.place().toString(),
-                    "the node (%s) has no key, so it cannot be found again"
+                    "the node (%s) has no key, so a later import cannot match it"
                             .formatted(
                                     labels.stream().map(":"::concat).collect(Collectors.joining())),
                     "name the property that identifies the nodes of its label, with --by LABEL=PROPERTY");
@@ -494,7 +494,7 @@ final class MatchedFileRows implements FileRows {
         if (ids.size() > 1) {
             refuse(
                     row,
-                    "several nodes are " + named(key),
+                    "several nodes match " + named(key),
                     "delete one of them, or choose a key that is unique");
         }
         return ids.isEmpty() ? Optional.empty() : Optional.of(ids.getFirst());
@@ -514,7 +514,7 @@ final class MatchedFileRows implements FileRows {
                 for (sorted.next(); sorted.has(first.key()); sorted.next()) {
                     refuse(
                             current(sorted),
-                            "%s is already in %s"
+                            "%s already appears in %s"
                                     .formatted(
                                             named(first.key()), locations.decode(row.location())),
                             "keep one of the rows");
@@ -530,7 +530,7 @@ final class MatchedFileRows implements FileRows {
             if (ids.size() > 1) {
                 refuse(
                         row,
-                        "the keys of the labels %s find different nodes"
+                        "the keys of the labels %s match different nodes"
                                 .formatted(String.join(" and ", shapes.get(row.shape()).labels())),
                         "delete one of these nodes, or give the labels keys that agree");
             }
@@ -609,7 +609,7 @@ final class MatchedFileRows implements FileRows {
                             row,
                             "the relationship %s has no `%s`"
                                     .formatted(shape.name(), String.join(", ", shape.key())),
-                            "give it one, or name no key for its type");
+                            "add that value, or specify no key for its type");
                 }
                 paired.add(
                         keyOfRelationship(nodeIds, shape.name(), shape.key(), values).encode(),
@@ -630,7 +630,7 @@ final class MatchedFileRows implements FileRows {
                 if (key.bool(0) && (ordinal > 0 || ids.size() > 1)) {
                     refuse(
                             row,
-                            "several %s in the %s have these ends and this key"
+                            "several %s relationships in the %s have the same endpoints and key"
                                     .formatted(key.string(2), ordinal > 0 ? "files" : "graph"),
                             "delete one of them, or choose a key that is unique");
                 }

@@ -162,8 +162,8 @@ final class DroppedParts {
                             obstacles.add(
                                     new Violation(
                                             name,
-                                            "earlier commits have it as a key",
-                                            "drop it softly, or erase the nodes or the whole type")));
+                                            "earlier commits use it as a key",
+                                            "drop it without erasing its history, or erase the nodes or the whole type")));
         }
         for (Reader.Entry entry : reader.stream(GraphKeys.branches(graph.id()))) {
             var branch = BranchRecord.decode(entry.key().tuple().string(2), entry.tuple());
@@ -173,7 +173,7 @@ final class DroppedParts {
                         new Violation(
                                 subject.description(),
                                 "the branch '%s' still has it".formatted(branch.name()),
-                                "drop it there softly, or delete that branch"));
+                                "drop it on that branch first, or delete that branch"));
             }
         }
         return obstacles;

@@ -69,7 +69,8 @@ final class Edits {
     private long commit(Transaction tx) {
         if (ErasedRows.edits(tx, graph.id()) != fence) {
             throw HedgerowException.of(
-                    Failure.TRANSACTION_CONFLICT, "Another worker has changed the history");
+                    Failure.TRANSACTION_CONFLICT,
+                    "Another worker rewrote the history concurrently: try again");
         }
         ErasedRows.setEdits(tx, graph.id(), fence + 1);
         pending.forEach(edit -> edit.accept(tx));

@@ -68,7 +68,7 @@ public final class Eraser {
         if (main.isOpen() && main.node(key.type()).isEmpty()) {
             throw HedgerowException.of(
                     Failure.INVALID_REQUEST,
-                    "An open graph is erased by id, not by label: give 'Node' and the elementId(), which a query at an earlier commit shows for a deleted node");
+                    "Cannot erase by label in an open graph: pass 'Node' and the elementId(). For a deleted node, query an earlier commit to find it");
         }
         NodeRef node =
                 new NodeIdentity(graph, new TypeHistory(tx.snapshot(), graph)).parse(key, main);
@@ -191,7 +191,8 @@ public final class Eraser {
         }
         throw HedgerowException.of(
                 Failure.TRANSACTION_CONFLICT,
-                "A writer keeps writing %s again".formatted(subject.description()));
+                "Cannot erase %s: a concurrent writer keeps recreating it. Stop that writer and try again"
+                        .formatted(subject.description()));
     }
 
     /** Keys and names are stored first, because the rows that have them will be gone. */

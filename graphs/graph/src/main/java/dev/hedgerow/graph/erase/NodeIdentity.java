@@ -111,7 +111,7 @@ final class NodeIdentity {
                         .map(type -> schemas.of(type).getLast())
                         .filter(type -> ofType(nodes, type).isEmpty())
                         .map(type ->
-                                "Some commits have %s with the key %s, and no node there is known to be this one, so all of them stay."
+                                "Some commits have %s with the key %s. This node cannot be identified in them, so none of their nodes are erased."
                                         .formatted(
                                                 type.name(),
                                                 type.key().isEmpty()
@@ -121,7 +121,7 @@ final class NodeIdentity {
                                                                 .toList()));
         Optional<String> unsearched =
                 Optional.of(
-                                "The node had more than %d names and unique values, and messages with the older ones stay."
+                                "The node had more than %d names and unique values, so messages that contain only the older ones are not erased."
                                         .formatted(WORDS_MAX))
                         .filter(_ -> words.size() > WORDS_MAX);
         return new Subject(
@@ -182,7 +182,7 @@ final class NodeIdentity {
         var notes = new LinkedHashSet<>(subject.notes());
         if (words.size() > WORDS_MAX) {
             notes.add(
-                    "Messages were searched for only %d of the erased names and texts."
+                    "Messages were searched for only %d of the erased names and strings."
                             .formatted(WORDS_MAX));
         }
         return new Subject(

@@ -86,7 +86,7 @@ public final class Finder {
                 violations.add(
                         new Violation(
                                 type.name(),
-                                "there is no property `%s`".formatted(each.getKey()),
+                                "unknown property `%s`".formatted(each.getKey()),
                                 SpellingSuggester.fix(
                                         each.getKey(),
                                         type.properties().stream().map(Property::name).toList())));
@@ -169,7 +169,7 @@ public final class Finder {
                         .orElseThrow(() ->
                                 HedgerowException.of(
                                         Failure.CORRUPT,
-                                        "An index of %s names %s, which is not there"
+                                        "An index of %s is corrupt: it refers to the missing row %s"
                                                 .formatted(type.name(), rowMapper.key(ref))));
             }
         };

@@ -393,7 +393,7 @@ final class LoadWriter implements AutoCloseable {
                 }
             }
         }
-        assert next == null : "an edge is missing from the index of incoming edges";
+        assert next == null : "a relationship is missing from the index of incoming relationships";
     }
 
     /**

@@ -85,7 +85,7 @@ final class LoadedRows implements AutoCloseable {
 
     /** Deletes the edges of a deleted node. All nodes come before the first edge. */
     void cascade(LoadedRow node) {
-        assert cascaded == null : "a node is deleted after the first edge was read";
+        assert cascaded == null : "a node is deleted after the first relationship was read";
         byte[] location = node.encodedLocation();
         var ref = (Ref.NodeRef) node.ref();
         for (EdgeType edge : rowMapper.schema().edges()) {
@@ -223,9 +223,9 @@ final class LoadedRows implements AutoCloseable {
     private static Violation repeated(String location, String first, EntityKey key, String name) {
         return new Violation(
                 location,
-                "%s is already in %s".formatted(name, first),
+                "%s already appears in %s".formatted(name, first),
                 key instanceof EntityKey.EdgeKey
-                        ? "keep one of the rows; @key or @multi in the schema allows parallel edges"
+                        ? "keep one of the rows; @key or @multi in the schema allows parallel relationships"
                         : "keep one of the rows");
     }
 

@@ -246,7 +246,7 @@ final class NodeJoin {
         if (found.size() > 1) {
             out.refuse(
                     mention.location(),
-                    "several nodes are %s".formatted(named(label, mention)),
+                    "several nodes match %s".formatted(named(label, mention)),
                     "delete one of them, or choose a key that is unique");
         }
         return found;
@@ -282,13 +282,13 @@ final class NodeJoin {
         if (node.row != null) {
             out.refuse(
                     row.location(),
-                    "%s is already in %s"
+                    "%s already appears in %s"
                             .formatted(named(label, row), out.text(node.row.location())),
                     "keep one of the rows");
         } else if (out.mode == LoadRequest.Mode.INSERT) {
             out.refuse(
                     row.location(),
-                    named(label, row) + " exists already",
+                    named(label, row) + " already exists",
                     "use the mode merge or replace");
 
         } else {
@@ -315,7 +315,7 @@ final class NodeJoin {
         } else if (found.isEmpty() && !out.tables.hasUnread()) {
             out.refuse(
                     end.location(),
-                    "there is no %s, which a relationship has as `%s`"
+                    "cannot find %s, which a relationship refers to in `%s`"
                             .formatted(named(label, end), end.isSource() ? "from" : "to"),
                     "load the node too, or correct the key and its type");
         }

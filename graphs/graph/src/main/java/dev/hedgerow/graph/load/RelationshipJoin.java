@@ -257,7 +257,7 @@ final class RelationshipJoin {
                     .forEach(row ->
                             out.refuse(
                                     row.mention().location(),
-                                    "a %s with these ends is already in %s"
+                                    "a %s with these endpoints already appears in %s"
                                             .formatted(type, out.text(first.mention().location())),
                                     "name the property that tells parallel relationships apart as the key of %s, or use the mode insert"
                                             .formatted(type)));
@@ -289,11 +289,11 @@ final class RelationshipJoin {
                                         ? keyOf(row.properties(), property, false)
                                         : found.getFirst().id(),
                                 row);
-                String named = "a %s with these ends and %s %s".formatted(type, property, own);
+                String named = "a %s with these endpoints and %s %s".formatted(type, property, own);
                 if (earlier != null) {
                     out.refuse(
                             row.mention().location(),
-                            "%s is already in %s"
+                            "%s already appears in %s"
                                     .formatted(named, out.text(earlier.mention().location())),
                             "keep one of the rows");
                 } else if (found.isEmpty()) {
@@ -306,7 +306,7 @@ final class RelationshipJoin {
                 } else if (out.mode == LoadRequest.Mode.INSERT) {
                     out.refuse(
                             row.mention().location(),
-                            named + " exists already",
+                            named + " already exists",
                             "use the mode merge or replace");
                 } else {
                     update(row, found.getFirst());

@@ -258,12 +258,12 @@ final class TableLoad implements AutoCloseable {
                     row,
                     "the row of %s has no `%s`"
                             .formatted(batch.type(), column == null ? name : column.name()),
-                    "give it one, or leave the row out");
+                    "add that value, or leave the row out");
         } else if (cell instanceof Double number && number.isNaN()) {
             refuse(
                     batch,
                     row,
-                    "`%s` is NaN, which identifies nothing".formatted(column.name()),
+                    "`%s` is NaN, which cannot be used as a key".formatted(column.name()),
                     "leave the row out");
             return Optional.empty();
         }
@@ -363,7 +363,7 @@ final class TableLoad implements AutoCloseable {
     private TableShape shape(RowBatch batch, List<String> columns) {
         if (batch.id().isPresent() || batch.from().size() > 1 || batch.to().size() > 1) {
             throw invalid(
-                    "%s: an open graph finds a node by one key property, so it takes neither @id nor ends of several columns"
+                    "%s: @id and multi-column endpoints are not supported in an open graph, which matches nodes by one key property"
                             .formatted(batch.file()));
         }
         List<String> names =
@@ -406,7 +406,9 @@ final class TableLoad implements AutoCloseable {
                     .key()
                     .isEmpty()) {
                 throw withoutKey(
-                        "The relationships %s need a key of %s".formatted(batch.type(), end), end);
+                        "Cannot load the relationships %s without a key for %s"
+                                .formatted(batch.type(), end),
+                        end);
             }
         }
         Optional<String> key =
@@ -437,7 +439,7 @@ final class TableLoad implements AutoCloseable {
             return List.of(name, own.getFirst(), own.getFirst());
         }
         throw invalid(
-                "The relationships %s do not say which labels they connect: name them like '%s:%s:%s'"
+                "Cannot tell which labels the relationships %s connect: name them like '%s:%s:%s'"
                         .formatted(
                                 name,
                                 own.isEmpty() ? "Source" : own.getFirst(),
@@ -465,7 +467,9 @@ final class TableLoad implements AutoCloseable {
                                 Optional.ofNullable(importedNodeKeys.get(label)).filter(isColumn));
         if (given.isEmpty() && unique.size() > 1 && !unique.contains(DEFAULT_KEY)) {
             throw withoutKey(
-                    "%s are unique for %s".formatted(String.join(" and ", unique), label), label);
+                    "The key is ambiguous, because %s are unique for %s"
+                            .formatted(String.join(" and ", unique), label),
+                    label);
         }
         return given.or(() ->
                 Optional.of(unique.size() == 1 ? unique.getFirst() : DEFAULT_KEY).filter(isColumn));
@@ -493,7 +497,7 @@ final class TableLoad implements AutoCloseable {
                     && !labels.containsKey(name)
                     && shapes.stream().noneMatch(shape -> shape.name().equals(name))) {
                 throw invalid(
-                        "There is a key for %s, which is no label or relationship type of the load: leave it out"
+                        "A key was given for %s, but the load has no such label or relationship type: remove the key"
                                 .formatted(name));
             }
         }

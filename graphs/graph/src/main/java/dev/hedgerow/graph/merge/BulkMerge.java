@@ -98,7 +98,7 @@ final class BulkMerge {
         }
         throw HedgerowException.of(
                 Failure.TRANSACTION_CONFLICT,
-                "'%s' or '%s' was changed meanwhile; nothing was written, repeat the request"
+                "'%s' or '%s' was changed concurrently; nothing was written, repeat the request"
                         .formatted(request.from(), request.into()));
     }
 

@@ -132,7 +132,8 @@ final class Conflicts {
             if (!used.contains(id)) {
                 throw HedgerowException.of(
                         Failure.INVALID_REQUEST,
-                        "There is no conflict of %s to resolve".formatted(id));
+                        "Unknown conflict %s: preview the merge to list its conflicts"
+                                .formatted(id));
             }
         }
     }
@@ -198,7 +199,7 @@ final class Conflicts {
                 : choice instanceof Resolution.Ours)) {
             violations.add(
                     id,
-                    "the merged schema has no place for this write",
+                    "this write does not fit the merged schema",
                     "choose %s to discard it, and write it again afterwards: its type or property was dropped, or the key has changed"
                             .formatted(byOurs ? "theirs" : "ours"));
         }

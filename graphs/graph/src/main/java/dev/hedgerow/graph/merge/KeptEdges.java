@@ -106,8 +106,8 @@ final class KeptEdges {
         }
         String edges =
                 more
-                        ? "more than %d edges".formatted(COUNTED_MAX)
-                        : count[0] == 1 ? "edge" : count[0] + " edges";
+                        ? "more than %d relationships".formatted(COUNTED_MAX)
+                        : count[0] == 1 ? "relationship" : count[0] + " relationships";
         MergeConflict conflict = each.conflict();
         return new ConflictRow(
                 new MergeConflict(

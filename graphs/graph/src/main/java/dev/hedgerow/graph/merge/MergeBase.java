@@ -397,7 +397,7 @@ public final class MergeBase {
         if (retained.size() > BROUGHT_MAX) {
             throw HedgerowException.of(
                     Failure.LIMIT_EXCEEDED,
-                    "The merge brings the commits of %,d branches, and %,d are allowed: tag an earlier commit of '%s', and merge that tag first"
+                    "The merge includes commits from %,d branches, but the limit is %,d: tag an earlier commit of '%s', and merge that tag first"
                             .formatted(retained.size(), BROUGHT_MAX, merged.lineage().name()));
         }
         var bases = new HeldBases(tx, graph);

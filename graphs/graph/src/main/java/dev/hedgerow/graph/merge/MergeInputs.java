@@ -149,7 +149,7 @@ abstract class MergeInputs implements AutoCloseable {
         if (current.number() != branch.number()) {
             throw HedgerowException.of(
                     Failure.BRANCH_NOT_FOUND,
-                    "The branch '%s' was deleted meanwhile; nothing was written"
+                    "The branch '%s' was deleted concurrently; nothing was written"
                             .formatted(branch.name()));
         }
         return current;

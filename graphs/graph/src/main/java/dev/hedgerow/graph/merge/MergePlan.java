@@ -46,7 +46,7 @@ import org.jspecify.annotations.Nullable;
 public final class MergePlan {
 
     /** The reason of a conflict: an end of an edge that was added there is missing. */
-    static final String END_LOST = "it was added there, and one of its ends was deleted here";
+    static final String END_LOST = "it was added there, and one of its endpoints was deleted here";
 
     /** A merge becomes a large one if {@link RecreatedRows} examines more rows than this. */
     private static final int EXAMINED_MAX = 100_000;
@@ -249,7 +249,8 @@ public final class MergePlan {
 
     /** The reason of a conflict: a node that was deleted there has edges here. */
     static String heldBy(RowMapper rowMapper, EdgeRef edge) {
-        return "it was deleted there, and has the edge %s here".formatted(rowMapper.key(edge));
+        return "it was deleted there, and has the relationship %s here"
+                .formatted(rowMapper.key(edge));
     }
 
     /** Deletes edges after all nodes are decided, so that the order of nodes does not matter. */

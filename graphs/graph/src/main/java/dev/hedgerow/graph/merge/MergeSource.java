@@ -234,7 +234,7 @@ sealed interface MergeSource {
             if (branch.number() == BranchRecord.MAIN && id.equals(branch.created())) {
                 throw HedgerowException.of(
                         Failure.INVALID_REQUEST,
-                        "%s has created the graph, so there is no state before it: choose a later commit"
+                        "%s created the graph, so there is no state before it: choose a later commit"
                                 .formatted(id));
             }
             if (reverts && id.isAfter(VersionVector.of(target.ours()).of(branch.number()))) {

@@ -116,12 +116,12 @@ final class MergeWriter implements AutoCloseable {
         for (LoadedType type : types.edges()) {
             new BySource(type, cascaded, withoutTarget).write();
         }
-        assert cascaded.peek() == null : "an edge of a deleted node was not deleted";
+        assert cascaded.peek() == null : "a relationship of a deleted node was not deleted";
         var corrected = new PeekingCursor(corrections.sorted());
         for (LoadedType type : types.edges()) {
             new ByTarget(type, corrected).write();
         }
-        assert corrected.peek() == null : "the index of incoming edges lacks a correction";
+        assert corrected.peek() == null : "the index of incoming relationships lacks a correction";
         MergeSchemas schemas = inputs.states().schemas();
         schemas.limits().forEach(limit -> degrees.addAll(limit, nodes));
         for (LoadedType type : types.all()) {

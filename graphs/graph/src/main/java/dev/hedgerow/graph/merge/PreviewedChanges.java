@@ -169,7 +169,7 @@ final class PreviewedChanges implements ChangePage.Sink, AutoCloseable {
                             .file();
             String sentence =
                     change.newValues().isPresent()
-                            ? "Migration %s counts as applied, so 'apply' skips it, and rejects another text under its number."
+                            ? "Migration %s counts as applied, so 'apply' skips it, and rejects different content with the same number."
                             : "Migration %s no longer counts as applied, so 'apply' runs it again.";
             migrations.put(
                     ref.key().number(0), new Dataset.Consequence(sentence.formatted(file), false));

@@ -79,7 +79,7 @@ final class SchemaMerge {
             if (into.pendingVersion() != 0) {
                 throw HedgerowException.of(
                         Failure.LOCKED,
-                        "This changes the schema of '%s', which another schema change is doing: wait for it, or cancel it"
+                        "Cannot change the schema of '%s' while another schema change is running: wait for it, or cancel it"
                                 .formatted(into.name()));
             }
             if (fresh) {
@@ -270,7 +270,7 @@ final class SchemaMerge {
                                 property.number())) {
                     throw HedgerowException.of(
                             Failure.WRONG_STATE,
-                            "This would bring back %s.%s, which is required and was erased. Create a branch at that commit, and drop the property there"
+                            "Cannot restore %s.%s, which is required and was erased. Create a branch at that commit, and drop the property there"
                                     .formatted(type.name(), property.name()));
                 }
             }
@@ -308,7 +308,7 @@ final class SchemaMerge {
         try {
             var _ = Schemas.decode(Schemas.encode(merged));
         } catch (HedgerowException _) {
-            throw new BothChanged("parts that do not fit together");
+            throw new BothChanged("incompatible definitions");
         }
     }
 
@@ -328,7 +328,7 @@ final class SchemaMerge {
                 throw e;
             }
             throw new BothChanged(
-                    "have parts that do not fit together",
+                    "have incompatible definitions",
                     (e.violations().isEmpty()
                                     ? e.getMessage()
                                     : e.violations().getFirst().problem())
@@ -336,8 +336,8 @@ final class SchemaMerge {
         }
         if (!steps.stream().allMatch(SchemaStep.ReorderProperties.class::isInstance)) {
             throw new BothChanged(
-                    "changed an edge type with several ends",
-                    "apply one schema to both, first to the branch that added an end");
+                    "changed a relationship type with several endpoint pairs",
+                    "apply the same schema to both, first to the branch that added an endpoint");
         }
     }
 }

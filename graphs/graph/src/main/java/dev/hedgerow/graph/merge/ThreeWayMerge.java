@@ -438,7 +438,8 @@ final class ThreeWayMerge {
             case Resolution.Base _ -> {
                 if (JoinedRow.UNSETTLED.equals(values.base())
                         || (values.base() == null && part.isRequired())) {
-                    violations.add(id, "the branches have no common value", OTHER_CHOICE);
+                    violations.add(
+                            id, "cannot choose base: the merge base has no value", OTHER_CHOICE);
                     yield values.ours();
                 }
                 yield values.base();
@@ -539,7 +540,10 @@ final class ThreeWayMerge {
                 if (kind == MergeConflict.Kind.ID_COLLISION
                         || row.isRecreated()
                         || !hasWholeBase(row)) {
-                    violations.add(id, "the branches have no common row", "choose ours or theirs");
+                    violations.add(
+                            id,
+                            "cannot choose base: the branches have no common row",
+                            "choose ours or theirs");
                     yield null;
                 }
                 yield choice;
@@ -547,7 +551,7 @@ final class ThreeWayMerge {
             case Resolution.Value _ -> {
                 violations.add(
                         id,
-                        "a value cannot resolve a conflict of a whole row",
+                        "a whole-row conflict cannot be resolved with a value",
                         "choose ours, theirs or base");
                 yield null;
             }

@@ -91,7 +91,7 @@ final class ThreeWaySchema {
         private static final long serialVersionUID = 1;
 
         BothChanged(String part) {
-            this("changed " + part, "apply one schema to both");
+            this("changed " + part, "apply the same schema to both");
         }
 
         BothChanged(String what, String remedy) {
@@ -153,7 +153,8 @@ final class ThreeWaySchema {
         NodeType end = nodes.get(type.end(outgoing).number());
         if (end == null) {
             throw new BothChanged(
-                    "%s or its edge type %s".formatted(type.end(outgoing).name(), type.name()));
+                    "%s or its relationship type %s"
+                            .formatted(type.end(outgoing).name(), type.name()));
         }
         return end;
     }

@@ -102,7 +102,7 @@ public record DegreeLimit(EdgeType type, boolean outgoing, List<Integer> counted
         return Optional.of(
                 new Violation(
                         place.get(),
-                        "%s would have %s%d %s edges of type %s; %s are allowed"
+                        "%s would have %s%d %s relationships of type %s; %s are allowed"
                                 .formatted(
                                         key,
                                         over ? "at least " : "",
@@ -111,8 +111,8 @@ public record DegreeLimit(EdgeType type, boolean outgoing, List<Integer> counted
                                         type.declaredName(),
                                         allowed()),
                         over
-                                ? "remove an edge in the same request"
-                                : "add edges in the same request"));
+                                ? "remove a relationship in the same request"
+                                : "add relationships in the same request"));
     }
 
     private long stored(BranchOverlay stored, int pair, Tuple node, long limit) {

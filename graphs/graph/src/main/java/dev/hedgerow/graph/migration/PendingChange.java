@@ -55,7 +55,7 @@ public final class PendingChange {
                 && steps.stream().anyMatch(SchemaStep.TightenCardinality.class::isInstance)) {
             throw HedgerowException.of(
                     Failure.SCHEMA_INVALID,
-                    "One schema change cannot have a new key and a stricter @card: apply one after the other");
+                    "Cannot change a key and tighten @card in one schema change: apply them separately");
         }
         var types = new LinkedHashMap<Integer, TypeChange>();
         for (EntityType type :

@@ -244,7 +244,7 @@ final class RowBackfill {
     static HedgerowException prevented(List<Violation> rows) {
         return HedgerowException.refused(
                 Failure.SCHEMA_INVALID,
-                "Rows prevent the schema change, and nothing was changed; 'schema plan' counts them. "
+                "Existing rows prevent the schema change, and nothing was changed; 'schema plan' counts them. "
                         + rows.stream()
                                 .limit(NAMED_MAX)
                                 .map(Violation::toString)

@@ -218,7 +218,7 @@ public final class RowConverter {
             if (value == null && guarded >= 0 && values.get(guarded) != null) {
                 return new Failed(
                         text(values),
-                        "%s: the expression gives null for %s"
+                        "%s: the expression returns null for %s"
                                 .formatted(property.name(), text(values)),
                         "correct the value, or drop it with nullIf() or CASE … THEN null");
             }
@@ -234,7 +234,7 @@ public final class RowConverter {
                     new Failed(
                             text(input),
                             violation.problem(),
-                            "correct the value, or say in @convert what it becomes");
+                            "correct the value, or handle it in @convert");
         };
     }
 

@@ -53,8 +53,8 @@ public final class RowRules {
                                                 List.of(
                                                         new Violation(
                                                                 "",
-                                                                "the type no longer has these ends",
-                                                                "delete the edge, or keep the ends"))));
+                                                                "the type no longer allows these endpoints",
+                                                                "delete the relationship, or keep the endpoints in the schema"))));
                 default -> {}
             }
         }

@@ -117,7 +117,7 @@ public final class SchemaMigration {
         if (ifVersion.isPresent() && ifVersion.get() != version) {
             throw HedgerowException.of(
                     Failure.PRECONDITION_FAILED,
-                    "The branch '%s' follows version %d of the schema, not %d: plan again"
+                    "The branch '%s' is at schema version %d, expected %d: plan again"
                             .formatted(name, version, ifVersion.get()));
         }
         Schemas.Plan plan = plan(tx, branch, requested);

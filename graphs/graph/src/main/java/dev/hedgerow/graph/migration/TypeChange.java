@@ -99,7 +99,7 @@ public final class TypeChange {
                     converted.values().iterator().next(),
                     new Violation(
                             place.get(),
-                            "the row has more than %,d bytes with its old and new values"
+                            "the row exceeds %,d bytes with its old and new values"
                                     .formatted(RowCheck.ROW_BYTES_MAX),
                             "shorten it"));
             return Optional.empty();

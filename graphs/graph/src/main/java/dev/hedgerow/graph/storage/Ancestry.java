@@ -89,7 +89,7 @@ public final class Ancestry {
                         .orElseThrow(() ->
                                 HedgerowException.of(
                                         Failure.BRANCH_NOT_FOUND,
-                                        "The branch '%s' and its forks were deleted meanwhile"
+                                        "The branch '%s' and its forks were deleted concurrently"
                                                 .formatted(forked.name())));
         if (base.branch() >= forked.branch()) {
             throw HedgerowException.of(

@@ -278,7 +278,10 @@ public final class BranchOverlay {
     public CommitTimestamp head() {
         return get(BranchKeys::head)
                 .map(entry -> entry.tuple().stamp(0))
-                .orElseThrow(() -> HedgerowException.of(Failure.CORRUPT, "A branch has no head"));
+                .orElseThrow(() ->
+                        HedgerowException.of(
+                                Failure.CORRUPT,
+                                "Stored data is corrupt: a branch has no head commit"));
     }
 
     /**

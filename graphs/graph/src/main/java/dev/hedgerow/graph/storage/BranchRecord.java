@@ -200,7 +200,7 @@ public record BranchRecord(
                                 ? missing(name)
                                 : HedgerowException.of(
                                         Failure.WRONG_STATE,
-                                        "'%s' is a tag, which never changes: create a branch from it"
+                                        "Cannot change '%s', because it is a tag: create a branch from it"
                                                 .formatted(name)));
     }
 
@@ -234,7 +234,7 @@ public record BranchRecord(
         return HedgerowException.of(
                 Failure.BRANCH_NOT_FOUND,
                 name.startsWith("co_")
-                        ? "'%s' is not the id of a commit, and the graph has no such branch"
+                        ? "'%s' is not a valid commit id, and the graph has no such branch"
                                 .formatted(name)
                         : "The graph has no branch '%s'".formatted(name));
     }

@@ -365,7 +365,8 @@ public final class CommitCodec {
             case "d" -> Change.Kind.DELETED;
             default ->
                     throw HedgerowException.of(
-                            Failure.CORRUPT, "A log entry has the unknown change " + letter);
+                            Failure.CORRUPT,
+                            "Corrupt commit log entry: unknown change type " + letter);
         };
     }
 

@@ -225,7 +225,7 @@ public final class GraphKeys {
                 .orElseThrow(() ->
                         HedgerowException.of(
                                 Failure.GRAPH_NOT_FOUND,
-                                "There is no graph %s, or it was deleted".formatted(graph)));
+                                "The graph %s does not exist, or was deleted".formatted(graph)));
     }
 
     /** The graph whose keys begin with this one. */

@@ -96,7 +96,7 @@ public record MigrationRecords(GraphContext context, String branch) {
         if (!list(BranchOverlay.of(context, now, tx)).equals(earlier)) {
             throw HedgerowException.of(
                     Failure.WRONG_STATE,
-                    "Another commit has changed the applied migrations of '%s' meanwhile: apply the directory again"
+                    "Another commit has changed the applied migrations of '%s' concurrently: apply the directory again"
                             .formatted(branch));
         }
         var values =

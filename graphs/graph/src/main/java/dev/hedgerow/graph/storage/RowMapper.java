@@ -119,7 +119,7 @@ public final class RowMapper {
     private TypeRowCodec of(int type) {
         TypeRowCodec rows = types.get(type);
         if (rows == null) {
-            throw new IllegalStateException("no type " + type);
+            throw new IllegalStateException("Unknown type " + type);
         }
         return rows;
     }

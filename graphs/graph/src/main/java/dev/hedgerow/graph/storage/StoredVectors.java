@@ -128,7 +128,8 @@ public final class StoredVectors {
         var _ = BranchRecord.read(tx, graph, Branch.MAIN);
         if (ErasedRows.epoch(tx, graph) != epoch) {
             throw HedgerowException.of(
-                    Failure.LOCKED, "An erasure has changed the graph; its texts are read again");
+                    Failure.LOCKED,
+                    "An erasure changed the graph while embeddings were being computed; they will be recomputed");
         }
         ByteBuffer hashes = ByteBuffer.allocate(byText.size() * Integer.BYTES);
         byText.forEach((text, vector) -> {

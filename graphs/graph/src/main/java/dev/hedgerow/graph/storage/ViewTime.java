@@ -53,7 +53,7 @@ public final class ViewTime {
             throw HedgerowException.causedBy(
                     e,
                     Failure.INVALID_REQUEST,
-                    "'%s' is not a time: expected one such as 2026-01-31T12:00:00Z"
+                    "Invalid time '%s': expected a timestamp such as 2026-01-31T12:00:00Z"
                             .formatted(text));
         }
     }

@@ -45,7 +45,8 @@ public record CommitRequest(
         if (text.length() > max) {
             throw HedgerowException.of(
                     Failure.INVALID_REQUEST,
-                    "The %s has %d characters; %d are allowed".formatted(what, text.length(), max));
+                    "The %s is too long: got %d characters, but the limit is %d"
+                            .formatted(what, text.length(), max));
         }
     }
 }

@@ -134,11 +134,11 @@ public final class Constraints {
         NodeType type = rowMapper.schema().node(node.type());
         return new Violation(
                 place,
-                "%s: there is no %s ('%s')"
+                "%s: the node %s ('%s') does not exist"
                         .formatted(
                                 rowMapper.key(edge), rowMapper.key(node), source ? "from" : "to"),
                 type.hasGeneratedId()
-                        ? "%s has no @key, so edges name its rows by id: load them with @id=COLUMN"
+                        ? "%s has no @key, so relationships refer to its nodes by id: load them with @id=COLUMN"
                                         .formatted(type.name())
                                 + ", or create the graph with a @key"
                         : "add the node in the same request, or correct the key");

@@ -82,13 +82,13 @@ public final class RowApplier {
     public static Violation existing(String place, EntityKey key) {
         return new Violation(
                 place,
-                key + " exists already",
+                key + " already exists",
                 "use upsert to replace it, or merge to change some properties");
     }
 
     /** Reports a change or deletion of a missing entity. */
     public static Violation absent(String place, EntityKey key) {
-        return new Violation(place, "there is no " + key, "check the type and key");
+        return new Violation(place, key + " does not exist", "check the type and key");
     }
 
     /**

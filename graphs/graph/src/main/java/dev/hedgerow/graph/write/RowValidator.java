@@ -212,9 +212,9 @@ public final class RowValidator {
         violations.add(
                 row.place().toString(),
                 other
-                        ? "'%s' is %s type".formatted(type, node ? "an edge" : "a node")
-                        : "there is no %s type '%s'".formatted(kind, type),
-                other ? "write the row in the other form" : fix);
+                        ? "'%s' is %s type".formatted(type, node ? "a relationship" : "a node")
+                        : "unknown %s type '%s'".formatted(kind, type),
+                other ? "write the row as " + (node ? "a relationship" : "a node") : fix);
     }
 
     private static String withCommand(String fix, String command) {
@@ -381,7 +381,7 @@ public final class RowValidator {
             if (value == null) {
                 violations.add(
                         place,
-                        "%s is part of the key of %s and missing"
+                        "the key property %s of %s is missing"
                                 .formatted(property.name(), type.name()),
                         "give every property of the key");
                 return Optional.empty();
@@ -402,24 +402,25 @@ public final class RowValidator {
 
     private Optional<Tuple> id(RowOperation rowOperation, RowIds given, String place) {
         if (given.ids().size() > 1) {
-            violations.add(place, "the row has the ids " + given.ids(), "give it one id");
+            violations.add(place, "the row has conflicting ids " + given.ids(), "give it one id");
             return Optional.empty();
         }
         Optional<String> id = given.ids().stream().findFirst();
         if (id.isEmpty()
                 && (rowOperation == RowOperation.UPDATE || rowOperation == RowOperation.DELETE)) {
-            violations.add(place, "the type has no key and the row no id", "give its id");
+            violations.add(
+                    place, "the row must have an id, because its type has no key", "give its id");
             return Optional.empty();
         }
         if (id.isEmpty() && mode.equals(Optional.of(LoadRequest.Mode.SYNC))) {
             violations.add(
                     place,
-                    "the type has no key and the row no id, so a sync cannot compare it",
+                    "the row must have an id to be synced, because its type has no key",
                     "give its id, or load it in another mode");
             return Optional.empty();
         }
         if (id.isPresent() && (id.get().isEmpty() || id.get().length() > ID_MAX)) {
-            violations.add(place, "an id has 1 to %d characters".formatted(ID_MAX), "");
+            violations.add(place, "an id must have 1 to %d characters".formatted(ID_MAX), "");
             return Optional.empty();
         }
         return Optional.of(Tuple.of(id.orElseGet(ids::body)));
@@ -485,8 +486,8 @@ public final class RowValidator {
         if (ifVersion.isPresent() && version.isEmpty()) {
             violations.add(
                     content.place(),
-                    "'%s' is not a version".formatted(ifVersion.get()),
-                    "take the commit id that a read gave for the row");
+                    "invalid row version '%s'".formatted(ifVersion.get()),
+                    "use the commit id returned when the row was read");
         }
         add(
                 new TypedRow(rowOperation, ref, version, content),

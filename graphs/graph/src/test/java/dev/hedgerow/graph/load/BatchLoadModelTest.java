@@ -224,13 +224,13 @@ class BatchLoadModelTest {
                             each ->
                                     assertThat(each)
                                             .startsWith("e.csv:6:")
-                                            .contains("is already in e.csv:3"),
+                                            .contains("already appears in e.csv:3"),
                             each -> assertThat(each).startsWith("e.csv:7: the record has 1 field"),
                             each -> assertThat(each).startsWith("n.csv:2: size:"),
                             each ->
                                     assertThat(each)
                                             .startsWith("n.csv:4:")
-                                            .contains("is already in n.csv:2"),
+                                            .contains("already appears in n.csv:2"),
                             each -> assertThat(each).startsWith("n.csv:5: k:"),
                             each -> assertThat(each).startsWith("n.csv:6:").contains("tag"));
             assertThat(test.state(Branch.MAIN)).isEmpty();

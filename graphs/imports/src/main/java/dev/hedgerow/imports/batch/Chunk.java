@@ -66,7 +66,7 @@ final class Chunk {
         room(length);
         fill(source, ByteBuffer.wrap(bytes, 0, length));
         if (checksum(length) != header.getInt(Integer.BYTES)) {
-            throw new IOException("a checksum differs");
+            throw new IOException("checksum mismatch");
         }
     }
 
@@ -84,7 +84,7 @@ final class Chunk {
     private static void fill(FileChannel source, ByteBuffer target) throws IOException {
         while (target.hasRemaining()) {
             if (source.read(target) < 0) {
-                throw new IOException("it is cut off");
+                throw new IOException("it is truncated");
             }
         }
     }

@@ -15,7 +15,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class ForeignFormats {
     private static final String CONVERT = ": convert it to GraphML, GML or CSV";
-    private static final String UNPACK = ": unpack it; only gzip, Zstandard and ZIP are read";
+    private static final String UNPACK = ": unpack it; only gzip, Zstandard and ZIP are supported";
     public static final String COMMENTS =
             "(?:\\s*+(?://|#|--)[^\\n]*+|\\s*+/\\*(?s:.*?)\\*/)*+\\s*+";
     private static final Pattern TABLE_NAME = Pattern.compile(".*\\.(csv|tsv|tab|psv)");
@@ -39,7 +39,7 @@ public final class ForeignFormats {
                     new Signature(
                             "",
                             "version https://git-lfs\\.",
-                            "a pointer of Git LFS: fetch the file with 'git lfs pull'"),
+                            "a Git LFS pointer: fetch the file with 'git lfs pull'"),
                     new Signature(
                             "",
                             "PK\\x03\\x04|\\xd0\\xcf\\x11\\xe0",
@@ -47,7 +47,7 @@ public final class ForeignFormats {
                     new Signature(
                             "dump backup",
                             "[DB][ZG]V[12][\\x00-\\x1f(]",
-                            "a dump or backup of Neo4j, which only Neo4j can read: load it with 'neo4j-admin database load', start Neo4j, and run 'hedgerow import GRAPH bolt://HOST:7687'. If it is one of Hedgerow, use 'hedgerow graph load-dump'"),
+                            "a Neo4j dump or backup, which only Neo4j can read: load it with 'neo4j-admin database load', start Neo4j, and run 'hedgerow import GRAPH bolt://HOST:7687'. If it is a Hedgerow dump, use 'hedgerow graph load-dump'"),
                     new Signature("", "BZh[1-9]1AY", "compressed with bzip2" + UNPACK),
                     new Signature("", "\\xfd7zXZ", "compressed with xz" + UNPACK),
                     new Signature("tar tgz", "(?s).{257}ustar[\\x00 ]", "a tar archive: unpack it"),
@@ -87,7 +87,7 @@ public final class ForeignFormats {
                     new Signature(
                             "cyjs",
                             "(?s)\\{.*\"elements\":\\s*+(?:\\{\\s*+\"(?:nodes|edges)\"|\\[\\s*+\\{\\s*+\"(?:data|group)\")|[\\[{].*\\{\\s*+\"data\":\\s*+\\{[^{}]*\"source\":[^{}]*\"target\":|\\[\\s*+\\{[^{}]*\"data\":\\s*+\\{\\s*+\"id\"[^{}]*+}\\s*+(?:}|,\\s*+\"(?:position|group|classes)\")",
-                            "the JSON of Cytoscape: export the network as GraphML"),
+                            "Cytoscape JSON: export the network as GraphML"),
                     new Signature(
                             "graphson",
                             "(?s)[\\[{].*(?:\"@type\":\\s*+\"(?:g|tinker):|\"(?:outE|inE)\":\\s*+\\{|\"(?:_outV|outV)\":|\"properties\":\\s*+\\{\\s*+\"[^\"]*+\":\\s*+\\[\\s*+\\{\\s*+\"id\":[^{}]*\"value\":)",

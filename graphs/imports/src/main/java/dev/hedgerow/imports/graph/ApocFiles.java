@@ -63,7 +63,7 @@ public final class ApocFiles {
      * {@code _type}, and those of relationships.
      */
     public static void csv(List<GraphFile> files, GraphSink sink) {
-        sink.note("CSV has no types: a column gets the type that all of its values show.");
+        sink.note("CSV has no types: each column's type is inferred from its values.");
         for (GraphFile file : files) {
             String rest = FileFormat.head(file.path()).replaceFirst("(?s)^[^_]*_\\w+\"?", "");
             char separator = rest.isEmpty() ? ',' : rest.charAt(0);

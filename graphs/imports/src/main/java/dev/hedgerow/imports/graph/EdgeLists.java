@@ -108,7 +108,7 @@ public final class EdgeLists {
         if (width > 2 && !NUMBER.matcher(fields.get(2)).matches()) {
             if (separator.isEmpty()) {
                 throw new IllegalArgumentException(
-                        "the third field, '%.40s', is no weight%s"
+                        "the third field, '%.40s', is not a numeric weight%s"
                                 .formatted(fields.get(2), ADVICE));
             }
             sink.note(

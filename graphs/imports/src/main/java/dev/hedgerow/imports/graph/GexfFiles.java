@@ -28,7 +28,7 @@ public final class GexfFiles {
             return;
         }
         if (Objects.equals(element.values().get(Gexf.UNDIRECTED), true)) {
-            sink.note("An edge without a direction is stored once, so match it with -[]-.");
+            sink.note("An undirected relationship is stored once, so match it with -[]-.");
         }
         sink.relationship(
                 GraphSink.scoped(file.name(), element.text("source")),

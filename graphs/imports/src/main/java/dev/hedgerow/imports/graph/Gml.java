@@ -166,7 +166,7 @@ public final class Gml {
             throw new IllegalArgumentException("the file ends inside a list or string");
         }
         if (++length > 1 << 20) {
-            throw new IllegalArgumentException("a node or edge has more than 1 MiB");
+            throw new IllegalArgumentException("a node or relationship exceeds 1 MiB");
         }
         var taken = (char) next;
         next = GraphFile.next(input);

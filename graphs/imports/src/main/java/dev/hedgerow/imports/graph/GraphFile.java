@@ -88,7 +88,7 @@ public final class GraphFile {
         } catch (IllegalArgumentException | DateTimeException e) {
             throw invalid(line, "%.300s".formatted(e.getMessage()));
         } catch (IOException | UncheckedIOException _) {
-            throw invalid(line, "the file is damaged or cut off");
+            throw invalid(line, "the file is damaged or truncated");
         }
     }
 
@@ -180,7 +180,7 @@ public final class GraphFile {
                 next = next(input);
                 if (next >= 0 && next != '\n') {
                     if (text.length() == Csv.MAX_RECORD_CHARACTERS) {
-                        throw new IllegalArgumentException("the line has more than 4 MiB");
+                        throw new IllegalArgumentException("the line exceeds 4 MiB");
                     }
                     if (next != '\ufeff' || line > 1) {
                         text.append((char) next);

@@ -239,8 +239,7 @@ public final class GraphSink implements AutoCloseable {
         byte[] stored = values.isEmpty() ? NONE : Values.encode(OpenValues.ByName.of(values));
         if (stored.length > PROPERTY_BYTES_MAX) {
             throw new IllegalArgumentException(
-                    "the properties of one entity have more than %,d bytes"
-                            .formatted(PROPERTY_BYTES_MAX));
+                    "the properties of one entity exceed %,d bytes".formatted(PROPERTY_BYTES_MAX));
         }
         return stored;
     }
@@ -252,7 +251,7 @@ public final class GraphSink implements AutoCloseable {
     private static void requireValid(String id) {
         if (id.length() > ID_MAX || !JsonTree.isWellFormed(id)) {
             throw new IllegalArgumentException(
-                    "an id must be a valid text of at most %,d characters".formatted(ID_MAX));
+                    "an id must be a valid string of at most %,d characters".formatted(ID_MAX));
         }
     }
 
@@ -376,7 +375,7 @@ public final class GraphSink implements AutoCloseable {
                 reserve(entry);
                 if (!known.add(entry.id())) {
                     throw new IllegalArgumentException(
-                            "an earlier node has the id '%.100s' too".formatted(shown(entry)));
+                            "duplicate node id '%.100s'".formatted(shown(entry)));
                 }
             } else if (entry.kind() == Kind.ATTRIBUTE) {
                 reserve(entry);

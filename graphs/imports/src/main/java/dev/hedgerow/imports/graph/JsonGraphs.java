@@ -104,7 +104,7 @@ public final class JsonGraphs {
             GraphFile file, boolean isCytoscape, Map<String, @Nullable Object> link) {
         if (isCytoscape) {
             throw ForeignFormats.unsupported(
-                    file.path(), "the JSON of Cytoscape: export the network as GraphML");
+                    file.path(), "Cytoscape JSON: export the network as GraphML");
         }
         // its relationships can be in a member of any other name
         if (link.isEmpty()

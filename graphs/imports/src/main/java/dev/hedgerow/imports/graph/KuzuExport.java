@@ -117,7 +117,7 @@ public final class KuzuExport {
 
     private static String bounded(String line) {
         if (line.length() > LINE_MAX) {
-            throw new IllegalArgumentException("the line has more than 64 KiB");
+            throw new IllegalArgumentException("the line exceeds 64 KiB");
         }
         return line;
     }

@@ -30,7 +30,7 @@ final class PropertyValues {
             if (!(raw instanceof Map || raw instanceof List)) {
                 throw e;
             }
-            notes.accept("Maps, and lists of several types, are strings with their JSON.");
+            notes.accept("Maps and mixed-type lists are stored as JSON strings.");
             return OpenValues.stored(RowWriter.json(raw));
         }
     }
@@ -39,12 +39,13 @@ final class PropertyValues {
         return switch (raw) {
             case BigDecimal number -> {
                 if (number.precision() > 17) {
-                    notes.accept("Decimals are floats, which have 17 digits at most.");
+                    notes.accept(
+                            "Decimals are stored as floats, with at most 17 significant digits.");
                 }
                 yield number.doubleValue();
             }
             case BigInteger number -> {
-                notes.accept("Integers of more than 64 bits are strings.");
+                notes.accept("Integers of more than 64 bits are stored as strings.");
                 yield number.toString();
             }
             case FloatList list -> list;

@@ -48,7 +48,7 @@ public final class Triples {
             parser.provide((subject, predicate, object, datatype, language, direction, graph) -> {
                 if (graph != null) {
                     throw new IllegalArgumentException(
-                            "the file is N-Quads: remove the names of its graphs");
+                            "N-Quads are not supported: remove the graph names");
                 }
                 if (language != null) {
                     sink.note("Literals lose their language tags.");
@@ -63,7 +63,7 @@ public final class Triples {
                 }
             });
         } catch (NQuadsReaderException | IOException e) {
-            throw new IllegalArgumentException("the line is no triple: " + e.getMessage(), e);
+            throw new IllegalArgumentException("invalid triple: " + e.getMessage(), e);
         }
     }
 
@@ -77,7 +77,7 @@ public final class Triples {
     private String name(String predicate) {
         if (predicate.length() > PREDICATE_MAX || names.size() > PREDICATES_MAX) {
             throw new IllegalArgumentException(
-                    "at most %,d predicates of %,d characters are read"
+                    "the file must have at most %,d predicates, each of at most %,d characters"
                             .formatted(PREDICATES_MAX, PREDICATE_MAX));
         }
         return names.computeIfAbsent(

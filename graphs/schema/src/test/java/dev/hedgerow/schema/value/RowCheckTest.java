@@ -93,7 +93,7 @@ class RowCheckTest {
                                 "scores",
                                 List.of(0.5, 2L)))
                 .containsExactly(
-                        "f:1: Person has no property `titel` (there is: email, name, age, status,"
+                        "f:1: Person has no property `titel` (available: email, name, age, status,"
                                 + " scores, nick)",
                         "f:1: Person has no property `nam` (did you mean `name`?)",
                         "f:1: email: 'ab' does not match \"^[^@]+@[^@]+$\"",

@@ -160,7 +160,7 @@ class ConfigurationTest {
                                 open.toString()),
                         "overlaps the volumes",
                         List.of("--provider", "local:pool"),
-                        "not a provider",
+                        "Unknown provider",
                         List.of("--on-volume"),
                         "requires --provider",
                         List.of("--peers", "127.0.0.1:7420"),

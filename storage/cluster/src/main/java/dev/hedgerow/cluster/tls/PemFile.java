@@ -81,7 +81,7 @@ public record PemFile(Path path, String text) {
                         .map(block -> certificate(block.der()))
                         .toList();
         if (certificates.isEmpty()) {
-            throw invalid("has no certificate in the format PEM");
+            throw invalid("has no certificate in PEM format");
         }
         return certificates;
     }
@@ -109,11 +109,11 @@ public record PemFile(Path path, String text) {
                 }
                 case "ENCRYPTED PRIVATE KEY" ->
                         throw invalid(
-                                "has a key with a password, which a node cannot ask for; 'openssl pkey -in FILE -out FILE' writes it without");
+                                "has a password-protected key, which is not supported; remove the password with 'openssl pkey -in FILE -out FILE'");
                 default -> {}
             }
         }
-        throw invalid("has no private key in the format PEM");
+        throw invalid("has no private key in PEM format");
     }
 
     private PrivateKey key(byte[] der) {

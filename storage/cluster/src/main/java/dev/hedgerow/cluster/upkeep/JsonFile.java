@@ -17,8 +17,7 @@ record JsonFile<T>(Path path, Class<T> type) {
                     ? Optional.of(JsonMapper.shared().readValue(path, type))
                     : Optional.empty();
         } catch (JacksonException e) {
-            throw HedgerowException.causedBy(
-                    e, Failure.CORRUPT, "%s is not as it was written".formatted(path));
+            throw HedgerowException.causedBy(e, Failure.CORRUPT, "%s is corrupt".formatted(path));
         }
     }
 

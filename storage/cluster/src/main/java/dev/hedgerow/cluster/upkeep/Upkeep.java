@@ -105,7 +105,7 @@ public final class Upkeep implements AutoCloseable {
         try {
             step.run();
         } catch (HedgerowException e) {
-            LOG.log(Level.DEBUG, "A step of the member's upkeep is repeated later", e);
+            LOG.log(Level.DEBUG, "A member maintenance step failed; retrying later", e);
         }
     }
 

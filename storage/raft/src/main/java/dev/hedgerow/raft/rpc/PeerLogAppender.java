@@ -168,7 +168,7 @@ final class PeerLogAppender extends LogAppenderBase {
                     getLeaderState().onFollowerSuccessAppendEntries(follower);
                 }
                 if (follower.getNextIndex() == first) {
-                    throw new IOException("It rejects entry %d".formatted(first));
+                    throw new IOException("The follower rejected entry %d".formatted(first));
                 }
             }
             case NOT_LEADER, UNRECOGNIZED -> clock.sleep(RETRY);
@@ -215,7 +215,7 @@ final class PeerLogAppender extends LogAppenderBase {
                                 follower, entries, previous, calls.getAndIncrement());
         if (!isRunning()) {
             // the entries and the commit index can be those of the next leader
-            throw new IOException("This node does not lead any more");
+            throw new IOException("This server does not lead any more");
         }
         long last =
                 (previous == null ? follower.getMatchIndex() : previous.getIndex())

@@ -101,7 +101,8 @@ final class PeerRpc implements RaftServerRpc {
         return request -> {
             try {
                 if (!turn.tryLock(TIMEOUT.toMillis(), TimeUnit.MILLISECONDS)) {
-                    throw new IOException("%s still writes to its disk".formatted(server.getId()));
+                    throw new IOException(
+                            "%s is still writing to its disk".formatted(server.getId()));
                 }
             } catch (InterruptedException e) {
                 Thread.currentThread().interrupt();

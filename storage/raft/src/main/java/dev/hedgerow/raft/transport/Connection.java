@@ -71,7 +71,7 @@ final class Connection implements AutoCloseable {
         String name = subject.startsWith(SUBJECT) ? subject.substring(SUBJECT.length()) : "";
         if (!InstanceId.matches(name) || !PROTOCOL.equals(socket.getApplicationProtocol())) {
             throw new ProtocolException(
-                    "%s is not a node with the protocol %s".formatted(subject, PROTOCOL));
+                    "%s does not speak the protocol %s".formatted(subject, PROTOCOL));
         }
         peer =
                 new Peer(

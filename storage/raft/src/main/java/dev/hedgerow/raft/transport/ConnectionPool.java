@@ -167,7 +167,7 @@ final class ConnectionPool {
         try {
             InstanceId found = connection.handshake();
             if (!found.equals(node)) {
-                throw new ProtocolException("%s has this address now".formatted(found));
+                throw new ProtocolException("the address belongs to %s".formatted(found));
             }
         } catch (IOException e) {
             connection.close();

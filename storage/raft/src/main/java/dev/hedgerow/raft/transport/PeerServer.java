@@ -74,7 +74,7 @@ final class PeerServer implements AutoCloseable {
                 if (port.isOpen()) {
                     LOG.log(
                             System.Logger.Level.WARNING,
-                            "A connection of another node could not be accepted: {0}",
+                            "A connection of another server could not be accepted: {0}",
                             e.toString());
                     clock.sleep(PAUSE);
                 }

@@ -82,7 +82,7 @@ public final class TlsTransport implements PeerTransport, AutoCloseable {
             throw HedgerowException.causedBy(
                     e,
                     Failure.INVALID_CONFIGURATION,
-                    "Cannot listen on %s for the other nodes of the cluster (%s): the host must be an address of this machine, and the port free"
+                    "Cannot listen on %s for the other servers of the cluster (%s): the host must be an address of this machine, and the port free"
                             .formatted(address, e.getMessage()));
         }
     }
@@ -103,13 +103,13 @@ public final class TlsTransport implements PeerTransport, AutoCloseable {
         try (Connection connection = connections.connect(address)) {
             InstanceId found = connection.handshake();
             if (!found.equals(node)) {
-                throw new ProtocolException("%s answers there".formatted(found));
+                throw new ProtocolException("the address belongs to %s".formatted(found));
             }
         } catch (IOException e) {
             throw HedgerowException.causedBy(
                     e,
                     Failure.INVALID_CONFIGURATION,
-                    "The member %s cannot reach this node at %s (%s): repeat the command with a --cluster-address that the members reach, or open the firewall"
+                    "The member %s cannot reach this server at %s (%s): repeat the command with a --cluster-address that the members reach, or open the firewall"
                             .formatted(self, address, e.getMessage()));
         }
     }

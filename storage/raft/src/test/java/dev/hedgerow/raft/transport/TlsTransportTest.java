@@ -116,7 +116,7 @@ final class TlsTransportTest {
         listen(CLIENT, AUTHORITY);
 
         assertThatThrownBy(() -> sender(client))
-                .hasMessageContaining(CLIENT + " has this address now");
+                .hasMessageContaining("the address belongs to " + CLIENT);
     }
 
     @Test

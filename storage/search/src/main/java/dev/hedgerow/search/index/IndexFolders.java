@@ -81,7 +81,7 @@ record IndexFolders(Path root, Clock clock) {
                 segments.forEach(Segment::release);
                 throw e;
             } catch (IOException | RuntimeException e) {
-                LOG.log(Level.WARNING, "The segment %s is built again: %s".formatted(folder, e));
+                LOG.log(Level.WARNING, "The segment %s will be rebuilt: %s".formatted(folder, e));
                 var _ = delete(folder);
             }
         }
@@ -115,7 +115,7 @@ record IndexFolders(Path root, Clock clock) {
         try {
             Files.setLastModifiedTime(of(key), FileTime.from(clock.instant()));
         } catch (IOException e) {
-            LOG.log(Level.DEBUG, "The folder of an index was not touched", e);
+            LOG.log(Level.DEBUG, "Could not update the modification time of an index directory", e);
         }
     }
 
@@ -128,7 +128,7 @@ record IndexFolders(Path root, Clock clock) {
         try {
             IOUtils.rm(folder);
         } catch (IOException e) {
-            LOG.log(Level.WARNING, "Files of an index are left in " + folder, e);
+            LOG.log(Level.WARNING, "Could not delete index files in " + folder, e);
         }
         return Files.notExists(folder);
     }
@@ -158,7 +158,7 @@ record IndexFolders(Path root, Clock clock) {
         } catch (NoSuchFileException _) {
             return List.of();
         } catch (IOException | UncheckedIOException e) {
-            LOG.log(Level.WARNING, "The folder %s cannot be read".formatted(folder), e);
+            LOG.log(Level.WARNING, "The directory %s cannot be read".formatted(folder), e);
             return List.of();
         }
     }

@@ -161,10 +161,10 @@ public final class Indexes {
                     throw HedgerowException.causedBy(
                             e,
                             Failure.CORRUPT,
-                            "The search index on %s cannot be read. Check the disk of the node."
+                            "The search index on %s cannot be read. Check the disk of the server."
                                     .formatted(key.definition().title()));
                 }
-                LOG.log(Level.WARNING, "The files of a search index are verified again", e);
+                LOG.log(Level.WARNING, "A search index could not be read; verifying its files", e);
                 wasDamaged = true;
                 close(key::equals);
             } finally {
@@ -176,7 +176,7 @@ public final class Indexes {
     private Entry entry(Key key) {
         return locked(() -> {
             if (isClosed) {
-                throw HedgerowException.of(Failure.CANCELLED, "The node is shutting down.");
+                throw HedgerowException.of(Failure.CANCELLED, "The server is shutting down.");
             }
             boolean isOutdated = key.epoch() < epochs.getOrDefault(key.graph(), 0L);
             return open.computeIfAbsent(
@@ -340,7 +340,8 @@ public final class Indexes {
         } catch (IOException e) {
             throw HedgerowException.ofFile(
                     e,
-                    "The search index on %s was not written".formatted(key.definition().title()));
+                    "The search index on %s could not be written"
+                            .formatted(key.definition().title()));
         } finally {
             account.release(buffer);
             Optional.ofNullable(folder).ifPresent(IndexFolders::delete);

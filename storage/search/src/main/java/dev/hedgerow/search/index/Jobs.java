@@ -124,7 +124,7 @@ final class Jobs {
         } catch (RuntimeException | InternalError e) {
             if (!job.isCancelled && !job.index.isClosed()) {
                 String what =
-                        "The search index on %s was not built"
+                        "The search index on %s could not be built"
                                 .formatted(job.index.key().definition().title());
                 LOG.log(Level.WARNING, what, e);
                 job.failure =
@@ -205,7 +205,7 @@ final class Jobs {
     private static HedgerowException unfinished(Job job) {
         return HedgerowException.of(
                 Failure.DEADLINE_EXCEEDED,
-                "The search index on %s is still being built. That goes on: try again later. CALL db.awaitIndexes() waits for it, with a long timeout."
+                "The search index on %s is still being built in the background: try again later. CALL db.awaitIndexes() waits for it, with a long timeout."
                         .formatted(job.index.key().definition().title()));
     }
 

@@ -33,7 +33,7 @@ public record Fingerprint(long high, long low) {
             try {
                 digest = MessageDigest.getInstance("SHA-256");
             } catch (NoSuchAlgorithmException e) {
-                throw new IllegalStateException("Every JDK has SHA-256", e);
+                throw new IllegalStateException("SHA-256 is not available", e);
             }
         }
 

@@ -63,7 +63,7 @@ public final class Segment {
         this.folder = folder;
         this.fields = fields;
         if (commit.leaves().size() != 1) {
-            throw new CorruptIndexException("not one segment", String.valueOf(folder));
+            throw new CorruptIndexException("expected exactly one segment", String.valueOf(folder));
         }
         reader = commit.leaves().getFirst().reader();
         reader.checkIntegrity();

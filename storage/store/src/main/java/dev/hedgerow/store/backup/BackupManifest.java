@@ -53,8 +53,7 @@ public final class BackupManifest {
         try {
             return parse(Files.readString(file, US_ASCII));
         } catch (IOException | IllegalArgumentException | IndexOutOfBoundsException e) {
-            throw HedgerowException.causedBy(
-                    e, Failure.CORRUPT, "%s is not as it was written".formatted(file));
+            throw HedgerowException.causedBy(e, Failure.CORRUPT, "%s is corrupt".formatted(file));
         }
     }
 
@@ -63,7 +62,7 @@ public final class BackupManifest {
         String body = text.substring(0, end);
         String sum = text.substring(end + "end ".length()).strip();
         if (!sum.equals(Sha256.of(body.getBytes(US_ASCII)))) {
-            throw new IllegalArgumentException("the sum of the manifest does not fit");
+            throw new IllegalArgumentException("manifest checksum mismatch");
         }
         List<String> lines = body.lines().toList();
         if (!lines.getFirst().equals(HEAD)) {

@@ -66,8 +66,7 @@ public final class StoreFolder {
     private static HedgerowException missing(Path folder) {
         return HedgerowException.of(
                 Failure.CORRUPT,
-                "The directory %s had data, and files of it are missing; restore a backup"
-                        .formatted(folder));
+                "Data files are missing from the directory %s; restore a backup".formatted(folder));
     }
 
     private static int format(Path file) {

@@ -129,7 +129,7 @@ public final class GroupClient {
         if (!state.awaitApplied(read.index(), deadline)) {
             throw HedgerowException.of(
                     Failure.NOT_READY,
-                    "This node has not applied the newest commits; try again, or ask another node");
+                    "This server has not applied the newest commits; try again, or ask another server");
         }
         group.replica().progress().close(group.number(), read.stamp());
         return read;
@@ -168,7 +168,7 @@ public final class GroupClient {
                     new Verdict.Failed(
                             HedgerowException.of(
                                     Failure.OVERLOADED,
-                                    "Too many transactions wait for the leader; nothing was written, try again")));
+                                    "Too many transactions are waiting for the leader; nothing was written, try again")));
         } else {
             submitRemote(proposal, session, deadline);
         }

@@ -105,7 +105,7 @@ public final class GroupClients {
             if (isClosed || deadline.passed(environment.clock())) {
                 throw HedgerowException.of(
                         Failure.NOT_READY,
-                        "This node has not opened the log of group %d; try again, or ask another node"
+                        "This server has not opened the log of group %d; try again, or ask another server"
                                 .formatted(group));
             }
             environment.clock().sleep(PAUSE);

@@ -94,12 +94,12 @@ final class Leadership implements Leader {
             if (!lease.isReady(term)) {
                 throw HedgerowException.of(
                         Failure.UNAVAILABLE,
-                        "This node does not lead group %d any more".formatted(group.number()));
+                        "This server does not lead group %d any more".formatted(group.number()));
             }
             if (deadline.passed(clock)) {
                 throw HedgerowException.of(
                         Failure.NOT_READY,
-                        "Group %d gets no timestamps from the leader of the cluster; nothing was written, try again"
+                        "Group %d cannot get timestamps from the cluster leader; nothing was written, try again"
                                 .formatted(group.number()));
             }
             clock.sleep(ORACLE_PAUSE);

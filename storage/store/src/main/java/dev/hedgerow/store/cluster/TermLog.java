@@ -115,7 +115,8 @@ final class TermLog implements EntryLog {
         if (group.log().append(term, EntryFormat.write(entry)) != ReplicatedLog.Outcome.APPLIED) {
             throw HedgerowException.of(
                     Failure.OUTCOME_UNKNOWN,
-                    "This node does not lead in term %d any more".formatted(term));
+                    "This server lost the leadership of term %d, so the outcome of the write is unknown"
+                            .formatted(term));
         }
         visible.run();
     }

@@ -208,7 +208,8 @@ public final class EntryBuilder {
 
     static long counterValue(byte[] value) {
         if (value.length != Long.BYTES) {
-            throw HedgerowException.of(Failure.WRONG_STATE, "The value to add to is not a counter");
+            throw HedgerowException.of(
+                    Failure.WRONG_STATE, "Cannot increment a value that is not a counter");
         }
         return ByteBuffer.wrap(value).getLong();
     }

@@ -77,7 +77,7 @@ public final class IdempotencyTokens {
                 || token.born().plus(Token.VALID).isBefore(now)) {
             throw HedgerowException.of(
                     Failure.TOKEN_EXPIRED,
-                    "The idempotency key was created at %s and it is %s now; send a new one"
+                    "The idempotency key is expired or from the future: it was created at %s, and the time is %s; send a new one"
                             .formatted(token.born(), now));
         }
         return transaction

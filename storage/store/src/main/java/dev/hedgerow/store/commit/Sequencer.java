@@ -139,7 +139,7 @@ public final class Sequencer {
                     new Proposal.Verdict.Failed(
                             HedgerowException.of(
                                     Failure.OVERLOADED,
-                                    "%d transactions are waiting already; try again"
+                                    "Too many transactions (%d) are waiting to commit; try again"
                                             .formatted(QUEUE_MAX))));
             return;
         }
@@ -345,7 +345,7 @@ public final class Sequencer {
                     HedgerowException.causedBy(
                             cause,
                             failure == Failure.CORRUPT ? failure : Failure.UNAVAILABLE,
-                            "The store stopped writing because its log failed; start the node again");
+                            "The store stopped writing because its log failed; start the server again");
         }
         for (Proposal proposal : batch) {
             proposal.decide(

@@ -34,7 +34,7 @@ record StartGap(Storage storage) {
         }
         LOG.log(
                 System.Logger.Level.WARNING,
-                "The clock says {0}, more than a day after the store last ran at {1}. Nothing is deleted by expiry for {2} minutes. If the clock is wrong, correct it or stop the node now",
+                "The clock says {0}, more than a day after the store last ran at {1}. Nothing is deleted by expiry for {2} minutes. If the clock is wrong, correct it or stop the server now",
                 now,
                 begin,
                 StoreClock.CONFIRMED.toMinutes());
@@ -46,7 +46,7 @@ record StartGap(Storage storage) {
             storage.write(batch);
         } catch (HedgerowException e) {
             // a store that cannot write still serves reads, and no commit closes the gap
-            LOG.log(System.Logger.Level.DEBUG, "The gap could not be stored", e);
+            LOG.log(System.Logger.Level.DEBUG, "The downtime gap could not be stored", e);
         }
         return Optional.of(begin);
     }

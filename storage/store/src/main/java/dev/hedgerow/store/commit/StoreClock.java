@@ -106,7 +106,7 @@ public final class StoreClock implements InstantSource {
         if (!agree(time, wall)) {
             LOG.log(
                     System.Logger.Level.WARNING,
-                    "The newest commit is of {0} and the clock says {1}; the store''s time continues from the commit",
+                    "The newest commit is dated {0}, but the clock says {1}; the store''s time continues from the commit",
                     newest,
                     wall);
         }

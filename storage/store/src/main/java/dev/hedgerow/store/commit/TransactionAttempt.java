@@ -97,7 +97,9 @@ public final class TransactionAttempt implements Transaction, AutoCloseable {
     public Reader asOf(KeyRange keys, CommitTimestamp at) {
         if (at.isAfter(stamp())) {
             throw HedgerowException.of(
-                    Failure.INVALID_REQUEST, "%s is not in the past of %s".formatted(at, stamp()));
+                    Failure.INVALID_REQUEST,
+                    "Cannot read at %s, which is after the transaction's snapshot %s"
+                            .formatted(at, stamp()));
         }
         return past.computeIfAbsent(new RangeAt(keys, at), readers::at);
     }
@@ -160,7 +162,8 @@ public final class TransactionAttempt implements Transaction, AutoCloseable {
     public void edit(Key key, VersionEdit edit) {
         if (!(changes.computeIfAbsent(key, _ -> new Change.Edit(new ArrayList<>()))
                 instanceof Change.Edit(List<byte[]> edits))) {
-            throw new IllegalStateException("a transaction writes a key and edits its versions");
+            throw new IllegalStateException(
+                    "a transaction cannot both write a key and edit its versions");
         }
         byte[] encoded = edit.encode();
         count(key.bytes().length, 0);
@@ -273,17 +276,18 @@ public final class TransactionAttempt implements Transaction, AutoCloseable {
     private void change(Key key, Change change, int valueBytes) {
         count(key.bytes().length, valueBytes);
         if (changes.put(key, change) instanceof Change.Edit) {
-            throw new IllegalStateException("a transaction writes a key and edits its versions");
+            throw new IllegalStateException(
+                    "a transaction cannot both write a key and edit its versions");
         }
     }
 
     /** Refuses a key or value that is too long for the store. */
     public static void checkSize(int keyBytes, int valueBytes) {
         if (keyBytes > Key.BYTES_MAX) {
-            throw limit("A key has %d bytes; %d are allowed", keyBytes, Key.BYTES_MAX);
+            throw limit("A key of %d bytes exceeds the limit of %d", keyBytes, Key.BYTES_MAX);
         }
         if (valueBytes > VALUE_BYTES_MAX) {
-            throw limit("A value has %d bytes; %d are allowed", valueBytes, VALUE_BYTES_MAX);
+            throw limit("A value of %d bytes exceeds the limit of %d", valueBytes, VALUE_BYTES_MAX);
         }
     }
 
@@ -292,14 +296,16 @@ public final class TransactionAttempt implements Transaction, AutoCloseable {
         bytes += keyBytes + valueBytes;
         if (bytes > BYTES_MAX) {
             throw limit(
-                    "A transaction writes over %2$d bytes; split it, or load it in bulk",
+                    "The transaction exceeds the write limit of %2$d bytes; split it, or load it in bulk",
                     bytes, BYTES_MAX);
         }
     }
 
     private void checkReads() {
         if (keysRead.size() + rangesRead.size() > READS_MAX) {
-            throw limit("A transaction depends on over %2$d reads", keysRead.size(), READS_MAX);
+            throw limit(
+                    "The transaction exceeds the limit of %2$d reads; split it",
+                    keysRead.size(), READS_MAX);
         }
     }
 

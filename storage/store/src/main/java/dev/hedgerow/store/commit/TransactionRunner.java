@@ -287,7 +287,7 @@ public final class TransactionRunner {
     private static HedgerowException conflict(TransactionOptions options) {
         return HedgerowException.of(
                 Failure.TRANSACTION_CONFLICT,
-                "Other writers changed what was read during each of %d attempts; try again"
+                "The transaction conflicted with concurrent writes in each of %d attempts; try again"
                         .formatted(options.attempts()));
     }
 }

@@ -44,7 +44,7 @@ public final class ActiveBulkLoad implements BulkLoad {
         if (empty || ranges.size() > RANGES_MAX) {
             throw HedgerowException.of(
                     Failure.INVALID_REQUEST,
-                    "A bulk load has 1 to %d ranges, and none is empty".formatted(RANGES_MAX));
+                    "A bulk load must have 1 to %d non-empty ranges".formatted(RANGES_MAX));
         }
     }
 
@@ -71,7 +71,8 @@ public final class ActiveBulkLoad implements BulkLoad {
                 key.bytes().length, value.map(bytes -> bytes.length).orElse(0));
         if (!begun.isAfter(at)) {
             throw HedgerowException.of(
-                    Failure.INVALID_REQUEST, "A version of %s is not in the past".formatted(at));
+                    Failure.INVALID_REQUEST,
+                    "A loaded version must be older than the bulk load, got %s".formatted(at));
         }
         add(key, at, StorageFormat.imported(value, begun));
     }
@@ -81,7 +82,7 @@ public final class ActiveBulkLoad implements BulkLoad {
         int range = rangeOf(key);
         if (range < 0) {
             throw HedgerowException.of(
-                    Failure.INVALID_REQUEST, "A row is outside of what is loaded");
+                    Failure.INVALID_REQUEST, "A row is outside the key ranges of the bulk load");
         }
         rows.add(range, StorageFormat.versioned(key, at), stored);
     }
@@ -104,7 +105,7 @@ public final class ActiveBulkLoad implements BulkLoad {
         if (state != requested) {
             throw HedgerowException.of(
                     Failure.WRONG_STATE,
-                    "A bulk load has to be %s for this and is %s".formatted(requested, state));
+                    "The bulk load must be in state %s, but is %s".formatted(requested, state));
         }
     }
 

@@ -112,7 +112,7 @@ public final class LoadClaims {
         if (load.published().isPresent()) {
             if (!claims.containsKey(load.begun())) {
                 throw HedgerowException.of(
-                        Failure.WRONG_STATE, "The bulk load was published or given up already");
+                        Failure.WRONG_STATE, "The bulk load was already published or aborted");
             }
             return;
         }
@@ -126,20 +126,20 @@ public final class LoadClaims {
         if (claims.size() >= BulkLoad.OPEN_MAX) {
             throw HedgerowException.of(
                     Failure.OVERLOADED,
-                    "%d bulk loads are under way already; try again".formatted(claims.size()));
+                    "Too many bulk loads (%d) are running; try again".formatted(claims.size()));
         }
     }
 
     /** Refuses rows of a load that was published or given up. */
     public void checkOpen(CommitTimestamp begun) {
         if (!claims.containsKey(begun)) {
-            throw HedgerowException.of(Failure.WRONG_STATE, "The bulk load has ended");
+            throw HedgerowException.of(Failure.WRONG_STATE, "The bulk load is no longer active");
         }
     }
 
     private static HedgerowException loading() {
         return HedgerowException.of(
                 Failure.LOCKED,
-                "A bulk load is writing to the same branch or table; try again when it has ended");
+                "A bulk load is writing to the same branch or table; try again when it has finished");
     }
 }

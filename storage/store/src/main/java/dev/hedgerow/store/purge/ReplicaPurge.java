@@ -149,7 +149,7 @@ final class ReplicaPurge {
     private void clean(List<KeyRange> ranges) {
         Predicate<List<KeyRange>> remove = derived;
         if (remove == null) {
-            throw HedgerowException.of(Failure.NOT_READY, "The node is starting");
+            throw HedgerowException.of(Failure.NOT_READY, "The server is starting");
         }
         awaitReaders(() -> remove.test(ranges));
         ranges.forEach(keys -> awaitReaders(() -> collector.collect(keys)));
@@ -175,7 +175,7 @@ final class ReplicaPurge {
             if (deadline.passed(clock)) {
                 throw HedgerowException.of(
                         Failure.LOCKED,
-                        "Queries, exports or copies for new members still read the old data");
+                        "Cannot purge the old data yet: queries, exports or copies for new members are still reading it");
             }
             // at most half of the time goes into attempts
             clock.sleep(PAUSE.plusNanos(clock.nanos() - begun));

@@ -95,7 +95,7 @@ public final class StoredVersions implements Store.Versions {
         Scopes.advance(store, keys);
         StepRequest request = request(PurgeStep.COMPACT, List.of(keys));
         while (here.poll(request) == Answer.RUNNING) {
-            waiting.accept("this node");
+            waiting.accept("this server");
         }
         var silent = new ArrayList<InstanceId>();
         for (InstanceId member : members.others()) {
@@ -151,7 +151,7 @@ public final class StoredVersions implements Store.Versions {
     private boolean onAll(StepRequest request, List<InstanceId> others, Consumer<String> waiting) {
         Answer own;
         while ((own = here.poll(request)) == Answer.RUNNING) {
-            waiting.accept("this node");
+            waiting.accept("this server");
         }
         var open = new ArrayList<>(others);
         while (own == Answer.DONE && !open.isEmpty()) {

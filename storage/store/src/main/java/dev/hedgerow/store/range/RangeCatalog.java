@@ -168,7 +168,7 @@ public final class RangeCatalog {
                         > BOUND_BYTES_MAX) {
             throw HedgerowException.of(
                     Failure.INVALID_REQUEST,
-                    "These keys cannot move: a range is not empty, has no rows of the store itself, and has bounds of at most %d bytes"
+                    "Cannot move these keys: the range must be non-empty, contain no system rows, and have bounds of at most %d bytes"
                             .formatted(BOUND_BYTES_MAX));
         }
     }

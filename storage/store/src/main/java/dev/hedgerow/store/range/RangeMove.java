@@ -48,7 +48,7 @@ public record RangeMove(List<KeyRange> keys, int group) {
         if (group < 0 || group > highest) {
             throw HedgerowException.of(
                     Failure.INVALID_REQUEST,
-                    "There is no group %d; choose one from 0 to %d".formatted(group, highest));
+                    "Unknown group %d; choose one from 0 to %d".formatted(group, highest));
         }
         // a group stays, so a move that is invalid must not create one
         boolean isNew = group == groups && moved(tx).isPresent();

@@ -36,7 +36,7 @@ record Manifest(Path file, long log, long sequence, Optional<LogFile.Damage> dam
         if (!name.matches("MANIFEST-\\d+") || !Files.exists(folder.resolve(name))) {
             throw HedgerowException.of(
                     Failure.CORRUPT,
-                    "%s names no manifest that exists; restore a backup".formatted(current));
+                    "%s refers to a missing manifest; restore a backup".formatted(current));
         }
         var numbers = new long[2];
         Path file = folder.resolve(name);

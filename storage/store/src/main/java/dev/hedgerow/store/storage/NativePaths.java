@@ -33,7 +33,7 @@ final class NativePaths {
                     throw HedgerowException.causedBy(
                             e,
                             Failure.INPUT_OUTPUT,
-                            "The store needs a temporary link to %s because of its name (%s): rename it, or repair the folder for temporary files"
+                            "The store needs a temporary link to %s because of its name (%s): rename it, or repair the directory for temporary files"
                                     .formatted(part, e.getMessage()));
                 }
             }

@@ -193,7 +193,7 @@ public final class RocksStorage implements Storage {
                 e,
                 locked ? Failure.LOCKED : isRefused ? Failure.INPUT_OUTPUT : Failure.CORRUPT,
                 locked
-                        ? "The data in %s is in use by another node; stop that one first"
+                        ? "The data in %s is in use by another server; stop that one first"
                                 .formatted(folder)
                         : "The data in %s cannot be opened: %s".formatted(folder, e.getMessage()));
     }
@@ -317,7 +317,7 @@ public final class RocksStorage implements Storage {
             return files.getUsableSpace();
         } catch (IOException e) {
             throw HedgerowException.causedBy(
-                    e, Failure.INPUT_OUTPUT, "The free space of the disk is unknown");
+                    e, Failure.INPUT_OUTPUT, "Cannot determine the free disk space");
         }
     }
 

@@ -53,7 +53,7 @@ final class SstFile implements AutoCloseable {
             if (found != rows) {
                 throw HedgerowException.of(
                         Failure.CORRUPT,
-                        "%s holds %d rows of %d that were written".formatted(file, found, rows));
+                        "%s is corrupt: found %d rows, expected %d".formatted(file, found, rows));
             }
         }
     }

@@ -141,7 +141,7 @@ public final class ReplicaTransfers implements Transfers {
                                 .orElseThrow(() ->
                                         HedgerowException.of(
                                                 Failure.CORRUPT,
-                                                "A page has rows of another graph"));
+                                                "A transferred page contains rows of another graph"));
             }
             newest = newest.max(each.stamp());
         }

@@ -152,7 +152,7 @@ public final class ProtectedTimestamps {
     public static HedgerowException expired(CommitTimestamp at) {
         return HedgerowException.of(
                 Failure.HISTORY_GONE,
-                "The state at %s is not kept any more; read a newer one, or protect timestamps that are needed for longer"
+                "The state at %s is no longer retained; read a newer one, or protect timestamps that are needed for longer"
                         .formatted(at));
     }
 

@@ -87,7 +87,7 @@ final class DiscardTest {
                 assertThat(then.get(KEY).orElseThrow().tuple().string(0)).isEqualTo("a");
             }
             assertThatThrownBy(() -> store.checksum(second))
-                    .hasMessageContaining("not kept any more");
+                    .hasMessageContaining("no longer retained");
             discard(store, CommitTimestamp.ZERO);
             assertThat(collected(store)).isEmpty();
         }

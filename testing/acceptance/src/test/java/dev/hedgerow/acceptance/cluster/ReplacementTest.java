@@ -158,7 +158,7 @@ final class ReplacementTest {
     @Test
     @SystemTier
     void F5_F6_F7_pausedInstanceIsStoppedBeforeASlowSpareGetsItsVolume() throws Exception {
-        assertThatThrownBy(() -> replace(oldId)).hasMessageContaining("no free spare");
+        assertThatThrownBy(() -> replace(oldId)).hasMessageContaining("not a free spare");
         PackagedServer spare = node("spare", "--on-volume");
         String spareId = begin(spare, "spare");
         old.pause();
@@ -205,7 +205,7 @@ final class ReplacementTest {
         old.kill();
 
         assertThat(alerts.take() + alerts.take())
-                .contains("cell.silent", "replacement.blocked", "no free spare");
+                .contains("cell.silent", "replacement.blocked", "not a free spare");
         assertThat(run("fleet", "cell", "list")).contains("replacement blocked: spare");
         var _ = node("spare", "--on-volume").begin();
 
@@ -221,7 +221,7 @@ final class ReplacementTest {
     void volumeThatDoesNotDetachStaysWithItsInstance() throws Exception {
         begin(node("far", "--on-volume", "--zone", "far"), "spare");
         assertThatThrownBy(() -> replace(oldId))
-                .hasMessageContaining("no free spare in the zone local");
+                .hasMessageContaining("not a free spare in the zone local");
         String spareId = begin(node("spare", "--on-volume"), "spare");
         old.kill();
         assertThatThrownBy(node("old")::start).hasMessageContaining("add --on-volume");
@@ -232,7 +232,7 @@ final class ReplacementTest {
             failed = ended(replace(oldId));
         }
         assertThat(failed.failure().orElseThrow().detail())
-                .contains(volume().id() + " does not detach", "still uses");
+                .contains(volume().id() + " failed to detach", "still uses");
         old.start();
         assertServed();
 
@@ -263,12 +263,12 @@ final class ReplacementTest {
                         client.call(
                                 FleetEndpoints.START_PROVIDER_TASK,
                                 Volume.ProviderTask.sized("grow-volume", id, 2)))
-                .hasMessageContaining("can be 3 to");
+                .hasMessageContaining("must be between 3 and");
         assertThatThrownBy(() ->
                         client.call(
                                 FleetEndpoints.START_PROVIDER_TASK,
                                 Volume.ProviderTask.named("snapshot-volume", id, "../x")))
-                .hasMessageContaining("not the name");
+                .hasMessageContaining("Invalid snapshot name");
         run("graph", "create", "purged", "--cell", "east");
         run("fleet", "volume", "snapshot", id, "monday");
         assertThat(run("graph", "delete", "purged", "--purge", "--yes"))

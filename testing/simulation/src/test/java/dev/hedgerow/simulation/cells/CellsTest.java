@@ -241,7 +241,7 @@ final class CellsTest {
             });
             store.collect();
             assertThatThrownBy(() -> store.snapshot(TestCargo.SCOPE, expired).close())
-                    .hasMessageContaining("not kept");
+                    .hasMessageContaining("no longer retained");
         });
     }
 

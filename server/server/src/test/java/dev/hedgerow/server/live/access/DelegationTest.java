@@ -581,7 +581,7 @@ from,to,id%s
                         answer -> assertThat(answer.body()).contains("forbidden", "choose the id"));
         // A table of an open graph has labels, and so cannot name a stored row at all.
         assertThat(server.ask(agent, "POST", load, form, headers).body())
-                .contains(isOpen ? "do not say which labels" : "choose the id");
+                .contains(isOpen ? "Cannot tell which labels" : "choose the id");
         ok(ask(agent, path + "/load?on=agent/a&mode=sync", export));
         ok(ask(writer, path + "-copy/load", export));
         assertThat(admin("GET /graphs/%s-copy/export".formatted(graph), "").body())

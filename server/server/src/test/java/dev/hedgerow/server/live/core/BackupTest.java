@@ -90,7 +90,7 @@ class BackupTest {
         bytes[bytes.length / 2] ^= 1;
         Files.write(broken, bytes);
         assertThatThrownBy(() -> RestoredDataFolder.restore(copy, folder.resolve("newer"), false))
-                .hasMessageContaining("not as the backup wrote it");
+                .hasMessageContaining("is missing or corrupt");
     }
 
     @Test

@@ -435,7 +435,8 @@ final class ErasureTest {
             applied(server, "main", "node P { id: I64 @key  phone: String  name: String }", false);
             query(server, "main", "CREATE (:P {phone: '555', id: 2, name: 'Bob'})");
 
-            assertThat(erased(server, "P", "2").toString()).contains("all of them stay");
+            assertThat(erased(server, "P", "2").toString())
+                    .contains("none of their nodes are erased");
 
             assertThat(values(server, "main", "name")).isEqualTo("[[\"Ann\"]]");
             assertThat(values(server, "v1", "name")).isEqualTo("[[\"Ann\"],[\"Cy\"]]");

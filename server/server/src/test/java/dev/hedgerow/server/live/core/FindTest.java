@@ -173,7 +173,7 @@ class FindTest {
                         Map.of("type", "Town", "after", Map.of("type", "River", "key", 1)));
 
         assertThat(type.text("detail")).contains("no type 'Twon'", "did you mean `Town`?");
-        assertThat(property.text("detail")).contains("Town: there is no property `nam`");
+        assertThat(property.text("detail")).contains("Town: unknown property `nam`");
         assertThat(value.text("detail")).contains("people");
         assertThat(after.text("detail")).contains("but the search is for Town");
         assertThat(List.of(type, property, value, after))

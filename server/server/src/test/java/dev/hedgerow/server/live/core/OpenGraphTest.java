@@ -266,7 +266,7 @@ final class OpenGraphTest {
                                     "dev",
                                     "resolutions",
                                     List.of(Map.of("entity", id, "take", "ours"))));
-            assertThat(chosen.text("detail")).contains("No side can be chosen");
+            assertThat(chosen.text("detail")).contains("by choosing a side");
 
             JsonNode first =
                     ok(

@@ -151,10 +151,11 @@ final class OpenTableTest {
                 .satisfiesExactly(
                         each ->
                                 assertThat(each)
-                                        .isEqualTo("P.csv:2 several nodes are P with id '1'"),
+                                        .isEqualTo("P.csv:2 several nodes match P with id '1'"),
                         each ->
                                 assertThat(each)
-                                        .isEqualTo("P.csv:4 P with id '2' is already in P.csv:3"),
+                                        .isEqualTo(
+                                                "P.csv:4 P with id '2' already appears in P.csv:3"),
                         each -> assertThat(each).isEqualTo("P.csv:5 the row of P has no `id`"),
                         each ->
                                 assertThat(each)
@@ -165,17 +166,17 @@ final class OpenTableTest {
                         each ->
                                 assertThat(each)
                                         .isEqualTo(
-                                                "R.csv:2 there is no P with id '9', which a relationship has as `to`"),
+                                                "R.csv:2 cannot find P with id '9', which a relationship refers to in `to`"),
                         each ->
                                 assertThat(each)
                                         .isEqualTo(
-                                                "R.csv:4 a R with these ends is already in R.csv:3"),
+                                                "R.csv:4 a R with these endpoints already appears in R.csv:3"),
                         each -> assertThat(each).isEqualTo("R.csv:5 the row of R has no `to`"));
         assertThat(rows("MATCH (n) RETURN count(n)")).isEqualTo("[[2]]");
         assertThat(load("mode=sync", "node=Log=text\na").body())
                 .contains("can only be added", "--by Log=PROPERTY");
         assertThat(load("by=Q=id", "node=P=id\n5").body())
-                .contains("no label or relationship type of the load");
+                .contains("the load has no such label or relationship type");
     }
 
     @Test
@@ -234,7 +235,7 @@ final class OpenTableTest {
         assertThat(counts(load(key, insert)))
                 .isEqualTo(first)
                 .isEqualTo("P +%d ~0 -0, R +1 ~0 -0", size);
-        assertThat(load(insert).body()).contains("exists already");
+        assertThat(load(insert).body()).contains("already exists");
         assertThat(rows("MATCH ()-[r]->() RETURN count(r)")).isEqualTo("[[1]]");
     }
 

@@ -76,7 +76,7 @@ class SchemaConversionTest {
             quoteCharacter = '"',
             textBlock =
                     """
-                    1; toFloat(price); gives null for 1,50
+                    1; toFloat(price); returns null for 1,50
                     2; 1 / (size(price) - 4); the expression fails
                     3; 0.125; more than 2 digits
                     4; rand(); present time or chance

@@ -357,7 +357,7 @@ edge Near: Town -> Lake { why: String }
                         "`hedgerow.embed`: null",
                         "hedgerow.embed is a string",
                         "`hedgerow.embed`: ''",
-                        "embed is a name")
+                        "embed must be a name")
                 .forEach((options, message) ->
                         assertThat(
                                         server.post(

@@ -109,7 +109,7 @@ class SeveralEndsTest {
     void cardinalityCountsAllPairsOfOneDeclaration() {
         rows("MATCH (a:Person) CREATE (a)-[:likes]->(:Post {id: 2})");
         assertThat(query("MATCH (a:Person) CREATE (a)-[:likes]->(:`short/reply` {id: 2})").body())
-                .contains("at least 4 outgoing edges of type likes");
+                .contains("at least 4 outgoing relationships of type likes");
     }
 
     @Test

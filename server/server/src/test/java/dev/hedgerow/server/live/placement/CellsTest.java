@@ -418,7 +418,7 @@ class CellsTest {
         fleet.add("tiny", "small");
 
         var explained = west.get("/v1/allocations/zoned?zone=east");
-        assertThat(explained.body()).contains("its tier is small", "no node in the zone east");
+        assertThat(explained.body()).contains("its tier is small", "no server in the zone east");
         fleet.create("zoned", Map.of("zone", "east"));
         assertThat(fleet.cellOf("zoned")).isEqualTo(explained.text("chosen")).isEqualTo("east");
         fleet.create("little", Map.of("tier", "small"));

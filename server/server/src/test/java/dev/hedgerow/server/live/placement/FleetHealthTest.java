@@ -181,7 +181,7 @@ class FleetHealthTest {
                                                 "/v1/graphs",
                                                 Map.of("name", "g", "placement", wish))
                                         .body())
-                        .contains("no tier for the tenant acme", "[standard]");
+                        .contains("tier or cell is not available to the tenant acme", "[standard]");
             }
         }
 

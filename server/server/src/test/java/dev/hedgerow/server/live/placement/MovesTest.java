@@ -193,7 +193,7 @@ final class MovesTest {
         assertThat(fleet.cellOf("child")).isEqualTo("west");
         fleet.stop("east");
         assertThat(towns(fleet.cell("west"), "child").split(" ")).hasSize(written.get());
-        assertThat(start("child", "control").body()).contains("stays with its parent");
+        assertThat(start("child", "control").body()).contains("on its own: move its parent");
     }
 
     @Test

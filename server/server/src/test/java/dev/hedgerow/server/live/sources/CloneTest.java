@@ -104,7 +104,7 @@ final class CloneTest {
         ok(local.post(pair.path("/branches"), Map.of("name", "mine")));
         ok(pair.query("mine", "CREATE (:Item {k: 9})"));
         for (String write : List.of("CREATE (:Item {k: 8})", "MATCH (n) DETACH DELETE n")) {
-            assertThat(pair.query("main", write).body()).contains("only a pull");
+            assertThat(pair.query("main", write).body()).contains("only by a pull");
         }
         Answer migration =
                 kind.isOpen()
@@ -112,7 +112,7 @@ final class CloneTest {
                         : local.post(
                                 pair.path("/schema/apply"),
                                 Map.of("schema", ClonePair.SCHEMA + "node X { k: I64 @key }"));
-        assertThat(migration.body()).contains("only a pull");
+        assertThat(migration.body()).contains("only by a pull");
         assertThat(local.post(pair.path("/merge"), Map.of("from", "mine")).status())
                 .isGreaterThan(399);
         pair.write("CREATE (:Item {k: 4}), (:Item {k: 5})");

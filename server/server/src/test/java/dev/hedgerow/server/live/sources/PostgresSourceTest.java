@@ -471,13 +471,13 @@ class PostgresSourceTest {
                                         .replace("@", ":" + Postgres.PASSWORD + "@")),
                         "without the password",
                         Map.of("address", postgres.address(database) + "?socketFactory=x"),
-                        "The parameters of",
+                        "Invalid postgresql:// parameter",
                         Map.of(
                                 "address",
                                 postgres.address(database) + "?publication=none",
                                 "tables",
                                 List.of("items")),
-                        "the publication must have")
+                        "the publication must include")
                 .forEach((mistake, error) ->
                         assertThat(graph.tryAdd(upstream(mistake)).text("detail"))
                                 .contains(error)

@@ -122,7 +122,8 @@ class SourceTest {
                                 server.post(graph.path("/revert-to"), Map.of("at", first)),
                                 graph.tryEditSchema(" n: I64", " n: String"),
                                 graph.tryEditSchema("node Item", "node Other")))
-                .allSatisfy(answer -> assertThat(answer.body()).contains("belongs to the source"));
+                .allSatisfy(answer ->
+                        assertThat(answer.body()).contains("managed by the graph's source"));
         assertThat(graph.rows(ALL)).containsExactly("1|11", "2|20");
 
         FedGraph.ok(

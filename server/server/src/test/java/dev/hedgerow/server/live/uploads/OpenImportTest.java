@@ -238,7 +238,7 @@ final class OpenImportTest {
                                         "a.cypher",
                                         "CREATE (:A:P {k: 3}), (:A:P {k: 4}), (:P {k: 4});")
                                 .body())
-                .contains("find different nodes", "P with k '4' is already in");
+                .contains("match different nodes", "P with k '4' already appears in");
         ok(
                 update(
                         Map.of("sync", true, "policy", "theirs"),
@@ -314,8 +314,8 @@ final class OpenImportTest {
 
         assertThat(refused.body())
                 .contains(
-                        "several nodes are P with k '1'",
-                        "P with k '2' is already in",
+                        "several nodes match P with k '1'",
+                        "P with k '2' already appears in",
                         "(:P) has no key",
                         "(:Q) has no key")
                 .doesNotContain("uploads");
