@@ -27,7 +27,7 @@
         <exclusion><groupId>software.amazon.awssdk</groupId><artifactId>netty-nio-client</artifactId></exclusion>
       </exclusions>
     </dependency>
-    <!-- Nothing of it is compiled against: it makes the packaged node be built before these tests. -->
+    <!-- Nothing of it is compiled against: it makes the packaged server be built before these tests. -->
     <dependency>
       <groupId>dev.hedgerow</groupId>
       <artifactId>hedgerow-dist</artifactId>

@@ -9,12 +9,12 @@
     <relativePath>../../pom.xml</relativePath>
   </parent>
   <artifactId>hedgerow-compatibility</artifactId>
-  <!-- Real clients of DynamoDB, and the Python client, against the packaged node: tests only. Their libraries stay here. -->
+  <!-- Real clients of DynamoDB, and the Python client, against the packaged server: tests only. Their libraries stay here. -->
   <properties>
     <module.name>dev.hedgerow.compatibility</module.name>
     <dep.kinesis>2.32.0</dep.kinesis>
     <dep.iceberg>1.10.0</dep.iceberg>
-    <!-- what the SDK's asynchronous client brings; the node's own is another -->
+    <!-- what the SDK's asynchronous client brings; the server's own is another -->
     <dep.netty>4.1.137.Final</dep.netty>
   </properties>
   <dependencyManagement>
@@ -24,7 +24,7 @@
       <dependency><groupId>org.apache.iceberg</groupId><artifactId>iceberg-api</artifactId><version>${dep.iceberg}</version></dependency>
       <dependency><groupId>org.apache.iceberg</groupId><artifactId>iceberg-core</artifactId><version>${dep.iceberg}</version></dependency>
       <dependency><groupId>org.apache.hadoop</groupId><artifactId>hadoop-client-api</artifactId><version>3.4.1</version></dependency>
-      <!-- where the SDK, Iceberg and the node's own libraries want different ones -->
+      <!-- where the SDK, Iceberg and the server's own libraries want different ones -->
       <dependency><groupId>org.apache.httpcomponents.client5</groupId><artifactId>httpclient5</artifactId><version>5.6.4</version></dependency>
       <dependency><groupId>org.apache.httpcomponents.core5</groupId><artifactId>httpcore5-h2</artifactId><version>5.4.3</version></dependency>
       <dependency><groupId>org.slf4j</groupId><artifactId>jcl-over-slf4j</artifactId><version>${dep.slf4j}</version></dependency>
@@ -41,7 +41,7 @@
     <dependency><groupId>dev.hedgerow</groupId><artifactId>hedgerow-api</artifactId><scope>test</scope></dependency>
     <dependency><groupId>dev.hedgerow</groupId><artifactId>hedgerow-client</artifactId><scope>test</scope></dependency>
     <dependency><groupId>dev.hedgerow</groupId><artifactId>hedgerow-packaged-server</artifactId><scope>test</scope></dependency>
-    <!-- Nothing of it is compiled against: it makes the packaged node be built before these tests. -->
+    <!-- Nothing of it is compiled against: it makes the packaged server be built before these tests. -->
     <dependency>
       <groupId>dev.hedgerow</groupId>
       <artifactId>hedgerow-dist</artifactId>

@@ -9,7 +9,7 @@
     <relativePath>../../pom.xml</relativePath>
   </parent>
   <artifactId>hedgerow-neo4j-compatibility</artifactId>
-  <!-- Neo4j's drivers and frameworks against the packaged node: tests only. Those of DynamoDB need another Netty. -->
+  <!-- Neo4j's drivers and frameworks against the packaged server: tests only. Those of DynamoDB need another Netty. -->
   <properties>
     <module.name>dev.hedgerow.neo4jcompatibility</module.name>
     <dep.keycloak>26.7.3</dep.keycloak>
@@ -48,7 +48,7 @@
     <dependency><groupId>dev.hedgerow</groupId><artifactId>hedgerow-cypher</artifactId><scope>test</scope></dependency>
     <dependency><groupId>dev.hedgerow</groupId><artifactId>hedgerow-cypher</artifactId><type>test-jar</type><scope>test</scope></dependency>
     <dependency><groupId>org.opencypher</groupId><artifactId>tck</artifactId><scope>test</scope></dependency>
-    <!-- Nothing of it is compiled against: it makes the packaged node be built before these tests. -->
+    <!-- Nothing of it is compiled against: it makes the packaged server be built before these tests. -->
     <dependency>
       <groupId>dev.hedgerow</groupId>
       <artifactId>hedgerow-dist</artifactId>

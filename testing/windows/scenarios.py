@@ -100,7 +100,7 @@ class Windows(unittest.TestCase):
             review, pid = tool(robin, "propose", message="Tea")["review"], self.pid()
             with running(*memory, "wren") as wren:
                 self.assertNotIn("Анна", str(tool(wren, "recall", query="tea")))
-                # The node outlives the client that has started it.
+                # The server outlives the client that has started it.
                 robin.kill()
                 self.command("review", "merge", "memory", review, "--open", self.data)
                 self.assertIn("Анна", str(tool(wren, "recall", query="tea")))
@@ -215,7 +215,7 @@ class Windows(unittest.TestCase):
         chance, ids, acknowledged = random.Random(seed), itertools.count(), set[int]()
 
         def write(graph: hedgerow.Graph, until: int, pid: int, killing: threading.Lock) -> None:
-            # The others are in the middle of their writes when one of them kills the node.
+            # The others are in the middle of their writes when one of them kills the server.
             while not killing.locked():
                 id_ = next(ids)
                 try:
@@ -231,7 +231,7 @@ class Windows(unittest.TestCase):
         for _ in range(KILLS):
             with hedgerow.open(self.data) as db:
                 db.create_graph("rows", exist_ok=True)
-                # Unlike db, this client does not start the node again.
+                # Unlike db, this client does not start the server again.
                 client = hedgerow.connect(data=self.data, retry_seconds=0)
                 until, pid = len(acknowledged) + chance.randint(5, 100), self.pid()
                 work = (client.graph("rows"), until, pid, threading.Lock())

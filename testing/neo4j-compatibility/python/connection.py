@@ -1,4 +1,4 @@
-"""What the scripts of retrieval share: the node, and its embedding model."""
+"""What the scripts of retrieval share: the server, and its embedding model."""
 
 import os
 

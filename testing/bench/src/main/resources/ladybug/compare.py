@@ -1,10 +1,10 @@
-"""Measures the CPU time of Cypher queries on a Hedgerow node and on LadybugDB. LadybugBench runs it.
+"""Measures the CPU time of Cypher queries on a Hedgerow server and on LadybugDB. LadybugBench runs it.
 
 It loads one graph into both systems, runs each query on them in turns, and compares the answers. For each query it
 prints the name, the best CPU time of Hedgerow and of LadybugDB in milliseconds, and what failed, separated by tabs.
 Lines that begin with # are remarks. Input files are in the directory of this script.
 
-CPU time is that of the whole process, with garbage collection and HTTP. That of the node is read from the kernel, which
+CPU time is that of the whole process, with garbage collection and HTTP. That of the server is read from the kernel, which
 needs Linux. LadybugDB runs in this process with one thread. A query that fails or exceeds the limit counts as the
 limit, and so does Hedgerow's if the answers differ.
 
@@ -155,7 +155,7 @@ class Hedgerow:
         return time.clock_gettime((~self.pid << 3) | 2)  # Linux: the CPU clock of another process
 
     def settle(self):
-        """Waits up to two seconds until the compiler and the garbage collector of the node are idle."""
+        """Waits up to two seconds until the compiler and the garbage collector of the server are idle."""
         for _ in range(20):
             begin = self.cpu()
             time.sleep(0.1)
@@ -323,7 +323,7 @@ def measure(texts, turns, limit):
 def main():
     parser = argparse.ArgumentParser(description=__doc__, formatter_class=argparse.RawDescriptionHelpFormatter)
     parser.add_argument("suite", choices=["everyday", "lsqb"])
-    parser.add_argument("--pid", type=int, required=True, help="the process of the node")
+    parser.add_argument("--pid", type=int, required=True, help="the process of the server")
     parser.add_argument("--only", default="", help="a regular expression for the names of queries")
     parser.add_argument("--lsqb", help="the directory with the official texts")
     args = parser.parse_args()

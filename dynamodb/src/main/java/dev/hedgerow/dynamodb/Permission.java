@@ -35,8 +35,8 @@ public interface Permission {
     boolean allows(ApiAction action, Optional<String> table);
 
     /**
-     * Whether the caller still has these permissions. They can come from a cache, and another node
-     * may have revoked them. Called for every reader of a request.
+     * Whether the caller still has these permissions. They can come from a cache, and another
+     * server may have revoked them. Called for every reader of a request.
      *
      * @param now sees everything that was acknowledged before the request
      */

@@ -13,7 +13,7 @@ final class DeletedItemsCostTest {
     private static final int ROUNDS = 8;
     private static final int ITEMS = 200;
 
-    /** The limit for the steps on the disk, including the background work of the node. */
+    /** The limit for the steps on the disk, including the background work of the server. */
     private static final long FEW = 600;
 
     private final TestTables testTables = TestTables.withTable();

@@ -83,7 +83,7 @@ final class PermissionTest {
                 .startsWith("200 ");
     }
 
-    /** All permissions, until they are revoked on another node. */
+    /** All permissions, until they are revoked on another server. */
     private record Revoked() implements Permission {
         @Override
         public String principal() {

@@ -18,7 +18,7 @@ public final class Actors {
 
     private Actors() {}
 
-    /** Whether a name has one of the forms that the node gives to actors. */
+    /** Whether a name has one of the forms that the server gives to actors. */
     public static boolean isReserved(String name) {
         return RESERVED.matcher(name.strip().replaceAll("[\\h\\v]+", " ")).matches()
                 || scopeDigest(name).isPresent();

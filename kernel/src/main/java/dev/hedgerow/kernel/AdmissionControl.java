@@ -9,7 +9,7 @@ import java.util.concurrent.locks.ReentrantLock;
 /** Bounds the in-flight requests of a server, and drains them at shutdown. */
 public final class AdmissionControl {
     /**
-     * In the context of a refusal before a request has begun. Another node can take that request.
+     * In the context of a refusal before a request has begun. Another server can take that request.
      */
     public static final String NOT_BEGUN = "notBegun";
 

@@ -11,8 +11,8 @@ import java.util.concurrent.locks.Lock;
 import java.util.random.RandomGenerator;
 
 /**
- * The environment of a node: clock, threads, random numbers and tracer. Code gets it as a
- * parameter, so that a test can simulate a whole node from one seed.
+ * The environment of a server: clock, threads, random numbers and tracer. Code gets it as a
+ * parameter, so that a test can simulate a whole server from one seed.
  */
 public record Environment(Clock clock, Threads threads, RandomGenerator random, Tracer tracer) {
     /** An environment without traces. */
@@ -30,7 +30,7 @@ public record Environment(Clock clock, Threads threads, RandomGenerator random, 
 
     /**
      * This environment with wall time from another source. Layers above a store use the time of the
-     * store, so that all nodes agree on it.
+     * store, so that all servers agree on it.
      */
     public Environment withTime(InstantSource time) {
         return new Environment(new SharedTimeClock(clock, time), threads, random, tracer);

@@ -35,7 +35,7 @@ public final class FairShare {
     /**
      * The limit that a request has met.
      *
-     * @param whose {@code this token}, {@code this tenant} or {@code the node}
+     * @param whose {@code this token}, {@code this tenant} or {@code the server}
      */
     public record Refusal(String whose, long limit) {}
 
@@ -63,7 +63,7 @@ public final class FairShare {
         return tenant + "/" + name;
     }
 
-    /** The tenant of an account. The work of the node itself has the empty one. */
+    /** The tenant of an account. The work of the server itself has the empty one. */
     public static String tenant(String account) {
         return account.substring(0, Math.max(0, account.indexOf('/')));
     }

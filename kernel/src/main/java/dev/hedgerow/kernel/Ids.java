@@ -6,7 +6,7 @@ import java.util.concurrent.atomic.AtomicLong;
 
 /**
  * Generates ULID-like ids of 26 characters of {@link Base32}. The first ten encode wall-clock
- * milliseconds, so that the ids of one node sort by age. The rest are random.
+ * milliseconds, so that the ids of one server sort by age. The rest are random.
  */
 public final class Ids {
     private static final int SEQUENCE_BITS = 15;

@@ -10,7 +10,7 @@ public final class ShellWords {
      * A command line of {@code hedgerow}.
      *
      * @param arguments shell words
-     * @param directory of a managed node, which a command finds only by {@code --open}
+     * @param directory of a managed server, which a command finds only by {@code --open}
      */
     public static String command(String arguments, Optional<String> directory) {
         return "hedgerow "

@@ -6,7 +6,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * A timed part of a trace. The thread that began it closes it, after its children on that thread.
- * Spans leave the node, so names and attributes must never have stored values, keys, secrets or
+ * Spans leave the server, so names and attributes must never have stored values, keys, secrets or
  * messages of errors.
  */
 public interface Span extends AutoCloseable {

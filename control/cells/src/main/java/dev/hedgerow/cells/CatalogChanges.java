@@ -18,12 +18,12 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Keeps the registry equal to the catalogs of the cells. The registry reserves what a change needs,
- * the transaction of the cell decides, and the registry then learns the outcome. If the cell's node
- * dies in between, the control cell asks. The question itself aborts a transaction that has not
- * committed, so there is one answer. In the control cell, all of this is one transaction.
+ * the transaction of the cell decides, and the registry then learns the outcome. If the cell's
+ * server dies in between, the control cell asks. The question itself aborts a transaction that has
+ * not committed, so there is one answer. In the control cell, all of this is one transaction.
  */
 public final class CatalogChanges {
-    /** An older claim has probably lost its node. */
+    /** An older claim has probably lost its server. */
     static final Duration IN_DOUBT = Duration.ofSeconds(20);
 
     private static final int RECOVERED_MAX = 1_000;

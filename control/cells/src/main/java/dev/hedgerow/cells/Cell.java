@@ -4,7 +4,7 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * One store of a fleet: a node on a volume, or a Raft cluster.
+ * One store of a fleet: a server on a volume, or a Raft cluster.
  *
  * @param number never used again
  */
@@ -14,7 +14,7 @@ public record Cell(int number, String name, String tier, State state) {
 
     /** The lifecycle of a cell. */
     public enum State {
-        /** No node has used its join token. */
+        /** No server has used its join token. */
         JOINING,
         READY,
         /** Serves its graphs, and gets no new ones. */
@@ -28,7 +28,7 @@ public record Cell(int number, String name, String tier, State state) {
     }
 
     /**
-     * A node of a cell.
+     * A server of a cell.
      *
      * @param url of its REST port, for other cells
      * @param volumes the ids of those that it has attached

@@ -73,7 +73,7 @@ public final class CellLink {
         this.controlGeneration.set(isControl() ? generation : 0);
     }
 
-    /** The highest generation of the control cell that this node has seen. */
+    /** The highest generation of the control cell that this server has seen. */
     public long controlGeneration() {
         return controlGeneration.get();
     }
@@ -116,7 +116,7 @@ public final class CellLink {
                 Tickets.stamped(peer.ticket(), stamp()));
     }
 
-    /** The number of this node's cell. */
+    /** The number of this server's cell. */
     public int self() {
         return self;
     }
@@ -151,7 +151,7 @@ public final class CellLink {
     }
 
     /**
-     * @throws HedgerowException UNAVAILABLE if the cell is unknown, removed, or has no node yet
+     * @throws HedgerowException UNAVAILABLE if the cell is unknown, removed, or has no server yet
      */
     public Topology.Peer peer(int cell) {
         Predicate<Topology.Peer> hasNodes = peer -> !peer.members().isEmpty();
@@ -207,7 +207,7 @@ public final class CellLink {
                                         network.send(peer, member, method, request, timeout)));
     }
 
-    /** Calls one node, for state in its memory. */
+    /** Calls one server, for state in its memory. */
     public byte[] call(
             Topology.Peer peer,
             Cell.Member member,

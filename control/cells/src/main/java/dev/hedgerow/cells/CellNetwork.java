@@ -3,13 +3,13 @@ package dev.hedgerow.cells;
 import java.time.Duration;
 import java.util.List;
 
-/** Carries requests to the nodes of other cells, which pass them to {@link CellLink#receive}. */
+/** Carries requests to the servers of other cells, which pass them to {@link CellLink#receive}. */
 public interface CellNetwork {
     /**
      * Sends one request with the ticket of the peer, and returns the answer.
      *
-     * @throws dev.hedgerow.kernel.HedgerowException if none arrives in time. The node may still act
-     *     on the request.
+     * @throws dev.hedgerow.kernel.HedgerowException if none arrives in time. The server may still
+     *     act on the request.
      */
     byte[] send(
             Topology.Peer peer,

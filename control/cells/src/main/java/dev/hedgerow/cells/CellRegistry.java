@@ -41,7 +41,7 @@ public final class CellRegistry {
     }
 
     /**
-     * Adds a cell that waits for its first node. One that still waits is returned again.
+     * Adds a cell that waits for its first server. One that still waits is returned again.
      *
      * @throws HedgerowException ALREADY_EXISTS; INVALID_REQUEST for an unknown tier
      */
@@ -178,7 +178,7 @@ public final class CellRegistry {
         } else if (!isDistributed(tx.snapshot())
                 && before.writeFailure().equals(report.writeFailure())
                 && isSimilar(before.load(), report.load())) {
-            // an idle node that runs alone writes nothing
+            // an idle server that runs alone writes nothing
             return;
         }
         tx.put(

@@ -4,7 +4,7 @@ import dev.hedgerow.kernel.Environment;
 import dev.hedgerow.store.Store;
 
 /**
- * The components with which a node takes part in its fleet. {@link #registry} and {@link
+ * The components with which a server takes part in its fleet. {@link #registry} and {@link
  * #placements} have rows only in the control cell.
  */
 public record Cells(

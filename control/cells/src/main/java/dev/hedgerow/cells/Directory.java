@@ -20,7 +20,7 @@ import java.util.function.BiFunction;
 import java.util.function.Function;
 
 /**
- * The registry as any node reads it, with a cache of routes. Calls that ask it fail with
+ * The registry as any server reads it, with a cache of routes. Calls that ask it fail with
  * UNAVAILABLE without the control cell. Thread-safe.
  */
 public final class Directory {
@@ -131,7 +131,7 @@ public final class Directory {
         return Optional.ofNullable(routes.getIfPresent(new Name(tenant, nameOrId)));
     }
 
-    /** Whether no graph had the name when this node last heard of it. */
+    /** Whether no graph had the name when this server last heard of it. */
     public boolean wasFree(String tenant, String name) {
         return cached(tenant, name).isEmpty() && free.getIfPresent(new Name(tenant, name)) != null;
     }

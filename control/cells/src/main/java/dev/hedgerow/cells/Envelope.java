@@ -10,8 +10,8 @@ import java.util.Map;
 import java.util.function.Supplier;
 
 /**
- * The answer of a handler between nodes: the generation of the control cell as the sender has it (8
- * bytes), a byte that tells success from failure, then the result or the failure.
+ * The answer of a handler between servers: the generation of the control cell as the sender has it
+ * (8 bytes), a byte that tells success from failure, then the result or the failure.
  */
 final class Envelope {
     private static final byte RESULT = 0;

@@ -5,9 +5,9 @@ import dev.hedgerow.kernel.HedgerowException;
 import java.util.Base64;
 
 /**
- * The token with which the first node of a cell joins, once.
+ * The token with which the first server of a cell joins, once.
  *
- * @param control with the certificates that the node trusts for it
+ * @param control with the certificates that the server trusts for it
  */
 record Invitation(int cell, String secret, Topology.Peer control) {
     private static final String PREFIX = "hc_";

@@ -21,8 +21,8 @@ import java.util.stream.Gatherers;
 import java.util.stream.Stream;
 
 /**
- * The place of a node's store in a fleet: its number, its join, and its heartbeats. A new store is
- * the control cell of a fleet of its own.
+ * The place of a server's store in a fleet: its number, its join, and its heartbeats. A new store
+ * is the control cell of a fleet of its own.
  */
 public final class Membership {
     /** The interval of {@link #beat}. */
@@ -201,7 +201,7 @@ public final class Membership {
      * store serves nothing after its next contact with the control cell, or if it was that, with a
      * cell that has heard of this one. The caller then opens a new {@link Membership}.
      *
-     * @throws HedgerowException WRONG_STATE while a node of the cell answers; UNAVAILABLE without
+     * @throws HedgerowException WRONG_STATE while a server of the cell answers; UNAVAILABLE without
      *     the control cell
      */
     public void succeed(InstanceId instance) {
@@ -317,7 +317,7 @@ public final class Membership {
     }
 
     /**
-     * Returns the token for the first node of a cell that waits for one. It replaces earlier
+     * Returns the token for the first server of a cell that waits for one. It replaces earlier
      * tokens.
      */
     public String invite(Transaction tx, Cell cell) {
@@ -364,7 +364,7 @@ public final class Membership {
                 && (invitation.isNull(2) || invitation.string(2).equals(join.instance()));
     }
 
-    /** Whether a node has got the key of the cell. No second store may get it. */
+    /** Whether a server has got the key of the cell. No second store may get it. */
     static boolean isTaken(Reader reader, Cell cell) {
         return cell.state() != Cell.State.JOINING
                 || reader.get(Rows.SPACE.key("invitation", cell.number()))
@@ -417,7 +417,7 @@ public final class Membership {
     /**
      * Refreshes the topology, after sending the cell's heartbeat.
      *
-     * @param report empty unless this node speaks for its cell
+     * @param report empty unless this server speaks for its cell
      */
     public void beat(Optional<Cell.Report> report) {
         syncGeneration();

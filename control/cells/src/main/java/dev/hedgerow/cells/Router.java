@@ -23,7 +23,7 @@ public final class Router {
 
     private static final Duration PAUSE_MAX = Duration.ofMillis(50);
 
-    /** A request passes at most so many cells before its first node resolves it again. */
+    /** A request passes at most so many cells before its first server resolves it again. */
     public static final int HOPS_MAX = 3;
 
     private static final CellLink.Method<Question, Hop> NEXT =

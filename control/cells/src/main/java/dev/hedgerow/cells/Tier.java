@@ -10,7 +10,7 @@ import java.util.Optional;
  *
  * @param slots graphs in one cell; subgraphs take none
  * @param graphBytes of one graph on disk, with its history; 0 for no limit
- * @param queryBytes the working memory of one token on one node; 0 for the limit of the node
+ * @param queryBytes the working memory of one token on one server; 0 for the limit of the server
  * @param tenants that may create graphs in it; absent for all
  */
 public record Tier(

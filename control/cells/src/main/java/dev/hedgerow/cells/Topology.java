@@ -4,7 +4,7 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * What a node knows about its fleet.
+ * What a server knows about its fleet.
  *
  * @param cells how many were ever created
  * @param tier of its own cell
@@ -14,7 +14,7 @@ public record Topology(long version, int cells, Tier tier, List<Peer> peers) {
     /**
      * The way to a cell.
      *
-     * @param ticket proves this node's cell to that one, and to no other
+     * @param ticket proves this server's cell to that one, and to no other
      */
     public record Peer(
             int number, String name, List<Cell.Member> members, String authority, String ticket) {

@@ -1,7 +1,7 @@
 /**
  * Spreads graphs over cells. A cell is one store, and no transaction spans two. The control cell
  * has the registry: {@link dev.hedgerow.cells.CellRegistry} and {@link
- * dev.hedgerow.cells.Placements}. Every node reaches it through its {@link
+ * dev.hedgerow.cells.Placements}. Every server reaches it through its {@link
  * dev.hedgerow.cells.Directory}, and other cells through its {@link dev.hedgerow.cells.CellLink}.
  *
  * <p>Keys in subspace 30 of the control cell:

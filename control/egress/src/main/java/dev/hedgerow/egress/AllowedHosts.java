@@ -12,7 +12,7 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * The hosts that a setting of the node allows. An entry without a port allows the default port of
+ * The hosts that a setting of the server allows. An entry without a port allows the default port of
  * each protocol. A name whose address is not a public one is allowed only if that address is an
  * entry too.
  */

@@ -14,8 +14,8 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * The directories and S3 prefixes that one setting of the node allows, with all that is below them.
- * Thread-safe.
+ * The directories and S3 prefixes that one setting of the server allows, with all that is below
+ * them. Thread-safe.
  */
 public final class AllowedLocations {
     private static final int ADDRESS_MAX = 900;
@@ -103,7 +103,7 @@ public final class AllowedLocations {
 
     /**
      * Whether a caller's path may be looked up at all. For a UNC path, Windows would connect to its
-     * host, and offer the node's credentials.
+     * host, and offer the server's credentials.
      */
     public boolean hasAllowedRoot(Path path) {
         Path root = path.toAbsolutePath().getRoot();

@@ -7,7 +7,9 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 
-/** The destinations that the operator of this node allows, and the cipher of their credentials. */
+/**
+ * The destinations that the operator of this server allows, and the cipher of their credentials.
+ */
 public record Egress(
         Secrets secrets,
         AllowedHosts webhookHosts,
@@ -24,7 +26,7 @@ public record Egress(
     public record Databases(AllowedHosts hosts, List<Path> drivers, List<String> parameters) {}
 
     /**
-     * Where the node keeps hibernated graphs and backups, and when it writes them.
+     * Where the server keeps hibernated graphs and backups, and when it writes them.
      *
      * @param allowed only the address
      * @param checkInterval between the checks of the cell's newest backup

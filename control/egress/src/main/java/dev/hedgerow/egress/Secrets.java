@@ -17,7 +17,7 @@ import javax.crypto.spec.HKDFParameterSpec;
 
 /**
  * Encrypts credentials for the store with AES-256-GCM (NIST SP 800-38D). The key is derived with
- * HKDF (RFC 5869) from a file that all nodes of a cluster share, and that no backup contains.
+ * HKDF (RFC 5869) from a file that all servers of a cluster share, and that no backup contains.
  * Thread-safe.
  */
 public final class Secrets {

@@ -67,11 +67,11 @@ public final class Fleet {
     }
 
     /**
-     * Renews the heartbeat of a node until it is closed. The leader of a cluster renews all
+     * Renews the heartbeat of a server until it is closed. The leader of a cluster renews all
      * heartbeats in one transaction.
      *
-     * @param heard the members that answer this node, with itself; empty unless it leads
-     * @param space measures the node's disk
+     * @param heard the members that answer this server, with itself; empty unless it leads
+     * @param space measures the server's disk
      * @param deposed runs once, on the heartbeat thread, when a newer incarnation has joined
      */
     public Heartbeat startHeartbeat(

@@ -11,9 +11,9 @@ import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Supplier;
 
 /**
- * Heartbeat of a node. Every {@link Fleet#BEAT} it renews the instance, reports the free disk space
- * of its volume and marks instances without a heartbeat as lost. It retries failures with the next
- * beat. Only a newer incarnation of the instance ends it.
+ * Heartbeat of a server. Every {@link Fleet#BEAT} it renews the instance, reports the free disk
+ * space of its volume and marks instances without a heartbeat as lost. It retries failures with the
+ * next beat. Only a newer incarnation of the instance ends it.
  */
 public final class Heartbeat implements AutoCloseable {
     private final Fleet fleet;

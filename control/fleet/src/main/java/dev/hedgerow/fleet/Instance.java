@@ -4,7 +4,7 @@ import dev.hedgerow.kernel.InstanceId;
 import java.time.Instant;
 
 /**
- * A registered node.
+ * A registered server.
  *
  * @param epoch grows with each incarnation that joins; callers with an older one are refused
  * @param incarnation the process that joined last

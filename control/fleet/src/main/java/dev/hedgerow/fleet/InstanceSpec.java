@@ -10,7 +10,7 @@ import java.util.TreeMap;
 /**
  * The properties that an instance reports when it registers.
  *
- * @param address for other nodes, {@code host:port}
+ * @param address for other servers, {@code host:port}
  * @param labels at most {@link #LABELS_MAX}, kept sorted
  */
 public record InstanceSpec(

@@ -1,5 +1,5 @@
 /**
- * The machines of a cell: instances (running nodes) and volumes (disks, each attached to one
+ * The machines of a cell: instances (running servers) and volumes (disks, each attached to one
  * instance at a time).
  *
  * <p>{@link dev.hedgerow.fleet.Fleet} is the entry point. All state is in rows of the store. A

@@ -8,7 +8,7 @@ import java.util.List;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.BiPredicate;
 
-/** What the control cell asks of the node on a volume. */
+/** What the control cell asks of the server on a volume. */
 final class CellAgent {
     static final CellLink.Method<After, GraphPage> GRAPHS =
             new CellLink.Method<>("volume.graphs", After.class, GraphPage.class);

@@ -48,7 +48,7 @@ record Poll(Provider provider, Clock clock, Steps steps) {
         throw failure(Failure.WRONG_STATE, problem, reason);
     }
 
-    /** For a node that starts, which can have a log to replay. */
+    /** For a server that starts, which can have a log to replay. */
     void untilStarted(String problem, BooleanSupplier isDone) {
         until(problem, START_MAX, isDone);
     }

@@ -26,7 +26,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * Gives the volume of a one-node cell to a spare. Missing heartbeats do not prove that the old
+ * Gives the volume of a one-server cell to a spare. Missing heartbeats do not prove that the old
  * instance has ended, so the provider stops it first (fencing by STONITH, as in Pacemaker). The
  * first heartbeat of the spare changes the cell's one row in the registry, which is the route to
  * all its graphs.

@@ -17,7 +17,7 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * The start of a node whose data is on a volume. Its own directory has only its id, and the id
+ * The start of a server whose data is on a volume. Its own directory has only its id, and the id
  * under which it last used a volume.
  */
 public final class VolumeHost {
@@ -26,7 +26,7 @@ public final class VolumeHost {
     private static final Duration RENEWAL = Duration.ofSeconds(10);
     private static final Duration LEASE = RENEWAL.multipliedBy(3);
 
-    /** Longer than a replacement and its retries wait for the node. */
+    /** Longer than a replacement and its retries wait for the server. */
     private static final Duration START_MAX = Duration.ofHours(1);
 
     private final Provider provider;

@@ -1,6 +1,6 @@
 /**
- * Runs cells of one node on volumes that outlive their machines. The volume has the node's whole
- * data directory.
+ * Runs cells of one server on volumes that outlive their machines. The volume has the server's
+ * whole data directory.
  *
  * <p>The {@link dev.hedgerow.machines.Provider} is the only record of which machine has which
  * volume, so no row can disagree with it. The control cell changes that with the operations of

@@ -39,7 +39,7 @@ public interface Cargo {
      */
     void retain(Transaction tx, String graph, Tuple accepted, int source);
 
-    /** Frees what this node has derived from a released graph. */
+    /** Frees what this server has derived from a released graph. */
     void evict(String graph);
 
     /** Whether the retained copy of a completed move can be dropped. */

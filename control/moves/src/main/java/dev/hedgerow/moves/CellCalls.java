@@ -1,6 +1,6 @@
 package dev.hedgerow.moves;
 
-/** Delivers a message to {@link Moves#handle} on any node of a cell. */
+/** Delivers a message to {@link Moves#handle} on any server of a cell. */
 @FunctionalInterface
 public interface CellCalls {
     byte[] call(int cell, byte[] message);

@@ -19,8 +19,8 @@ import java.time.Duration;
  * <p>Writes must pause for as short a time as possible. So it pre-copies in passes, each of which
  * sends what was written during the one before, and seals when little is left.
  *
- * <p>Any node can abort the move meanwhile, and does when this thread stops renewing its lease. So
- * each transaction here first requires the epoch and the state that it expects, and fails with
+ * <p>Any server can abort the move meanwhile, and does when this thread stops renewing its lease.
+ * So each transaction here first requires the epoch and the state that it expects, and fails with
  * STALE_EPOCH otherwise. The {@link Sender} turns a failure into an abort.
  */
 final class Departure {

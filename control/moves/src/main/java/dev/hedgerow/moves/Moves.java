@@ -23,15 +23,15 @@ import java.util.function.Consumer;
 import java.util.function.LongSupplier;
 
 /**
- * The moves of one cell, on one of its nodes. The package's overview has the protocol.
+ * The moves of one cell, on one of its servers. The package's overview has the protocol.
  *
  * <p>It has three roles. {@link #start}, {@link #status} and {@link #abort} are the client, which
  * calls the source. {@link #handle} is the server, for both ends. {@link #settle} is the recovery:
  * each state has a timeout and a next step, which needs nothing but the row. So a crash, a lost
  * message and the cleanup after a successful move all take the same path.
  *
- * <p>Thread-safe. Several nodes can work on the same rows, because each step checks the row in its
- * transaction.
+ * <p>Thread-safe. Several servers can work on the same rows, because each step checks the row in
+ * its transaction.
  */
 public final class Moves {
     private static final System.Logger LOG = System.getLogger(Moves.class.getName());
@@ -49,7 +49,7 @@ public final class Moves {
 
     private final Set<Custody> evicted = ConcurrentHashMap.newKeySet();
 
-    /** The steps after which a test can stop a node. */
+    /** The steps after which a test can stop a server. */
     public enum Step {
         STARTED,
         CLAIMED,
@@ -70,7 +70,7 @@ public final class Moves {
      * @param lease a copy without progress for this long is aborted
      * @param seal a longer pause of writes aborts the move
      * @param retained how long the source keeps its copy for earlier readers, and then its fences
-     * @param freeBytes of this node's disk
+     * @param freeBytes of this server's disk
      */
     public record Settings(
             Duration lease,
@@ -89,7 +89,7 @@ public final class Moves {
     }
 
     /**
-     * The departures of this node since its start.
+     * The departures of this server since its start.
      *
      * @param paused from seal to activation, summed over the completed ones
      */
@@ -245,7 +245,7 @@ public final class Moves {
      * Continues what failures have interrupted, and drops old copies. To be called about once a
      * second. Calls and drops run on other threads, so that neither delays the end of a seal.
      *
-     * @param leads whether this node does the cell's share of the work
+     * @param leads whether this server does the cell's share of the work
      * @return whether any row needs further steps
      */
     public boolean settle(boolean leads) {

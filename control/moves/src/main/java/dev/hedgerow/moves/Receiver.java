@@ -31,7 +31,7 @@ import java.util.function.Function;
 /**
  * The destination of moves: the participant of their two-phase commit.
  *
- * <p>Any node of the cell can get a message, and get it twice or late. So the protocol's state is
+ * <p>Any server of the cell can get a message, and get it twice or late. So the protocol's state is
  * the {@link Custody} row, which each handler checks in the transaction of its effect:
  *
  * <pre>

@@ -18,7 +18,7 @@ import java.util.concurrent.atomic.AtomicReference;
  * The source of moves: the coordinator of their two-phase commit.
  *
  * <p>It starts a {@link Departure} for each move, delivers the commit to the destination, and
- * answers for the outcome. The outcome is only in the {@link Custody} row, so every node of the
+ * answers for the outcome. The outcome is only in the {@link Custody} row, so every server of the
  * cell can report or abort a move, also after a restart. Aborts are presumed: the row knows the
  * last epoch, and every earlier one counts as aborted. Thread-safe.
  */

@@ -54,7 +54,7 @@
  *
  * <h2>Races and failures</h2>
  *
- * <p>A start repairs nothing by itself. Periodically, one node of each cell calls {@link
+ * <p>A start repairs nothing by itself. Periodically, one server of each cell calls {@link
  * dev.hedgerow.moves.Moves#settle} for the rows that have been idle for too long.
  *
  * <ul>
@@ -70,7 +70,7 @@
  *   <li><b>The source's thread dies or stalls before step 6.</b> Its row is a lease: the source
  *       aborts after a minute in COPYING without progress, or 5 s in SEALED. A copy is never
  *       resumed; another attempt has a new epoch.
- *   <li><b>A node dies after step 6.</b> The source repeats Activate until it is confirmed. The
+ *   <li><b>A server dies after step 6.</b> The source repeats Activate until it is confirmed. The
  *       graph is unavailable until one arrives, however long either cell is down, unless the
  *       operator removes that cell as lost.
  *   <li><b>The destination hears nothing.</b> After 5 s it asks the source. It drops its copy only

@@ -5,7 +5,7 @@ import dev.hedgerow.kernel.Failure;
 /**
  * An operation that runs on the thread of a request, because only that has its input or its
  * receiver. It has targets, a lease, progress and cancellation like any other, but no worker can
- * resume it: it fails with OUTCOME_UNKNOWN when its node is lost. It is kept for 7 days.
+ * resume it: it fails with OUTCOME_UNKNOWN when its server is lost. It is kept for 7 days.
  *
  * <p>The caller ends it exactly once. Ending never throws; if the store is unavailable, the lease
  * expires.

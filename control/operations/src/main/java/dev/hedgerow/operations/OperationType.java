@@ -27,8 +27,8 @@ public interface OperationType<Q> {
     void run(Q request, Steps steps);
 
     /**
-     * Whether this node can run the operation. One that needs a volume runs only where it is
-     * attached; other nodes leave it in the queue.
+     * Whether this server can run the operation. One that needs a volume runs only where it is
+     * attached; other servers leave it in the queue.
      */
     default boolean canRunHere(Q request) {
         return true;

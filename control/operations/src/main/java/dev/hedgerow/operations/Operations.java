@@ -78,7 +78,8 @@ public final class Operations {
     }
 
     /**
-     * Starts an operation that the calling thread runs. The runner of this node must have started.
+     * Starts an operation that the calling thread runs. The runner of this server must have
+     * started.
      *
      * @throws HedgerowException LOCKED if other operations exclude it for 30 seconds
      */
@@ -92,7 +93,7 @@ public final class Operations {
     }
 
     /**
-     * Calls the listener in each transaction of this node in which an operation fails or expires.
+     * Calls the listener in each transaction of this server in which an operation fails or expires.
      */
     public void onFailure(BiConsumer<Transaction, Operation> listener) {
         operationsContext.endings().onFailure(listener);

@@ -22,8 +22,8 @@ import java.util.function.BiConsumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Runs operations on this node: a fixed number of workers, one thread that renews their leases, and
- * one that handles timers and lost workers.
+ * Runs operations on this server: a fixed number of workers, one thread that renews their leases,
+ * and one that handles timers and lost workers.
  */
 public final class OperationsRunner {
     /** The duration of a lease without renewal. */
@@ -45,7 +45,7 @@ public final class OperationsRunner {
     private @Nullable DispatchLoop dispatchLoop;
 
     /**
-     * @param types the operations that this node can run; others are left to other nodes
+     * @param types the operations that this server can run; others are left to other servers
      * @param workers the number of concurrent operations, 1 to 1,000; while long ones occupy them
      *     all, up to 16 more run for other tenants
      */

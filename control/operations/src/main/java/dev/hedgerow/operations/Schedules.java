@@ -17,7 +17,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.UnaryOperator;
 
-/** Manages schedules. The {@link OperationsRunner}s of all nodes execute them. */
+/** Manages schedules. The {@link OperationsRunner}s of all servers execute them. */
 public final class Schedules {
     private final OperationsContext operationsContext;
 

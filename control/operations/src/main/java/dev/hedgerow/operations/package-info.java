@@ -1,7 +1,7 @@
 /**
- * Durable operations: checkpointed workflows that declare their targets, executed by any node that
- * claims them. The result of each step is recorded, so a retry resumes after the last one, as in
- * Temporal and DBOS.
+ * Durable operations: checkpointed workflows that declare their targets, executed by any server
+ * that claims them. The result of each step is recorded, so a retry resumes after the last one, as
+ * in Temporal and DBOS.
  *
  * <p>{@link dev.hedgerow.operations.Operations} is the entry point. It creates operations, also in
  * a caller's transaction, and queries them. An {@link dev.hedgerow.operations.OperationType}
@@ -47,10 +47,10 @@
  * <h2>Leases and epochs</h2>
  *
  * A claim is a lease (Gray and Cheriton, SOSP 1989) whose epoch is a fencing token. The worker
- * renews it every 5 s. Another node that sees no renewal for 15 s of its own monotonic time queues
- * the operation again. A node that starts does this at once with the operations of its earlier
- * incarnation. No clocks of two nodes are compared. Every transaction of a worker first checks that
- * the record still has its claim. Otherwise it fails with STALE_EPOCH.
+ * renews it every 5 s. Another server that sees no renewal for 15 s of its own monotonic time
+ * queues the operation again. A server that starts does this at once with the operations of its
+ * earlier incarnation. No clocks of two servers are compared. Every transaction of a worker first
+ * checks that the record still has its claim. Otherwise it fails with STALE_EPOCH.
  */
 @NullMarked
 package dev.hedgerow.operations;

@@ -30,8 +30,8 @@ import java.util.List;
 import java.util.TreeMap;
 
 /**
- * A node of a simulation with a store on a simulated disk, and runners. Simulated time passes only
- * while no thread can continue.
+ * A server of a simulation with a store on a simulated disk, and runners. Simulated time passes
+ * only while no thread can continue.
  */
 final class Fixture implements AutoCloseable {
     static final Origin ALICE = Origin.of("alice", "default");

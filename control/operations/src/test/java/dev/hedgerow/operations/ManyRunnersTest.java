@@ -43,7 +43,7 @@ class ManyRunnersTest {
         }
     }
 
-    /** A type whose operations need a volume that one node has. */
+    /** A type whose operations need a volume that one server has. */
     private record LocalType(String node, List<String> ran, String volumes)
             implements OperationType<TestRequest> {
         @Override

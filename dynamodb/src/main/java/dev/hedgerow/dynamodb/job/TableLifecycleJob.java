@@ -24,7 +24,7 @@ import java.util.Optional;
  * Background operation that completes state changes of a table: CREATING, UPDATING and DELETING. It
  * fills new indexes, deletes the rows of deleted indexes and tables, and loads restored tables.
  * Each step is a transaction that first checks whether the row of the table still requests it.
- * Steps can be repeated, so a node can fail at any point.
+ * Steps can be repeated, so a server can fail at any point.
  *
  * <p>If it is cancelled, an index that is being created is deleted, and so is a table that is being
  * restored.

@@ -22,7 +22,7 @@ import java.util.Optional;
 
 /**
  * Copies the items of a past timestamp into a new table, with their index entries. One transaction
- * makes all of them visible. If the node fails before, the restore begins again.
+ * makes all of them visible. If the server fails before, the restore begins again.
  */
 public final class TableRestoreTask implements TableLifecycleJob.Task {
     /** The number of items between two progress reports, which also check for a cancellation. */

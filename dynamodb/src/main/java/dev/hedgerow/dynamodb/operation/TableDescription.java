@@ -138,7 +138,7 @@ final class TableDescription {
         }
     }
 
-    /** What was asked for, with the true status: the node does not encrypt. */
+    /** What was asked for, with the true status: the server does not encrypt. */
     private static void encryption(JsonGenerator out, String key) {
         out.writeName("SSEDescription");
         out.writeStartObject();

@@ -6,8 +6,8 @@ import java.util.HashMap;
 import java.util.Optional;
 
 /**
- * {@code SSESpecification} in a request. Infrastructure tools send it, so it is accepted. The node
- * does not encrypt, and describes the table's encryption as disabled.
+ * {@code SSESpecification} in a request. Infrastructure tools send it, so it is accepted. The
+ * server does not encrypt, and describes the table's encryption as disabled.
  *
  * @param key present if encryption is asked for; an empty string for the default key
  */

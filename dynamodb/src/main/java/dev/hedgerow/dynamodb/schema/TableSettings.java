@@ -8,8 +8,8 @@ import java.util.Optional;
  * @param onDemandSince since 1970 in ms; 0 for a provisioned table
  * @param infrequentAccess the table class, which is only stored and reported
  * @param recoverableSince since 1970 in ms; 0 if point-in-time recovery is off
- * @param encryptionKey present if {@code SSESpecification} has asked for encryption, which the node
- *     does not apply; an empty string for the default key
+ * @param encryptionKey present if {@code SSESpecification} has asked for encryption, which the
+ *     server does not apply; an empty string for the default key
  */
 public record TableSettings(
         Throughput throughput,

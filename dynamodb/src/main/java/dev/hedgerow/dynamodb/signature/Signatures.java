@@ -68,7 +68,7 @@ public final class Signatures {
         if (!sameInConstantTime(requested, authorization.signature())) {
             throw new RequestRejected(Reason.INVALID_SIGNATURE, mismatch(canonical, toSign));
         }
-        // keys of this node have no session, so a session token belongs to another key
+        // keys of this server have no session, so a session token belongs to another key
         if (request.header("x-amz-security-token").isPresent()) {
             throw new RequestRejected(Reason.UNRECOGNIZED_CLIENT, TOKEN_INVALID);
         }

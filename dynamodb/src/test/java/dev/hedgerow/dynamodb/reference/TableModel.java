@@ -7,7 +7,7 @@ import java.util.Optional;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
-/** A simple model of all tables of a node and their backups: every change is complete at once. */
+/** A simple model of all tables of a server and their backups: every change is complete at once. */
 final class TableModel {
     final NavigableMap<String, Table> tables = new TreeMap<>();
 

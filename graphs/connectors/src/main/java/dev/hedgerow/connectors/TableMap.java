@@ -7,10 +7,10 @@ import java.util.Optional;
  * What one table or SQL query becomes in a graph. Users edit a list of these as JSON: the mapping.
  *
  * @param table {@code schema.table}; for a query, a name of its own
- * @param type the node type, or the edge type of a join table
+ * @param type the node type, or the relationship type of a join table
  * @param key the columns that identify a row
- * @param references foreign keys, each an edge type
- * @param ends the two foreign keys of a join table, whose rows are edges; otherwise empty
+ * @param references foreign keys, each a relationship type
+ * @param ends the two foreign keys of a join table, whose rows are relationships; otherwise empty
  */
 public record TableMap(
         String table,
@@ -36,7 +36,7 @@ public record TableMap(
      */
     public record ForeignKey(List<String> columns, String target) {}
 
-    /** A {@link ForeignKey} with the name of its edge type. */
+    /** A {@link ForeignKey} with the name of its relationship type. */
     public record Reference(String edge, List<String> columns, String target) {
         public ForeignKey key() {
             return new ForeignKey(columns, target);
@@ -52,7 +52,10 @@ public record TableMap(
         return columns.stream().filter(each -> each.property().isPresent()).toList();
     }
 
-    /** The columns that become properties. The key of a join table is in the ends of its edge. */
+    /**
+     * The columns that become properties. The key of a join table is in the ends of its
+     * relationship.
+     */
     public List<Column> stored() {
         return mapped().stream()
                 .filter(each -> ends.isEmpty() || !key.contains(each.name()))

@@ -24,8 +24,9 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Converts the rows of one table to nodes and edges. The place of a row is its table and key, such
- * as {@code public.orders[7]}, and that of a reference has the edge type after it. Thread-safe.
+ * Converts the rows of one table to nodes and relationships. The place of a row is its table and
+ * key, such as {@code public.orders[7]}, and that of a reference has the relationship type after
+ * it. Thread-safe.
  */
 public final class TableRows {
     private static final int KEY_CHARS_MAX = 200;
@@ -37,7 +38,8 @@ public final class TableRows {
     private final Set<String> skipped;
 
     /**
-     * @param skipped places that count as absent. The edges to a skipped node are absent too
+     * @param skipped places that count as absent. The relationships to a skipped node are absent
+     *     too
      */
     public TableRows(TableMap table, Set<String> skipped) {
         this.table = table;
@@ -138,8 +140,8 @@ public final class TableRows {
     }
 
     /**
-     * The node with the edges of its references, or the edge of a join table. Nothing for a skipped
-     * row.
+     * The node with the relationships of its references, or the relationship of a join table.
+     * Nothing for a skipped row.
      */
     public List<Row> rows(Map<String, @Nullable Object> row, KeySpellings spellings) {
         List<Object> key = key(table.key(), row);

@@ -1,6 +1,7 @@
 /**
- * Reads other databases and directories as nodes and edges. It knows nothing of the store: {@code
- * service.source} keeps graphs equal to what it reads, and {@code hedgerow import} uses it once.
+ * Reads other databases and directories as nodes and relationships. It knows nothing of the store:
+ * {@code service.source} keeps graphs equal to what it reads, and {@code hedgerow import} uses it
+ * once.
  *
  * <p>A {@link dev.hedgerow.connectors.Database} has a catalog and consistent snapshots. A {@link
  * dev.hedgerow.connectors.TableMap} says what each table becomes, as the W3C's "A Direct Mapping of

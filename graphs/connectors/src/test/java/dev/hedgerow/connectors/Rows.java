@@ -7,7 +7,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 
-/** Nodes and edges as short texts. */
+/** Nodes and relationships as short texts. */
 final class Rows {
     private Rows() {}
 

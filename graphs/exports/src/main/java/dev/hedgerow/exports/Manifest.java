@@ -195,10 +195,10 @@ public record Manifest(
     /**
      * The files of one type.
      *
-     * @param label the name in Cypher, which the pairs of an edge type share
-     * @param ends the node types of an edge's source and target; empty for nodes
+     * @param label the name in Cypher, which the pairs of a relationship type share
+     * @param ends the node types of a relationship's source and target; empty for nodes
      * @param ids the columns with the id of a node, or with those of the ends and then the
-     *     generated id of an edge
+     *     generated id of a relationship
      */
     public record Table(
             String type,

@@ -10,7 +10,7 @@
  * </pre>
  *
  * <p>Values go from the store's blocks to the column encoders without an object for each row. A
- * part is built in memory and handed over whole, so a node writes no temporary file, and S3 needs
+ * part is built in memory and handed over whole, so a server writes no temporary file, and S3 needs
  * no multipart upload.
  */
 @NullMarked

@@ -15,15 +15,15 @@ import java.util.regex.Pattern;
 
 /**
  * Maps the columns of a CSV file, written {@code Type=file} or {@code Type=file:target=column,…}. A
- * target is a property; {@code from} and {@code to} of an edge (by default the columns with these
- * names; {@code from=a+b} is a key of several columns); {@code @id} for the id of the row; or
+ * target is a property; {@code from} and {@code to} of a relationship (by default the columns with
+ * these names; {@code from=a+b} is a key of several columns); {@code @id} for the id of the row; or
  * {@code _} for a column to leave out. A column without a target becomes the property with its
- * name. Column names with a comma cannot be mapped. An edge type with several ends is {@code
- * Source:TYPE:Target}. A name that is not a word needs backticks, and so does a property of an edge
- * that is called {@code from} or {@code to}.
+ * name. Column names with a comma cannot be mapped. A relationship type with several ends is {@code
+ * Source:TYPE:Target}. A name that is not a word needs backticks, and so does a property of a
+ * relationship that is called {@code from} or {@code to}.
  *
- * @param shape whether rows are nodes or edges
- * @param type the name of the node or edge type
+ * @param shape whether rows are nodes or relationships
+ * @param type the name of the node or relationship type
  * @param file the file, as error positions name it
  * @param targets target to column, in the order written (see {@link #property}); columns left out
  *     are in {@code leftOut}
@@ -59,7 +59,7 @@ public record CsvLayout(
         nullWords = ValueMap.setOf(nullWords);
     }
 
-    /** Whether rows are nodes or edges. */
+    /** Whether rows are nodes or relationships. */
     public enum Shape {
         NODE,
         EDGE
@@ -75,7 +75,8 @@ public record CsvLayout(
     }
 
     /**
-     * Parses the mapping of an edge file, such as {@code Route=routes.csv:from=origin,to=dest}.
+     * Parses the mapping of a relationship file, such as {@code
+     * Route=routes.csv:from=origin,to=dest}.
      *
      * @throws HedgerowException {@code INVALID_REQUEST} if the text is invalid
      */
@@ -144,7 +145,7 @@ public record CsvLayout(
                 .replaceAll(name -> Matcher.quoteReplacement(name.group(1).replace("``", "`")));
     }
 
-    /** Whether a target is the id of the row or an end of an edge, and not a property. */
+    /** Whether a target is the id of the row or an end of a relationship, and not a property. */
     public boolean isSpecial(String target) {
         return isSpecial(shape, target);
     }

@@ -16,7 +16,7 @@ import java.util.OptionalLong;
 public final class Gexf {
     public static final String PROPERTIES = "properties";
 
-    /** A column of edges without a direction. */
+    /** A column of relationships without a direction. */
     public static final String UNDIRECTED = "undirected";
 
     private Gexf() {}

@@ -11,7 +11,7 @@ import java.util.OptionalLong;
  * {@code ~to} and {@code name:type}. Labels are those of APOC and TinkerPop.
  */
 public final class GraphMl {
-    /** A column of edges without a direction. */
+    /** A column of relationships without a direction. */
     public static final String UNDIRECTED = "~undirected";
 
     /** A column of elements whose nested XML, such as the drawing of yEd, is left out. */

@@ -44,8 +44,8 @@ public final class JsonRows {
     }
 
     /**
-     * The JSON object of a node or edge row, in the order {@code op, type} or {@code edge, from,
-     * to, id, ifVersion, data}; values as the row has them.
+     * The JSON object of a node or relationship row, in the order {@code op, type} or {@code edge,
+     * from, to, id, ifVersion, data}; values as the row has them.
      */
     public static Map<String, @Nullable Object> write(Row row) {
         var json = new LinkedHashMap<String, @Nullable Object>();

@@ -53,13 +53,13 @@ public sealed interface Row extends RowSource.Part {
     }
 
     /**
-     * An edge.
+     * A relationship.
      *
-     * @param type the name of the edge type, not checked
-     * @param id the edge's id if the row has one
+     * @param type the name of the relationship type, not checked
+     * @param id the relationship's id if the row has one
      * @param from the key of the source node, one raw value for each key property, or its id
      * @param to the target node, likewise
-     * @param ifVersion the version the edge must have, as the row writes it
+     * @param ifVersion the version the relationship must have, as the row writes it
      * @param values property to raw value, in the order of the row; null for no value
      */
     record EdgeRow(

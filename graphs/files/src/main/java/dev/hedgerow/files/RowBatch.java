@@ -19,9 +19,9 @@ import org.jspecify.annotations.Nullable;
  *
  * @param file the name that the user knows
  * @param lines for each row, the line on which it begins; its number if the format has no lines
- * @param type the name of the node or edge type, not checked
+ * @param type the name of the node or relationship type, not checked
  * @param values by the name of the property
- * @param from for edges, the key of the source node, or its id; empty for nodes
+ * @param from for relationships, the key of the source node, or its id; empty for nodes
  * @param to the target node, likewise
  */
 @SuppressWarnings("ArrayRecordComponent")
@@ -57,7 +57,7 @@ public record RowBatch(
                 .flatMap(Collection::stream);
     }
 
-    /** One row as objects. An edge without one of its ends is a bad row. */
+    /** One row as objects. A relationship without one of its ends is a bad row. */
     public Row row(int row) {
         var place = new SourceLocation(file, lines[row]);
         var raw = LinkedHashMap.<String, @Nullable Object>newLinkedHashMap(values.size());

@@ -7,14 +7,14 @@ import org.jspecify.annotations.Nullable;
 
 /** One operation of a mutation: a row, or a change of all rows with some values. */
 public sealed interface RowChange {
-    /** A row that names its node or edge. */
+    /** A row that names its node or relationship. */
     record OneRow(Row row) implements RowChange {}
 
     /**
      * An update or deletion of all rows with some values.
      *
-     * @param type a node type, an edge type or an interface
-     * @param isEdge whether it is the edge type, if a node type has the same name
+     * @param type a node type, a relationship type or an interface
+     * @param isEdge whether it is the relationship type, if a node type has the same name
      * @param where raw values by the names of properties; null finds rows without a value
      * @param data raw values to set; empty for a deletion
      */

@@ -9,15 +9,15 @@ import java.util.stream.Collectors;
 public enum RowOperation {
     /** Merge where the type has a key, insert where it has none; the row does not say. */
     DEFAULT,
-    /** The node or edge must not exist. */
+    /** The node or relationship must not exist. */
     INSERT,
     /** Replaces the whole row, or creates it. */
     UPSERT,
     /** Changes the given properties and keeps the others, or creates the row. */
     MERGE,
-    /** Changes the given properties; the node or edge must exist. */
+    /** Changes the given properties; the node or relationship must exist. */
     UPDATE,
-    /** Removes the node or edge. */
+    /** Removes the node or relationship. */
     DELETE;
 
     /** Parses the lower-case word in the field {@code op}. {@code DEFAULT} has no word. */

@@ -39,7 +39,7 @@ public final class RowWriter implements AutoCloseable {
     }
 
     /**
-     * Writes a node or edge row as one line.
+     * Writes a node or relationship row as one line.
      *
      * @throws HedgerowException {@code INPUT_OUTPUT} when the stream fails
      */

@@ -14,7 +14,7 @@ import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** One changed node or edge of a commit. */
+/** One changed node or relationship of a commit. */
 public sealed interface Change {
     Kind kind();
 
@@ -211,7 +211,7 @@ public sealed interface Change {
         void close();
     }
 
-    /** The kind of a change of a node or edge. */
+    /** The kind of a change of a node or relationship. */
     enum Kind {
         INSERTED,
         UPDATED,
@@ -240,10 +240,10 @@ public sealed interface Change {
     }
 
     /**
-     * A changed edge.
+     * A changed relationship.
      *
-     * @param before the old edge; empty for an insert, and in the feed
-     * @param after the new edge; empty for a deletion
+     * @param before the old relationship; empty for an insert, and in the feed
+     * @param after the new relationship; empty for a deletion
      */
     record OfEdge(Kind kind, EntityKey.EdgeKey key, Optional<Edge> before, Optional<Edge> after)
             implements Change {}

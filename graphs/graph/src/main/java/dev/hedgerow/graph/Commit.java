@@ -64,7 +64,7 @@ public record Commit(
     }
 
     /**
-     * A commit and the one change that it made to a node or edge.
+     * A commit and the one change that it made to a node or relationship.
      *
      * @param complete false if the store no longer keeps its previous state
      * @param merged for a merge, the changes on other branches that it contains, newest first. The
@@ -168,7 +168,7 @@ public record Commit(
     /**
      * The length of the path between two commits in the tree of branches.
      *
-     * @param rows an upper bound of the nodes and edges that differ
+     * @param rows an upper bound of the nodes and relationships that differ
      */
     public record Distance(long commits, long rows) {
         /** An estimate that is proportional to the time needed to follow the path. */
@@ -184,8 +184,8 @@ public record Commit(
      * @param to the newest commit of the second view
      * @param counts the numbers of all different rows by type
      * @param counted whether the counts are complete; if not, they are lower bounds
-     * @param changes a page of the changes from the first view to the second, each node and edge
-     *     once, with both rows
+     * @param changes a page of the changes from the first view to the second, each node and
+     *     relationship once, with both rows
      * @param truncated whether there are more changes
      * @param next the position of the next page; empty on the last page
      */
@@ -202,9 +202,9 @@ public record Commit(
         }
 
         /**
-         * A page of changes: nodes before edges, ordered by type and key.
+         * A page of changes: nodes before relationships, ordered by type and key.
          *
-         * @param type the name of a node or edge type; empty for all
+         * @param type the name of a node or relationship type; empty for all
          * @param kind empty for all
          * @param after the position that the previous page returned
          */

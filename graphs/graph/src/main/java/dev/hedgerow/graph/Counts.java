@@ -5,8 +5,8 @@ import java.util.Map;
 import java.util.TreeMap;
 
 /**
- * The numbers of inserted, changed and deleted rows of a commit by type. Edges that were deleted
- * with a node count as deleted. Rows without a change do not count.
+ * The numbers of inserted, changed and deleted rows of a commit by type. Relationships that were
+ * deleted with a node count as deleted. Rows without a change do not count.
  */
 public record Counts(Map<String, OfType> byType) {
     public static final Counts NONE = new Counts(Map.of());

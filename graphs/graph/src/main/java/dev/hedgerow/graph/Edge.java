@@ -7,11 +7,11 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * An edge in a view.
+ * A relationship in a view.
  *
  * @param from the key of its source node
  * @param to the key of its target node
- * @param key the key among parallel edges; empty if the type has none
+ * @param key the key among parallel relationships; empty if the type has none
  * @param values by property number, without nulls; must not be modified
  * @param version the commit that wrote it
  */

@@ -4,11 +4,11 @@ import dev.hedgerow.kernel.TableHash;
 import java.util.List;
 
 /**
- * The identity of a node or an edge within its graph. Its hash code has a secret seed, because
- * callers choose keys, and differs between processes.
+ * The identity of a node or a relationship within its graph. Its hash code has a secret seed,
+ * because callers choose keys, and differs between processes.
  */
 public sealed interface EntityKey {
-    /** The name of the node or edge type. */
+    /** The name of the node or relationship type. */
     String type();
 
     /**
@@ -37,10 +37,10 @@ public sealed interface EntityKey {
     }
 
     /**
-     * The identity of an edge.
+     * The identity of a relationship.
      *
-     * @param key the key among parallel edges: the values of the type's key, a generated id for a
-     *     {@code @multi} type, else nothing
+     * @param key the key among parallel relationships: the values of the type's key, a generated id
+     *     for a {@code @multi} type, else nothing
      */
     record EdgeKey(String type, List<Object> from, List<Object> to, List<Object> key)
             implements EntityKey {

@@ -33,7 +33,7 @@ public final class Erasure {
     }
 
     /**
-     * Plans the erasure of a node with its edges. The node need not exist any more.
+     * Plans the erasure of a node with its relationships. The node need not exist any more.
      *
      * @return a description without the key
      * @throws HedgerowException INVALID_REQUEST if no schema version has such a key
@@ -43,7 +43,7 @@ public final class Erasure {
     }
 
     /**
-     * Plans the erasure of the nodes that {@link #run} finds, with their edges.
+     * Plans the erasure of the nodes that {@link #run} finds, with their relationships.
      *
      * @param description for the log, so it must not contain the value
      * @param words texts that contain one of them are erased too

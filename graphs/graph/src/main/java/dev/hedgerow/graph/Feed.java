@@ -27,7 +27,7 @@ public record Feed(long epoch, CommitTimestamp head, List<Part> parts, Position 
 
     /**
      * A commit, or as much of it as fits on the page. All parts of a commit together list each
-     * changed node and edge once, without its old state.
+     * changed node and relationship once, without its old state.
      *
      * @param schema the schema of the changed rows
      * @param migration only in the first part of a commit that changes the schema, or creates the

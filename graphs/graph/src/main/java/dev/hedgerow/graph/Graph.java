@@ -523,10 +523,10 @@ public final class Graph {
     }
 
     /**
-     * Reverts a branch to the nodes and edges that it had earlier, as one commit. The entities get
-     * their earlier keys and generated ids. The branch keeps its history, and its schema if that
-     * has only grown since; otherwise the earlier schema returns too. If the changes do not fit
-     * into one transaction, other writers of the branch get LOCKED meanwhile.
+     * Reverts a branch to the nodes and relationships that it had earlier, as one commit. The
+     * entities get their earlier keys and generated ids. The branch keeps its history, and its
+     * schema if that has only grown since; otherwise the earlier schema returns too. If the changes
+     * do not fit into one transaction, other writers of the branch get LOCKED meanwhile.
      *
      * @throws dev.hedgerow.kernel.HedgerowException BRANCH_NOT_FOUND; COMMIT_NOT_FOUND;
      *     HISTORY_GONE; INVALID_REQUEST for a commit that is not in the history of the branch;
@@ -628,8 +628,8 @@ public final class Graph {
     }
 
     /**
-     * Lists the commits before the given commit that changed a node or edge of a branch, newest
-     * first, each with its old and new state. An entry that is not complete ends the list.
+     * Lists the commits before the given commit that changed a node or relationship of a branch,
+     * newest first, each with its old and new state. An entry that is not complete ends the list.
      */
     public List<Commit.Revision> history(
             String branch, EntityKey entity, Optional<CommitTimestamp> before, int limit) {
@@ -647,8 +647,8 @@ public final class Graph {
     }
 
     /**
-     * Finds who wrote each field of a node or edge. The result is empty if the view lacks the
-     * entity.
+     * Finds who wrote each field of a node or relationship. The result is empty if the view lacks
+     * the entity.
      */
     public Map<ValueOrigin.Field, ValueOrigin> blame(ViewAddress address, EntityKey entity) {
         try (var origins = new ValueOrigins(graphContext)) {

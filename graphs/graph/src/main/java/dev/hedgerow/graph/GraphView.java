@@ -139,9 +139,9 @@ public final class GraphView implements AutoCloseable {
 
     /**
      * Visits the rows of this view that can differ from those of a commit, each once and in the
-     * view's schema: {@code UPDATED} for a row that the view has, else {@code DELETED}. Edges
-     * follow the nodes that exist and precede the deleted nodes, so the changes can be applied in
-     * batches. All their keys are in memory, so check {@link #distanceFrom} first.
+     * view's schema: {@code UPDATED} for a row that the view has, else {@code DELETED}.
+     * Relationships follow the nodes that exist and precede the deleted nodes, so the changes can
+     * be applied in batches. All their keys are in memory, so check {@link #distanceFrom} first.
      *
      * @param visitor returns whether to continue
      * @return false if the visitor stopped, or if the branch of the commit was deleted
@@ -151,8 +151,8 @@ public final class GraphView implements AutoCloseable {
     }
 
     /**
-     * Finds the first node or edge that meets a condition, among those that changed after a commit.
-     * The search reads only the log.
+     * Finds the first node or relationship that meets a condition, among those that changed after a
+     * commit. The search reads only the log.
      */
     public Optional<EntityKey> findChangedSince(
             CommitTimestamp after, Predicate<EntityKey> condition) {
@@ -237,7 +237,7 @@ public final class GraphView implements AutoCloseable {
         return branchOverlay.get(space -> space.node(ref)).map(entry -> rowMapper.node(ref, entry));
     }
 
-    /** Returns the edge, if it exists. Key values can be unparsed, as in a loaded row. */
+    /** Returns the relationship, if it exists. Key values can be unparsed, as in a loaded row. */
     public Optional<Edge> edge(EntityKey.EdgeKey key) {
         EdgeRef ref = keys.ref(key);
         return branchOverlay.get(space -> space.edge(ref)).map(entry -> rowMapper.edge(ref, entry));
@@ -260,7 +260,7 @@ public final class GraphView implements AutoCloseable {
         return first(mapped(scan, rowMapper::node), limit);
     }
 
-    /** All edges of a type, ordered by source and target. */
+    /** All relationships of a type, ordered by source and target. */
     public Iterable<Edge> edges(EdgeType type) {
         return mapped(branchOverlay.scan(space -> space.edges(type.number())), rowMapper::edge);
     }
@@ -295,7 +295,7 @@ public final class GraphView implements AutoCloseable {
         ranges(type).forEach(range -> each(range, parts, columnSink));
     }
 
-    /** The outgoing edges of a type. */
+    /** The outgoing relationships of a type. */
     public Iterable<Edge> outgoing(EntityKey.NodeKey node, EdgeType type) {
         NodeRef ref = keys.ref(node);
         return mapped(
@@ -303,7 +303,7 @@ public final class GraphView implements AutoCloseable {
                 rowMapper::edge);
     }
 
-    /** The incoming edges of a type. */
+    /** The incoming relationships of a type. */
     public Iterable<Edge> incoming(EntityKey.NodeKey node, EdgeType type) {
         NodeRef ref = keys.ref(node);
         return mapped(
@@ -336,7 +336,7 @@ public final class GraphView implements AutoCloseable {
                 .toList();
     }
 
-    /** Finds the edges of a type with these values, as the overload for nodes does. */
+    /** Finds the relationships of a type with these values, as the overload for nodes does. */
     public List<Edge> find(
             EdgeType type,
             Map<String, @Nullable Object> values,
@@ -359,7 +359,9 @@ public final class GraphView implements AutoCloseable {
         return all;
     }
 
-    /** The number of nodes or edges of the type, from stored counters and without a scan. */
+    /**
+     * The number of nodes or relationships of the type, from stored counters and without a scan.
+     */
     public long count(EntityType type) {
         long erased =
                 ErasedRows.edits(open.now(), context.id()) == 0
@@ -374,7 +376,7 @@ public final class GraphView implements AutoCloseable {
         return branchOverlay.count(type) - erased;
     }
 
-    /** The number of all nodes and edges. */
+    /** The number of all nodes and relationships. */
     public long count() {
         return Stream.<EntityType>concat(schema().nodes().stream(), schema().edges().stream())
                 .mapToLong(this::count)
@@ -382,7 +384,8 @@ public final class GraphView implements AutoCloseable {
     }
 
     /**
-     * Writes all nodes and then all edges as rows that can be loaded again. Returns their number.
+     * Writes all nodes and then all relationships as rows that can be loaded again. Returns their
+     * number.
      */
     public long export(RowWriter writer) {
         long before = writer.rows();
@@ -429,7 +432,8 @@ public final class GraphView implements AutoCloseable {
      * Passes the rows to which the files of a dataset can refer: those that it has imported, as it
      * last read them, and the other rows of the graph.
      *
-     * @param types of nodes or edges. An open graph passes only nodes, with a label as their type
+     * @param types of nodes or relationships. An open graph passes only nodes, with a label as
+     *     their type
      * @param action also receives whether a sync of the row's table can delete it
      */
     public void eachImportTarget(

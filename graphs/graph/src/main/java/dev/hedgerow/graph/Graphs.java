@@ -271,7 +271,7 @@ public final class Graphs {
         return graph.id();
     }
 
-    /** Forgets what this node has derived from the keys of a graph, after an erasure. */
+    /** Forgets what this server has derived from the keys of a graph, after an erasure. */
     public void purgeSummaries(GraphId id) {
         summaries.purge(id);
     }
@@ -333,7 +333,7 @@ public final class Graphs {
                 .filter(id -> reader.get(graphKey(id)).orElseThrow().tuple().size() > CELL);
     }
 
-    /** The number of stored rows that this node has checked or converted for schema changes. */
+    /** The number of stored rows that this server has checked or converted for schema changes. */
     public long migratedRows() {
         return schemas.backfilled().sum();
     }
@@ -509,7 +509,7 @@ public final class Graphs {
 
     /**
      * Sets the listener that gets the graph and branch after each write, load, merge, revert and
-     * index backfill on this node, unless that call throws. The listener runs on the writer's
+     * index backfill on this server, unless that call throws. The listener runs on the writer's
      * thread, and must not block.
      */
     public void onWrite(BiConsumer<GraphId, String> listener) {

@@ -10,7 +10,7 @@ import org.jspecify.annotations.Nullable;
  * An entity or property that both branches changed differently.
  *
  * @param id names the conflict in a resolution, and is the same in every preview
- * @param entity the node or edge
+ * @param entity the node or relationship
  * @param property empty if one side deleted the entity and the other changed it
  * @param base the merge base
  * @param ours the target branch
@@ -39,8 +39,8 @@ public record MergeConflict(
         /** Both branches gave a property different values. */
         PROPERTY,
         /**
-         * One branch deleted the entity, and the other changed it, created it again or added an
-         * edge to it.
+         * One branch deleted the entity, and the other changed it, created it again or added a
+         * relationship to it.
          */
         DELETED_AND_CHANGED,
         /**

@@ -314,7 +314,8 @@ public record MergeRequest(
     }
 
     /**
-     * A request to revert a branch to the nodes and edges that it had earlier, as one commit.
+     * A request to revert a branch to the nodes and relationships that it had earlier, as one
+     * commit.
      *
      * @param at a commit or time in the history of the branch
      * @param ifHead the revert is refused unless this is the newest commit of the branch

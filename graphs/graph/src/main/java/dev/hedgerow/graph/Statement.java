@@ -51,9 +51,9 @@ public record Statement(String text, ReadSet reads) {
      * a later commit changed any of it.
      *
      * @param at the newest commit that was read
-     * @param types node and edge types whose rows were all read
-     * @param entities single nodes and edges, whether they existed or not
-     * @param adjacencies edges of single nodes
+     * @param types node and relationship types whose rows were all read
+     * @param entities single nodes and relationships, whether they existed or not
+     * @param adjacencies relationships of single nodes
      * @param searches the predicates of searches, which detect phantoms
      */
     public record ReadSet(
@@ -147,7 +147,7 @@ public record Statement(String text, ReadSet reads) {
         }
 
         /**
-         * The edges of one type that leave or enter a node.
+         * The relationships of one type that leave or enter a node.
          *
          * @param node the key of the node
          */

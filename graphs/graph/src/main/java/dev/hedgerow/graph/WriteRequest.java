@@ -6,7 +6,7 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Rows for one commit. An edge can come before its nodes.
+ * Rows for one commit. A relationship can come before its nodes.
  *
  * @param branch the target branch
  * @param rows applied in order; each row sees the effect of earlier ones

@@ -82,7 +82,7 @@ final class BranchTreeTest {
         return depth == 0 ? Branch.MAIN : "b" + depth;
     }
 
-    /** Each branch adds a person and an edge. */
+    /** Each branch adds a person and a relationship. */
     private void chain(int from, int to) {
         for (int depth = from; depth <= to; depth++) {
             fork(at(depth), at(depth - 1));

@@ -117,7 +117,7 @@ class ExportTest {
         }
     }
 
-    /** Nodes of every type, with edges of every type between them. */
+    /** Nodes of every type, with relationships of every type between them. */
     private List<Row> rows(TestGraph test) {
         Schema schema = schema(test);
         var rows = new ArrayList<Row>();

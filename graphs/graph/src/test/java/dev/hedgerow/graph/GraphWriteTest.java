@@ -319,7 +319,7 @@ class GraphWriteTest {
             assertThat(reads.take()).isEqualTo(2);
 
             test.commit(test.knows("ann", "bob", "since", 1), test.knows("ann", "ann"));
-            // the row of the branch, both edges, and one end of the new edge
+            // the row of the branch, both relationships, and one end of the new relationship
             assertThat(reads.take()).isEqualTo(4);
 
             test.commit(test.person("ann", "mail", "x"));

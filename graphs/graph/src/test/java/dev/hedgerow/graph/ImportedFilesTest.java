@@ -88,7 +88,7 @@ class ImportedFilesTest {
         }
     }
 
-    /** Writes some tables of nodes, and tables of edges between them. */
+    /** Writes some tables of nodes, and tables of relationships between them. */
     private List<InputFile> tables(Path place, Map<String, Long> expected) throws IOException {
         List<String> types = new ArrayList<>(TYPES);
         Collections.shuffle(types, random);

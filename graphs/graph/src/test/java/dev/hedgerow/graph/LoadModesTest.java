@@ -221,7 +221,7 @@ class LoadModesTest {
         }
     }
 
-    /** Edges are deleted with their node. If the load contains them, they lack an end. */
+    /** Relationships are deleted with their node. If the load contains them, they lack an end. */
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
     void loadKeepsNoEdgeOfANodeThatItDeletes(boolean large) {

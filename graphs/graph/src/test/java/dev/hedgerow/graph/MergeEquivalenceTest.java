@@ -337,7 +337,10 @@ class MergeEquivalenceTest {
         };
     }
 
-    /** The conflicts. The edge that prevents the deletion of a node can be any of its edges. */
+    /**
+     * The conflicts. The relationship that prevents the deletion of a node can be any of its
+     * relationships.
+     */
     private static List<String> conflicts(List<MergeConflict> conflicts) {
         return conflicts.stream()
                 .map(c ->

@@ -33,7 +33,7 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Selected fields of rows have the same values as nodes and edges. */
+/** Selected fields of rows have the same values as nodes and relationships. */
 class RowProjectorTest {
     private static final String SCHEMA =
             """

@@ -43,8 +43,9 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /**
- * Random writes, schema changes, restores and merges on a graph with edges. Whatever is committed
- * satisfies its schema and has exactly its derived entries, and earlier commits never change.
+ * Random writes, schema changes, restores and merges on a graph with relationships. Whatever is
+ * committed satisfies its schema and has exactly its derived entries, and earlier commits never
+ * change.
  */
 class SchemaInvariantsTest {
     /** Each place of the schema, with what it can be. */
@@ -286,7 +287,7 @@ class SchemaInvariantsTest {
             done.merge("restored", 1, Integer::sum);
         }
 
-        /** An edge type that has got more ends since has longer names. */
+        /** A relationship type that has got more ends since has longer names. */
         private static List<String> unqualified(Map<String, String> state) {
             return state.entrySet().stream()
                     .map(row -> row.toString().replaceAll("A:E:[AB]", "E"))

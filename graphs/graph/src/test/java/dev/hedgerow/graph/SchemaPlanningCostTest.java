@@ -47,7 +47,7 @@ class SchemaPlanningCostTest {
         return schema.node("Item").orElseThrow().property(property).orElseThrow().number();
     }
 
-    /** The reads of a node that has cached no schema. */
+    /** The reads of a server that has cached no schema. */
     private static long coldReads(TestGraph test, String branch, String text) {
         Graph cold = new Graphs(test.store, Environment.system()).open(test.graph.id());
         Schema schema = Schemas.parse("s.pg", text);

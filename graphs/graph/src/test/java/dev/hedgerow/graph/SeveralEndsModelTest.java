@@ -30,8 +30,9 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /**
- * Compares a graph whose edge type has several ends with a set of facts. All node types use the
- * same keys, and the edge type has the name of a node type, so that a confusion of types shows.
+ * Compares a graph whose relationship type has several ends with a set of facts. All node types use
+ * the same keys, and the relationship type has the name of a node type, so that a confusion of
+ * types shows.
  */
 class SeveralEndsModelTest {
     private static final String SCHEMA =

@@ -15,9 +15,9 @@ import java.util.Set;
 /**
  * Connects files and columns with the names of a schema. A property has the column that gives its
  * name. Descriptions have the rest: {@code file customers.csv} of a type, {@code column
- * country_code} of an edge type for a reference, and {@code file orders.csv, columns customer_id →
- * product_id} of an edge type with a file. So a schema that was edited, and the schema of a graph,
- * still fit the files.
+ * country_code} of a relationship type for a reference, and {@code file orders.csv, columns
+ * customer_id → product_id} of a relationship type with a file. So a schema that was edited, and
+ * the schema of a graph, still fit the files.
  */
 final class ColumnNames {
     /**
@@ -91,7 +91,7 @@ final class ColumnNames {
         return names;
     }
 
-    /** The description of an edge type for the references in a column of a node's file. */
+    /** The description of a relationship type for the references in a column of a node's file. */
     static String column(String column) {
         return COLUMN + column;
     }
@@ -101,7 +101,7 @@ final class ColumnNames {
         return FILE + file;
     }
 
-    /** The description of an edge type whose rows have a file. */
+    /** The description of a relationship type whose rows have a file. */
     static String ends(String file, String from, String to) {
         return FILE + file + COLUMNS + from + ARROW + to;
     }

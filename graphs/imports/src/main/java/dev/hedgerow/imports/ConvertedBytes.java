@@ -19,7 +19,9 @@ public final class ConvertedBytes {
     private static final long BYTES_FREE = 1L << 30;
     private static final long BYTES_MAX = 64L << 30;
 
-    /** An edge has about four bytes in a compressed edge list, and 300 when it is converted. */
+    /**
+     * A relationship has about four bytes in a compressed edge list, and 300 when it is converted.
+     */
     private static final int EXPANSION_MAX = 200;
 
     private static final ScopedValue<ConvertedBytes> CURRENT = ScopedValue.newInstance();

@@ -21,7 +21,8 @@ import java.util.stream.LongStream;
 import java.util.stream.Stream;
 
 /**
- * The two columns that make a table a list of edges, whether or not another file has the nodes.
+ * The two columns that make a table a list of relationships, whether or not another file has the
+ * nodes.
  *
  * <p>Names such as {@code source} and {@code target_id} suffice. Names such as {@code from_year} or
  * {@code phone1} also describe ranges and alternatives, so these columns must come first and share
@@ -204,7 +205,7 @@ record EdgeEnds(ColumnProfile from, ColumnProfile to) {
                                 end.values(),
                                 0,
                                 Optional.empty())));
-        // the first reference of an edge is its source, whichever column comes first
+        // the first reference of a relationship is its source, whichever column comes first
         for (TableDraft draft : drafts) {
             draft.ends
                     .filter(ends ->
@@ -221,7 +222,7 @@ record EdgeEnds(ColumnProfile from, ColumnProfile to) {
     private List<ColumnProfile> lone(TableDraft draft) {
         TableChoice choice = draft.profile.choice();
         boolean isChosen = !choice.ends().isEmpty();
-        // Unless the rows must be edges, the user decides about an end with an offer.
+        // Unless the rows must be relationships, the user decides about an end with an offer.
         List<ColumnProfile> open =
                 Stream.of(from, to)
                         .filter(end ->

@@ -28,9 +28,9 @@ import java.util.function.BiConsumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Splits the files of graph databases into one table for each label, and for each edge type and
- * pair of labels. An edge names its ends only by id, so a first pass finds the label of every node.
- * The first label of a node is its type.
+ * Splits the files of graph databases into one table for each label, and for each relationship type
+ * and pair of labels. A relationship names its ends only by id, so a first pass finds the label of
+ * every node. The first label of a node is its type.
  */
 final class GraphFiles {
     static final String FROM = ":from";
@@ -212,7 +212,7 @@ final class GraphFiles {
                 }
             }
         } catch (IllegalArgumentException _) {
-            // the second pass reports the row, and the edges of such a node
+            // the second pass reports the row, and the relationships of such a node
         }
     }
 

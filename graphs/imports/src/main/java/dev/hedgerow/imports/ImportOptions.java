@@ -26,7 +26,7 @@ public record ImportOptions(
     public enum MissingNodes {
         /** The node is created with its key alone. */
         CREATE,
-        /** The edge is left out. */
+        /** The relationship is left out. */
         SKIP
     }
 }

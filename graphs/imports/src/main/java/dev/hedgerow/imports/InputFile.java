@@ -252,9 +252,10 @@ public record InputFile(
      * @param type the name of the rows' type
      * @param isNode whether the rows are nodes, also if each of them only connects two others
      * @param key columns; empty to search a key
-     * @param ends the columns of the source and the target, if the rows are edges; else empty
+     * @param ends the columns of the source and the target, if the rows are relationships; else
+     *     empty
      * @param types column to type in the schema language
-     * @param edges column with references to the name of the edge type
+     * @param edges column with references to the name of the relationship type
      * @param references column to what its values name: the keys of a table, or another unique
      *     column
      * @param isDeclared whether the rows come from a format for graphs, so that nothing is guessed
@@ -325,7 +326,7 @@ public record InputFile(
             return new TableChoice(type, isNode, key, chosen, types, edges, references, isDeclared);
         }
 
-        /** The name of a declared type, for an edge with its ends. */
+        /** The name of a declared type, for a relationship with its ends. */
         String qualifiedName() {
             return isNode
                     ? type.orElseThrow()

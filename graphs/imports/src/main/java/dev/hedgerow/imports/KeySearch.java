@@ -91,7 +91,7 @@ final class KeySearch {
     }
 
     /**
-     * The key that tells parallel edges apart: empty if there are none. Not present if no
+     * The key that tells parallel relationships apart: empty if there are none. Not present if no
      * combination is unique.
      */
     Optional<List<String>> ofEdge() {

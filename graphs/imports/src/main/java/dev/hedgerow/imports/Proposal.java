@@ -26,7 +26,7 @@ import java.util.function.Supplier;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
-/** A schema for files of rows, and the rows as nodes and edges of it. */
+/** A schema for files of rows, and the rows as nodes and relationships of it. */
 public final class Proposal {
     private final Schema schema;
     private final List<TableLayout> layouts;
@@ -163,8 +163,8 @@ public final class Proposal {
     }
 
     /**
-     * The types whose rows are identified by their position in a file, with the edge types of their
-     * references. A change of such a row means that a file has other content than before.
+     * The types whose rows are identified by their position in a file, with the relationship types
+     * of their references. A change of such a row means that a file has other content than before.
      */
     public List<String> positionalTypes() {
         return layouts.stream()
@@ -178,7 +178,7 @@ public final class Proposal {
                 .toList();
     }
 
-    /** The edge types for columns of references, and whether such a column has lists. */
+    /** The relationship types for columns of references, and whether such a column has lists. */
     public Map<String, Boolean> referenceTypes() {
         var types = new TreeMap<String, Boolean>();
         layouts.stream()

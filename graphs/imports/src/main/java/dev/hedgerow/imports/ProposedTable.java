@@ -11,8 +11,8 @@ import java.util.TreeSet;
  * What becomes of the files of one table.
  *
  * @param files the names of the files
- * @param type the node type or edge type of the rows
- * @param ends the types at the ends of an edge; empty for nodes
+ * @param type the node type or relationship type of the rows
+ * @param ends the types at the ends of a relationship; empty for nodes
  * @param key the properties that identify a row
  * @param properties the number of properties
  * @param columns the columns that become properties
@@ -62,7 +62,7 @@ public record ProposedTable(
     /**
      * A column whose values name nodes.
      *
-     * @param edge the type of the edge
+     * @param edge the type of the relationship
      * @param target the node type; {@code Type.property} if the values are not its keys
      * @param rows the number of rows with a value
      * @param matches the number of values that have a node in the files or in the graph

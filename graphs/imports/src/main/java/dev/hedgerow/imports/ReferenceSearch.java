@@ -55,7 +55,7 @@ final class ReferenceSearch {
         OWN_VALUES,
         /** The values are strings. */
         VALUES,
-        /** The column is an end in a list of edges. */
+        /** The column is an end in a list of relationships. */
         END,
         /** As in parent_id. */
         SELF,
@@ -73,7 +73,7 @@ final class ReferenceSearch {
     private final List<TableDraft> targets;
     private final RowProblems problems;
 
-    /** Guessed references of lists. Edges can neither have them nor be their targets. */
+    /** Guessed references of lists. Relationships can neither have them nor be their targets. */
     private final Map<Reference, TableDraft> lists = new LinkedHashMap<>();
 
     /**
@@ -394,7 +394,10 @@ final class ReferenceSearch {
                                 || ReferenceNames.isRole(name));
     }
 
-    /** Whether a table is the only one with a key that no other column of a list of edges names. */
+    /**
+     * Whether a table is the only one with a key that no other column of a list of relationships
+     * names.
+     */
     private boolean hasTheNodes(TableDraft edges, TableDraft target) {
         return target.type.matches("Node|Vertex")
                 || targets.stream()

@@ -20,8 +20,8 @@ import java.util.Set;
 import java.util.function.Supplier;
 
 /**
- * Converts tables to batches of nodes and edges. It reads the keys of all tables first, to know
- * which rows repeat a key and which references have a node.
+ * Converts tables to batches of nodes and relationships. It reads the keys of all tables first, to
+ * know which rows repeat a key and which references have a node.
  */
 final class RowConversion {
     private final List<TableLayout> layouts;

@@ -24,7 +24,7 @@ import java.util.stream.Stream;
 
 /**
  * What identifies the rows of a table in their type: the key of a node, or both ends and the key of
- * an edge. It also knows which of several rows with one identity counts.
+ * a relationship. It also knows which of several rows with one identity counts.
  *
  * <p>A pass over the identities finds the hashes that repeat. If there are any, a second pass
  * compares just these rows by an independent hash. So a row is only dropped if 128 bits are equal.
@@ -44,7 +44,7 @@ final class RowIdentity {
     private final LongMap counting = new LongMap();
 
     /**
-     * @param ends of an edge; empty for nodes
+     * @param ends of a relationship; empty for nodes
      */
     RowIdentity(TableLayout layout, List<EndColumn> ends) {
         this.layout = layout;
@@ -60,7 +60,7 @@ final class RowIdentity {
     /**
      * The identities of a batch.
      *
-     * @param parts the ends of an edge, and then the key properties
+     * @param parts the ends of a relationship, and then the key properties
      * @param before the number of earlier rows in the table
      */
     record Keys(RowBatch batch, List<RawVector> parts, long before) {

@@ -27,9 +27,9 @@ public record RowProblem(
         /** The referenced node has no row; it is created with its key alone. */
         CREATED_NODE,
 
-        /** The referenced node has no row, so the edge is left out. */
+        /** The referenced node has no row, so the relationship is left out. */
         NO_NODE,
-        /** The row of an edge lacks one of its ends and is left out. */
+        /** The row of a relationship lacks one of its ends and is left out. */
         NO_END,
         /** The row has no key and is left out. */
         NO_KEY,
@@ -53,7 +53,10 @@ public record RowProblem(
         POSSIBLE_NODES,
         /** The row has fewer fields than the header, and the missing ones are null. */
         SHORT_ROW,
-        /** Another reference takes the place of the edge's type, so the edge is deleted. */
+        /**
+         * Another reference takes the place of the relationship's type, so the relationship is
+         * deleted.
+         */
         DROPPED_EDGE,
         /** The dates can begin with the day or the month. They stay text. */
         UNCLEAR_DATE,
@@ -65,7 +68,7 @@ public record RowProblem(
         BAD_ROW,
         /** The first label of the node is its type, and a property has all. */
         SEVERAL_LABELS,
-        /** The edge has no direction, and is stored once, from source to target. */
+        /** The relationship has no direction, and is stored once, from source to target. */
         UNDIRECTED,
         /** The element of GraphML has nested XML, which is left out. */
         MARKUP

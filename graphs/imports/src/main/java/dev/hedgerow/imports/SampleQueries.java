@@ -18,13 +18,13 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * Cypher queries that show what a graph can answer: a count, an aggregate over an edge, two hops
- * and the greatest values.
+ * Cypher queries that show what a graph can answer: a count, an aggregate over a relationship, two
+ * hops and the greatest values.
  */
 final class SampleQueries {
     private static final int ROWS = 5;
 
-    /** Grouping more edges than these would be a noticeable part of the import. */
+    /** Grouping more relationships than these would be a noticeable part of the import. */
     private static final long GROUPED_MAX = 100_000;
 
     private static final Set<String> SUMS =
@@ -61,7 +61,7 @@ final class SampleQueries {
         this.groups = groups;
     }
 
-    /** The queries, the best ones first. A graph without edges has fewer of them. */
+    /** The queries, the best ones first. A graph without relationships has fewer of them. */
     List<String> all() {
         List<String> queries = new ArrayList<>();
         List<NodeType> nodes = ordered(schema.nodes());
@@ -108,7 +108,7 @@ final class SampleQueries {
                                 ROWS);
     }
 
-    /** The nodes with the most edges, or with the greatest sum of an amount. */
+    /** The nodes with the most relationships, or with the greatest sum of an amount. */
     private static String aggregate(EdgeType edge) {
         String sum = amount(edge).map(name -> ", sum(e.%1$s) AS %1$s".formatted(name)).orElse("");
         return "MATCH (:%s)-[e:%s]->(n:%s) RETURN %s, count(*) AS edges%s ORDER BY edges DESC LIMIT %d"

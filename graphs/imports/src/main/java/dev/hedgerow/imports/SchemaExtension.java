@@ -38,7 +38,7 @@ final class SchemaExtension {
 
     private final List<TableProfile> tables;
 
-    /** By name, the edge types that a correction removes. */
+    /** By name, the relationship types that a correction removes. */
     private final Map<String, TableLayout> dropped = new TreeMap<>();
 
     private final RowProblems problems;
@@ -51,7 +51,7 @@ final class SchemaExtension {
         this.tables = tables;
     }
 
-    /** The schema without the edge types of references that are now chosen otherwise. */
+    /** The schema without the relationship types of references that are now chosen otherwise. */
     private static Schema corrected(
             Schema schema, List<TableProfile> tables, Map<String, TableLayout> dropped) {
 
@@ -113,8 +113,8 @@ final class SchemaExtension {
     }
 
     /**
-     * Edge types for chosen references of node types that exist. The property of such a column
-     * stays.
+     * Relationship types for chosen references of node types that exist. The property of such a
+     * column stays.
      */
     private String chosenEdges(Schema extended, List<TableLayout> layouts) {
         Set<String> used = new HashSet<>();

@@ -52,7 +52,7 @@ final class SchemaText {
                                                 ? ColumnNames.VALUES
                                                 : ColumnNames.file(file(draft))));
         text.append("\nnode %s%s {%n".formatted(Schemas.quoted(draft.type), file));
-        // the edge has the value of a reference, unless the key needs it
+        // the relationship has the value of a reference, unless the key needs it
         properties(draft, name -> draft.isWholeReference(name) && !draft.key.contains(name));
         text.append("}\n");
     }
@@ -94,7 +94,7 @@ final class SchemaText {
     }
 
     /**
-     * The edge type for a column of references.
+     * The relationship type for a column of references.
      *
      * @param taken names of types in lower case; it gets the new one
      */

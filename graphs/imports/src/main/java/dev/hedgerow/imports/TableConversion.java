@@ -158,7 +158,7 @@ final class TableConversion {
         private final BitSet kept = new BitSet();
         private final BitSet created = new BitSet();
 
-        /** For the end of an edge, which has one key in each row. */
+        /** For the end of a relationship, which has one key in each row. */
         References(EndColumn column, RawVector keys) {
             this.column = column;
             this.cells = keys;

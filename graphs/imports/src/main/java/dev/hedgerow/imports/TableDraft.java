@@ -12,7 +12,7 @@ import java.util.stream.Stream;
 
 /** What a table is going to be: its type, its key and its references, while they are found. */
 final class TableDraft {
-    /** Columns that only entities have. A table with such a column is not an edge table. */
+    /** Columns that only entities have. A table with such a column is not a relationship table. */
     private static final Set<String> NAMES =
             Set.of(
                     "name",
@@ -46,7 +46,7 @@ final class TableDraft {
     /** Whether a choice has made this type of the values of columns. Nothing else refers to it. */
     boolean hasOnlyValues;
 
-    /** Present if the table is a list of edges. */
+    /** Present if the table is a list of relationships. */
     final Optional<EdgeEnds> ends;
 
     /** The columns that fit the keys of several tables. */

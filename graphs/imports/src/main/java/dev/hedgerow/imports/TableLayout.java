@@ -22,7 +22,7 @@ import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** How the rows of a table become nodes or edges of a schema. */
+/** How the rows of a table become nodes or relationships of a schema. */
 final class TableLayout {
     /** A type with another name fits a table if it has this share of the columns. */
     private static final double OVERLAP_MIN = 0.5;
@@ -40,7 +40,7 @@ final class TableLayout {
     /**
      * A column with keys of another type.
      *
-     * @param edge the edge from the row's node, or the type of the row itself
+     * @param edge the relationship from the row's node, or the type of the row itself
      * @param by the property of the target whose values the column has, if that is not its key
      */
     record End(EdgeType edge, NodeType target, ColumnProfile column, Optional<Property> by) {
@@ -148,8 +148,8 @@ final class TableLayout {
     }
 
     /**
-     * The first type that matches. Keys do not tell the pairs of an edge type apart, so it must be
-     * the only pair.
+     * The first type that matches. Keys do not tell the pairs of a relationship type apart, so it
+     * must be the only pair.
      */
     private static Optional<EntityType> only(
             TableProfile table, List<EntityType> types, Predicate<EntityType> matches) {
@@ -223,7 +223,7 @@ final class TableLayout {
         return mapped || end || taken ? Optional.empty() : table.column(property);
     }
 
-    /** The columns with the keys of the source and the target of an edge. */
+    /** The columns with the keys of the source and the target of a relationship. */
     private List<String> endColumns() {
         if (table.choice().isDeclared()) {
             return List.of(GraphFiles.FROM, GraphFiles.TO);
@@ -364,7 +364,7 @@ final class TableLayout {
         return properties;
     }
 
-    /** The references of a node; exactly the two ends of an edge. */
+    /** The references of a node; exactly the two ends of a relationship. */
     List<End> ends() {
         return ends;
     }

@@ -1,6 +1,6 @@
 /**
  * Schema inference for row files: proposes node types, keys, references and null markers, and
- * converts the rows. The node runs it. References are unary inclusion dependencies, ranked by
+ * converts the rows. The server runs it. References are unary inclusion dependencies, ranked by
  * column names (Abedjan et al., "Profiling Relational Data: A Survey", VLDB Journal 2015).
  *
  * <p>Every conclusion holds for all rows, not for a sample, so that loading the proposal succeeds.

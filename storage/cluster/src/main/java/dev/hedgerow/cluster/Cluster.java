@@ -34,7 +34,7 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
- * This node's membership in a cluster: its replicated store, joins of new nodes, and membership
+ * This server's membership in a cluster: its replicated store, joins of new servers, and membership
  * changes.
  */
 public final class Cluster {
@@ -73,15 +73,15 @@ public final class Cluster {
         this.logBytes = logBytes;
     }
 
-    /** The cluster of a data folder; empty if its node runs alone. */
+    /** The cluster of a data folder; empty if its server runs alone. */
     public static Optional<Cluster> of(Path data, Environment environment) {
         return of(data, environment, LOG_BYTES);
     }
 
     /**
-     * The cluster of a data folder; empty if its node runs alone.
+     * The cluster of a data folder; empty if its server runs alone.
      *
-     * @param logBytes how much of the log is kept for nodes that were stopped, approximately
+     * @param logBytes how much of the log is kept for servers that were stopped, approximately
      */
     public static Optional<Cluster> of(Path data, Environment environment, long logBytes) {
         Stores.checkFormat(data.resolve("store"));
@@ -90,7 +90,7 @@ public final class Cluster {
                 .map(settings -> new Cluster(data, folder, settings, environment, logBytes));
     }
 
-    /** This node. */
+    /** This server. */
     public InstanceId self() {
         return settings.self();
     }
@@ -101,11 +101,11 @@ public final class Cluster {
     }
 
     /**
-     * Opens the store of this node, and returns when it can read and write. This needs a majority
-     * of the members. A new node, and one that was stopped for too long, first copies the store of
-     * another one.
+     * Opens the store of this server, and returns when it can read and write. This needs a majority
+     * of the members. A new server, and one that was stopped for too long, first copies the store
+     * of another one.
      *
-     * @throws HedgerowException WRONG_STATE if this node was removed from the cluster, CORRUPT if
+     * @throws HedgerowException WRONG_STATE if this server was removed from the cluster, CORRUPT if
      *     it has lost entries or its log is damaged
      */
     public Store open(StoreOptions options) {
@@ -134,8 +134,8 @@ public final class Cluster {
     }
 
     /**
-     * Calls this when the node cannot go on as a member, for example because its disk is full. The
-     * process must end then, and continues as a member at its next start.
+     * Calls this when the server cannot go on as a member, for example because its disk is full.
+     * The process must end then, and continues as a member at its next start.
      */
     public void whenFailed(Consumer<HedgerowException> end) {
         var _ = failure.thenAccept(end);
@@ -158,20 +158,21 @@ public final class Cluster {
         return part;
     }
 
-    /** What this node knows about its cluster now, for metrics. */
+    /** What this server knows about its cluster now, for metrics. */
     public ClusterStatus status() {
         return ClusterStatus.of(requests().groups(), records().store());
     }
 
     /**
-     * How long a read on this node waits for the commits of all groups, as of the last second. It
-     * grows while this node reaches no leader, or does not follow the log. The call does not block.
+     * How long a read on this server waits for the commits of all groups, as of the last second. It
+     * grows while this server reaches no leader, or does not follow the log. The call does not
+     * block.
      */
     public Duration lag() {
         return opened().store().lag();
     }
 
-    /** What the logs of this node and its connections to other members have done. */
+    /** What the logs of this server and its connections to other members have done. */
     public ClusterActivity activity() {
         return ClusterActivity.of(requests().groups());
     }
@@ -220,18 +221,18 @@ public final class Cluster {
         records().setRetention(retention);
     }
 
-    /** This node and the members that answer its heartbeats; empty unless it leads. */
+    /** This server and the members that answer its heartbeats; empty unless it leads. */
     public List<InstanceId> heard() {
         return requests().log().members().heard();
     }
 
-    /** Creates a token with which one node can join, valid for {@link #TOKEN_VALID}. */
+    /** Creates a token with which one server can join, valid for {@link #TOKEN_VALID}. */
     public String createToken() {
         return records().createToken(certificate.authority(), TOKEN_VALID).text();
     }
 
     /**
-     * Gives a new node its certificate.
+     * Gives a new server its certificate.
      *
      * @throws HedgerowException UNAUTHENTICATED if its token cannot be used, ALREADY_EXISTS if a
      *     member has its id or address
@@ -277,8 +278,8 @@ public final class Cluster {
     /**
      * Issues the certificate for the ports that clients use.
      *
-     * @param names host names and addresses of this node, in addition to that of the cluster and to
-     *     {@code localhost}
+     * @param names host names and addresses of this server, in addition to that of the cluster and
+     *     to {@code localhost}
      */
     public void certify(Collection<String> names) {
         var all = new LinkedHashSet<>(LOCAL_NAMES);
@@ -297,17 +298,17 @@ public final class Cluster {
     }
 
     /**
-     * Removes a node permanently. Its data folder cannot be used again.
+     * Removes a server permanently. Its data folder cannot be used again.
      *
-     * @throws HedgerowException WRONG_STATE if the remaining nodes that run are no majority
+     * @throws HedgerowException WRONG_STATE if the remaining servers that run are no majority
      */
     public List<ClusterMember> remove(InstanceId node) {
         return requests().ask(RaftGroups.SYSTEM, Kind.REMOVE, node.value(), "");
     }
 
     /**
-     * Prepares the stop of this node: if it leads, another member takes over at once. Without this,
-     * the others first notice that it is silent.
+     * Prepares the stop of this server: if it leads, another member takes over at once. Without
+     * this, the others first notice that it is silent.
      */
     public void stepDown() {
         MemberStart.Member started = member;
@@ -334,7 +335,7 @@ public final class Cluster {
         }
     }
 
-    /** Makes another node the leader of a Raft group. */
+    /** Makes another server the leader of a Raft group. */
     public List<ClusterMember> transfer(int group, InstanceId node) {
         if (group < 0 || group >= requests().groups().count()) {
             throw HedgerowException.of(

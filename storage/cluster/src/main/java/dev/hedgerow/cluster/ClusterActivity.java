@@ -4,15 +4,15 @@ import dev.hedgerow.raft.AppendTotals;
 import dev.hedgerow.raft.RatisGroups;
 
 /**
- * The work of all logs of a node, and of their connections. Totals begin with the process.
+ * The work of all logs of a server, and of their connections. Totals begin with the process.
  *
- * @param appends the entries that this node has appended as a leader
+ * @param appends the entries that this server has appended as a leader
  * @param appendNanos their total time until they were applied, or had failed
  * @param appendBytes their total size
  * @param logBytes the size of the log files now
- * @param isHeld whether the logs keep more entries now, because a node copies the store
- * @param connections to and from other nodes, now
- * @param unanswered the requests to other nodes that ended without an answer
+ * @param isHeld whether the logs keep more entries now, because a server copies the store
+ * @param connections to and from other servers, now
+ * @param unanswered the requests to other servers that ended without an answer
  */
 public record ClusterActivity(
         long appends,

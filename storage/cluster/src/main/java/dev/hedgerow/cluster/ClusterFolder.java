@@ -16,8 +16,8 @@ import java.util.Optional;
 import tools.jackson.core.JacksonException;
 
 /**
- * The folder {@code cluster} in the data folder of a node. The settings are written last, so a
- * folder without them belongs to a single node.
+ * The folder {@code cluster} in the data folder of a server. The settings are written last, so a
+ * folder without them belongs to a single server.
  */
 final class ClusterFolder {
     private static final String SETTINGS = "cluster.json";
@@ -38,7 +38,7 @@ final class ClusterFolder {
         folder = data.resolve("cluster");
     }
 
-    /** The folder of this node's log. */
+    /** The folder of this server's log. */
     Path log() {
         return folder.resolve("log");
     }
@@ -134,7 +134,7 @@ final class ClusterFolder {
         return read(SECRET);
     }
 
-    /** Whether this node has a complete copy of the store. */
+    /** Whether this server has a complete copy of the store. */
     boolean isCopied() {
         return Files.exists(folder.resolve(COPIED));
     }

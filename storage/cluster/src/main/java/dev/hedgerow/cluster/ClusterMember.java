@@ -12,7 +12,7 @@ import java.util.UUID;
  * A member of a cluster, as the leader describes it.
  *
  * @param node the id of its instance
- * @param address for other nodes, {@code HOST:PORT}
+ * @param address for other servers, {@code HOST:PORT}
  * @param votes whether it counts for majorities; otherwise it only has a copy of the data
  * @param leads whether it decides about transactions now
  * @param silentMillis the time since its last answer; empty for the leader

@@ -33,8 +33,8 @@ import javax.crypto.spec.GCMParameterSpec;
 import javax.crypto.spec.SecretKeySpec;
 
 /**
- * The rows of a cluster: join tokens, removed nodes, and the encrypted key of the authority. Its
- * secret is in the files of every node, so a backup of the store alone does not reveal the key.
+ * The rows of a cluster: join tokens, removed servers, and the encrypted key of the authority. Its
+ * secret is in the files of every server, so a backup of the store alone does not reveal the key.
  */
 final class ClusterRecords {
     private static final Subspace CLUSTER = Upkeep.ROWS;
@@ -50,7 +50,7 @@ final class ClusterRecords {
     private final Ids ids;
 
     /**
-     * @param secret 32 bytes that all nodes have
+     * @param secret 32 bytes that all servers have
      */
     ClusterRecords(Store store, byte[] secret, Ids ids) {
         this.store = store;
@@ -137,10 +137,10 @@ final class ClusterRecords {
     }
 
     /**
-     * Uses the token of a request. The same node can repeat its request.
+     * Uses the token of a request. The same server can repeat its request.
      *
      * @throws HedgerowException UNAUTHENTICATED if the token is unknown, expired, or was used by
-     *     another node
+     *     another server
      */
     void useToken(JoinRequest request) {
         var _ =
@@ -182,7 +182,7 @@ final class ClusterRecords {
                         .formatted(why));
     }
 
-    /** Records that a node was removed, so that it cannot be added again. */
+    /** Records that a server was removed, so that it cannot be added again. */
     void remove(InstanceId node) {
         var _ =
                 store.transact(tx -> {
@@ -196,7 +196,7 @@ final class ClusterRecords {
         return KeyRange.prefix(CLUSTER, Tuple.of(REMOVED));
     }
 
-    /** The removed nodes, as far as this replica has applied them. */
+    /** The removed servers, as far as this replica has applied them. */
     Set<InstanceId> removedHere() {
         try (var here = store.snapshot(store.lastCommitted())) {
             var removed = new HashSet<InstanceId>();

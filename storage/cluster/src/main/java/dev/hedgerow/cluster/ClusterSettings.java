@@ -8,13 +8,13 @@ import java.util.Map;
 import java.util.UUID;
 
 /**
- * What a node knows about its cluster while it is stopped.
+ * What a server knows about its cluster while it is stopped.
  *
  * @param cluster the id of the cluster, a UUID
- * @param node the id of this node
- * @param address at which other nodes reach this one, {@code HOST:PORT}
- * @param members other nodes with their addresses, at the time when this node joined
- * @param isFounder whether the cluster was made from the data of this node
+ * @param node the id of this server
+ * @param address at which other servers reach this one, {@code HOST:PORT}
+ * @param members other servers with their addresses, at the time when this server joined
+ * @param isFounder whether the cluster was made from the data of this server
  */
 record ClusterSettings(
         String cluster,
@@ -51,7 +51,7 @@ record ClusterSettings(
                 logBytes);
     }
 
-    /** The addresses of all known nodes, with this one. */
+    /** The addresses of all known servers, with this one. */
     Map<InstanceId, String> addresses() {
         var addresses = new HashMap<InstanceId, String>();
         members.forEach((id, where) -> addresses.put(new InstanceId(id), where));

@@ -39,7 +39,7 @@ import java.util.Set;
 import java.util.UUID;
 import tools.jackson.core.JacksonException;
 
-/** Prepares the data folder of a stopped node for a cluster. */
+/** Prepares the data folder of a stopped server for a cluster. */
 public final class ClusterSetup {
 
     private static final Duration JOIN_MAX = Duration.ofSeconds(30);
@@ -57,9 +57,9 @@ public final class ClusterSetup {
 
     /**
      * @param data must be locked by the caller
-     * @param node the id of this node
-     * @param address at which other nodes reach this one, {@code HOST:PORT}; port 0 selects a free
-     *     one
+     * @param node the id of this server
+     * @param address at which other servers reach this one, {@code HOST:PORT}; port 0 selects a
+     *     free one
      */
     public ClusterSetup(Path data, InstanceId node, String address, Environment environment) {
         this.data = data;
@@ -71,7 +71,7 @@ public final class ClusterSetup {
         this.environment = environment;
     }
 
-    /** Whether the node of a data folder is a member of a cluster. */
+    /** Whether the server of a data folder is a member of a cluster. */
     public static boolean isMember(Path data) {
         return new ClusterFolder(data).settings().isPresent();
     }
@@ -118,7 +118,7 @@ public final class ClusterSetup {
     }
 
     /**
-     * Fails with ALREADY_EXISTS if the node of a data folder is a member of a cluster. A founder
+     * Fails with ALREADY_EXISTS if the server of a data folder is a member of a cluster. A founder
      * that has never started is none yet, so a wrong address can be corrected.
      */
     public static void requireNoMember(Path data) {
@@ -133,10 +133,10 @@ public final class ClusterSetup {
     }
 
     /**
-     * Makes this node the first member of a new cluster. Its data stays, and is the data of the
+     * Makes this server the first member of a new cluster. Its data stays, and is the data of the
      * cluster.
      *
-     * @param store of this node, which must be closed before {@link Cluster#open}
+     * @param store of this server, which must be closed before {@link Cluster#open}
      * @param retention of the cluster; empty to keep that of a restored cluster, or else to take it
      *     from the options of the first start
      */
@@ -164,13 +164,14 @@ public final class ClusterSetup {
     }
 
     /**
-     * Joins the cluster of a running node. The next {@link Cluster#open} copies the store.
+     * Joins the cluster of a running server. The next {@link Cluster#open} copies the store.
      *
-     * @param member the URL of the other node
+     * @param member the URL of the other server
      * @param joinToken created by {@link Cluster#createToken}
      * @throws HedgerowException UNAUTHENTICATED if the token is expired or used, UNAVAILABLE if the
-     *     other node does not answer, INVALID_CONFIGURATION if the members cannot reach this node.
-     *     After a failure this node is no member, and can repeat the call with the same token.
+     *     other server does not answer, INVALID_CONFIGURATION if the members cannot reach this
+     *     server. After a failure this server is no member, and can repeat the call with the same
+     *     token.
      */
     public void join(URI member, String joinToken) {
         requireNoMember(data);
@@ -247,7 +248,7 @@ public final class ClusterSetup {
                         old.cluster(), old.node(), next.address, old.members(), old.isFounder()));
     }
 
-    /** The members give it to nodes with a certificate only. They must also reach this node. */
+    /** The members give it to servers with a certificate only. They must also reach this server. */
     private byte[] secret(
             ClusterFolder folder, ClusterSettings settings, MemberCertificate certificate) {
         var groups =
@@ -302,7 +303,7 @@ public final class ClusterSetup {
         try (var http = client(member)) {
             var response = http.send(sent, HttpResponse.BodyHandlers.ofByteArray());
             while (response.statusCode() == UNAVAILABLE && !deadline.passed(clock)) {
-                // the cluster elects a leader; the token stays valid for this node
+                // the cluster elects a leader; the token stays valid for this server
                 clock.sleep(PAUSE);
                 response = http.send(sent, HttpResponse.BodyHandlers.ofByteArray());
             }
@@ -335,7 +336,8 @@ public final class ClusterSetup {
 
     /**
      * The secret of a data directory, which encrypts keys and credentials in the store. A single
-     * node creates it, the cluster that it founds keeps it, and every member gets it when it joins.
+     * server creates it, the cluster that it founds keeps it, and every member gets it when it
+     * joins.
      */
     public static byte[] secretOf(Path data) {
         return new ClusterFolder(data).secretOrNew();

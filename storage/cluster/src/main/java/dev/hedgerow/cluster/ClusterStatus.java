@@ -14,14 +14,14 @@ import java.util.stream.IntStream;
  *
  * @param term of the replicated log; grows with every election
  * @param committed the newest entry that a majority has
- * @param applied the newest entry that this node has applied
- * @param leadership what this node does as a leader
+ * @param applied the newest entry that this server has applied
+ * @param leadership what this server does as a leader
  * @param voters the number of voting members
  * @param learners the number of members with a copy only
  * @param silent the members that do not answer; only the leader knows them
  * @param groups the number of Raft groups; the values before are those of the system group
- * @param groupsLed how many of them this node leads
- * @param lag the committed entries of all groups that this node has not applied
+ * @param groupsLed how many of them this server leads
+ * @param lag the committed entries of all groups that this server has not applied
  */
 public record ClusterStatus(
         long term,

@@ -1,11 +1,11 @@
 package dev.hedgerow.cluster;
 
 /**
- * The request of a new node to a member.
+ * The request of a new server to a member.
  *
  * @param token the id of the join token
- * @param node the id that the new node has chosen
- * @param address at which other nodes reach it, {@code HOST:PORT}
+ * @param node the id that the new server has chosen
+ * @param address at which other servers reach it, {@code HOST:PORT}
  * @param publicKey for its certificate, in Base64
  * @param signature of the other fields with the secret of the token, in Base64
  */

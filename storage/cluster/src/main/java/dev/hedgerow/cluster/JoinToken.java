@@ -11,9 +11,9 @@ import javax.crypto.Mac;
 import javax.crypto.spec.SecretKeySpec;
 
 /**
- * Allows one node to join a cluster. The secret never travels: the new node signs its request with
- * it, and the fingerprint shows that the answer comes from the cluster. An attacker between the
- * nodes can neither use the token nor give the new node other certificates.
+ * Allows one server to join a cluster. The secret never travels: the new server signs its request
+ * with it, and the fingerprint shows that the answer comes from the cluster. An attacker between
+ * the servers can neither use the token nor give the new server other certificates.
  *
  * @param id names the token
  * @param secret 16 random bytes
@@ -25,7 +25,7 @@ record JoinToken(String id, byte[] secret, byte[] fingerprint) {
     private static final int FINGERPRINT_BYTES = 32;
     private static final String HMAC = "HmacSHA256";
 
-    /** The text that an administrator copies to the new node. */
+    /** The text that an administrator copies to the new server. */
     String text() {
         Base64.Encoder encoder = Base64.getUrlEncoder().withoutPadding();
         return PREFIX

@@ -19,15 +19,15 @@ import java.util.function.Consumer;
 /**
  * The store of a member, with periodic checks of its groups, its lag and its disk.
  *
- * <p>The node gives up the leadership while the disk of this node is full. The others could write,
- * but only a leader with room accepts writes. Without any room, the node cannot vote either, and
- * ends.
+ * <p>The server gives up the leadership while the disk of this server is full. The others could
+ * write, but only a leader with room accepts writes. Without any room, the server cannot vote
+ * either, and ends.
  */
 final class MemberChecks extends ForwardingStore {
     private static final System.Logger LOG = System.getLogger(MemberChecks.class.getName());
     private static final Duration INTERVAL = Duration.ofSeconds(1);
 
-    /** How long this node waits before it asks the other members again. */
+    /** How long this server waits before it asks the other members again. */
     private static final Duration BETWEEN_ATTEMPTS = Duration.ofSeconds(10);
 
     /** With less free space, the next vote can fail, and the log after it. */
@@ -43,7 +43,7 @@ final class MemberChecks extends ForwardingStore {
     private volatile boolean isClosed;
 
     /**
-     * @param failed called when this node cannot go on
+     * @param failed called when this server cannot go on
      */
     MemberChecks(
             Store store,
@@ -63,7 +63,7 @@ final class MemberChecks extends ForwardingStore {
         lag = new ReplicaLag(store, clock);
     }
 
-    /** The free space for the files of a node, in bytes. */
+    /** The free space for the files of a server, in bytes. */
     static long room(Path data) {
         try {
             return Files.getFileStore(data).getUsableSpace();

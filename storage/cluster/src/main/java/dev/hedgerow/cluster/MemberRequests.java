@@ -24,7 +24,7 @@ import java.util.concurrent.locks.ReentrantLock;
 import java.util.stream.IntStream;
 
 /**
- * Requests about the members of a cluster. Every node sends them, and the leader of a group
+ * Requests about the members of a cluster. Every server sends them, and the leader of a group
  * answers.
  *
  * <p>The system group decides who is a member. Its leader makes the same changes in the other
@@ -37,7 +37,7 @@ final class MemberRequests {
     private static final Duration PING_TIMEOUT = Duration.ofSeconds(1);
     private static final Duration PAUSE = Duration.ofMillis(100);
 
-    /** Failures after which another node may answer. */
+    /** Failures after which another server may answer. */
     private static final Set<Failure> ELSEWHERE =
             EnumSet.of(Failure.NOT_READY, Failure.UNAVAILABLE, Failure.SHUTTING_DOWN);
 
@@ -49,11 +49,11 @@ final class MemberRequests {
     private final Clock clock;
     private final InstanceId self;
 
-    /** Held while this node changes the members of other groups. */
+    /** Held while this server changes the members of other groups. */
     private final ReentrantLock changes = new ReentrantLock();
 
     /**
-     * @param known the members when this node joined
+     * @param known the members when this server joined
      */
     MemberRequests(
             RatisGroups groups,
@@ -86,7 +86,7 @@ final class MemberRequests {
         SECRET
     }
 
-    /** A request; node and address are empty if it needs none. */
+    /** A request; server and address are empty if it needs none. */
     record Request(int group, Kind kind, String node, String address) {}
 
     /** All members. */
@@ -187,7 +187,7 @@ final class MemberRequests {
                 // from here on, any leader finishes the removal
                 records.remove(node);
             }
-            // the node ends when it has left the system group, and the other groups may need its
+            // the server ends when it has left the system group, and the other groups may need its
             // vote
             askOtherGroups(Kind.REMOVE, node);
             members.remove(node, this::isRunning);
@@ -204,7 +204,7 @@ final class MemberRequests {
 
     /**
      * Finishes removals, promotes learners, and gives all groups the members of the system group,
-     * if this node leads that one.
+     * if this server leads that one.
      */
     void reconcile() {
         if (!log.members().isLeading()) {
@@ -277,13 +277,13 @@ final class MemberRequests {
                 .findFirst();
     }
 
-    /** Whether this node leads any group. */
+    /** Whether this server leads any group. */
     boolean leads() {
         return IntStream.range(0, groups.count())
                 .anyMatch(group -> groups.log(group).members().isLeading());
     }
 
-    /** Gives each group that this node leads to another member, if one can lead. */
+    /** Gives each group that this server leads to another member, if one can lead. */
     void stepDown() {
         for (int group = groups.count() - 1; group >= 0; group--) {
             stepDown(groups.log(group).members());
@@ -361,14 +361,14 @@ final class MemberRequests {
             groups.log(group).membership().leader().ifPresent(candidates::add);
             log.membership().voters().forEach(candidates::addAll);
         } catch (HedgerowException _) {
-            // the cluster has removed this node
+            // the cluster has removed this server
             candidates.addAll(known);
             candidates.remove(self);
         }
         return candidates;
     }
 
-    /** Gets the secret of the cluster before this node has a store. */
+    /** Gets the secret of the cluster before this server has a store. */
     static byte[] secret(PeerTransport transport, InstanceId member) {
         return transport.request(
                 member,

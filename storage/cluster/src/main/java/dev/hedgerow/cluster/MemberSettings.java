@@ -10,7 +10,7 @@ import java.util.Objects;
 
 /**
  * Settings that each member applies to shared data, such as quotas. If they differ, the answer to a
- * request depends on the node that gets it. That is no error, because it happens in every rolling
+ * request depends on the server that gets it. That is no error, because it happens in every rolling
  * restart that changes one.
  */
 record MemberSettings(Map<String, String> values) {

@@ -35,7 +35,7 @@ final class MemberStart {
 
     private static final System.Logger LOG = System.getLogger(MemberStart.class.getName());
 
-    /** Free space without which a node does not start, because it would soon end again. */
+    /** Free space without which a server does not start, because it would soon end again. */
     private static final long ROOM_MIN = 16L << 20;
 
     private static final Duration PAUSE = Duration.ofMillis(100);
@@ -60,7 +60,7 @@ final class MemberStart {
             MemberChecks store, ClusterRecords records, MemberRequests requests, Upkeep upkeep) {}
 
     /**
-     * @param failure completed when the node cannot go on
+     * @param failure completed when the server cannot go on
      */
     MemberStart(
             Path data,
@@ -131,7 +131,7 @@ final class MemberStart {
             groups.refuse(removed::contains);
             upkeep.start(failure::complete);
             requests.serve(groups.transport());
-            // the majority for which this node waits can need its copy first
+            // the majority for which this server waits can need its copy first
             Path images = data.resolve("scratch").resolve("images");
             groups.copiesIn(images);
             new StoreCopies(store, images, groups::holdLogs, environment).serve(groups.transport());
@@ -153,7 +153,7 @@ final class MemberStart {
         return Optional.empty();
     }
 
-    /** The groups, after the running members have said what they know about this node. */
+    /** The groups, after the running members have said what they know about this server. */
     private RatisGroups groups(LogEvents events, AddressBook book) {
         var addresses = new HashMap<>(new LogFolders(group(settings.addresses())).members());
         Set<InstanceId> stored = Set.copyOf(addresses.keySet());
@@ -184,7 +184,7 @@ final class MemberStart {
         return settings.group(folder, addresses, folder.certificate(), logBytes);
     }
 
-    /** A node that ended because its disk was full continues by itself when there is room. */
+    /** A server that ended because its disk was full continues by itself when there is room. */
     private void awaitRoom() {
         var report = environment.clock().deadline(Duration.ZERO);
         while (MemberChecks.room(data) < ROOM_MIN) {
@@ -207,7 +207,7 @@ final class MemberStart {
                         "This server is too far behind to catch up from the cluster's log: restart it, and it will copy the store"));
     }
 
-    /** What the log of this node has reported since it was opened. */
+    /** What the log of this server has reported since it was opened. */
     private final class LogEvents implements LogListener {
         private final CompletableFuture<StoreDownload.Source> outdated = new CompletableFuture<>();
 
@@ -259,8 +259,8 @@ final class MemberStart {
     }
 
     /**
-     * Asks the leader to add this node, which changes nothing if it is a member. Without a leader,
-     * nothing happens, and the next attempt follows.
+     * Asks the leader to add this server, which changes nothing if it is a member. Without a
+     * leader, nothing happens, and the next attempt follows.
      */
     private void enter(MemberRequests requests) {
         try {

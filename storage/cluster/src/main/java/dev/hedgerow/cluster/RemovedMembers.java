@@ -8,8 +8,8 @@ import java.time.Duration;
 import java.util.Set;
 
 /**
- * The nodes whose certificates are refused. Requests between nodes must not wait for the store, so
- * this is a cache of its rows, which a watch keeps current.
+ * The servers whose certificates are refused. Requests between servers must not wait for the store,
+ * so this is a cache of its rows, which a watch keeps current.
  */
 final class RemovedMembers implements AutoCloseable {
 

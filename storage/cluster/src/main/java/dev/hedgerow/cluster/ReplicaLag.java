@@ -7,8 +7,8 @@ import java.time.Duration;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Measures how long a read on this node waits for the leaders and for their commits. The index of
- * the log cannot show this: a node that gets no entries has applied all that it knows.
+ * Measures how long a read on this server waits for the leaders and for their commits. The index of
+ * the log cannot show this: a server that gets no entries has applied all that it knows.
  *
  * <p>One thread probes, and any thread reads the result.
  */

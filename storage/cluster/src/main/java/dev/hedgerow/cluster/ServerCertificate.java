@@ -20,7 +20,7 @@ import javax.net.ssl.SSLContext;
 import javax.net.ssl.TrustManager;
 
 /**
- * With this certificate a node proves its name to clients.
+ * With this certificate a server proves its name to clients.
  *
  * @param chain the certificate, and those between it and the authority
  */

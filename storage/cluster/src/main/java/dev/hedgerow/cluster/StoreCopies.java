@@ -27,9 +27,9 @@ import java.util.function.Consumer;
 import java.util.stream.Stream;
 
 /**
- * Gives copies of this node's store to other nodes. A copy is a backup, whose files the other node
- * reads in parts. One copy for each node exists at a time, and is deleted at the end or after some
- * minutes without a request.
+ * Gives copies of this server's store to other servers. A copy is a backup, whose files the other
+ * server reads in parts. One copy for each server exists at a time, and is deleted at the end or
+ * after some minutes without a request.
  */
 final class StoreCopies {
     static final String SERVICE = "store-image";
@@ -68,7 +68,7 @@ final class StoreCopies {
         clock = environment.clock();
     }
 
-    /** What the other node wants. */
+    /** What the other server wants. */
     enum Kind {
         BEGIN,
 
@@ -93,7 +93,7 @@ final class StoreCopies {
         }
     }
 
-    /** Answers the requests of other nodes. */
+    /** Answers the requests of other servers. */
     void serve(PeerTransport transport) {
         transport.serve(
                 SERVICE, (from, request) -> answer(from, Json.read(request, Request.class)));
@@ -151,7 +151,7 @@ final class StoreCopies {
             idle = clock.deadline(IDLE_MAX);
             if (nextHold.passed(clock)) {
                 nextHold = clock.deadline(HOLD_INTERVAL);
-                // the other node restores the copy, and then applies what was written meanwhile
+                // the other server restores the copy, and then applies what was written meanwhile
                 holdLogs.accept(HOLD_MIN.plusNanos(2 * (clock.nanos() - begun)));
             }
         }
@@ -241,13 +241,13 @@ final class StoreCopies {
             }
             return part.array();
         } catch (IOException e) {
-            // INPUT_OUTPUT would make the other node blame its own disk
+            // INPUT_OUTPUT would make the other server blame its own disk
             throw HedgerowException.causedBy(
                     e, Failure.UNAVAILABLE, "The other server could not read %s".formatted(file));
         }
     }
 
-    /** Copies the store of another node into a new folder, as a backup. */
+    /** Copies the store of another server into a new folder, as a backup. */
     static void fetch(PeerTransport transport, InstanceId source, Path target, Clock clock) {
         var copy = new RemoteCopy(transport, source);
         var _ = copy.request(Kind.BEGIN, "", 0);
@@ -274,7 +274,7 @@ final class StoreCopies {
             try {
                 var _ = request(Kind.END, "", 0);
             } catch (HedgerowException _) {
-                // the other node deletes an unused copy
+                // the other server deletes an unused copy
             }
         }
 

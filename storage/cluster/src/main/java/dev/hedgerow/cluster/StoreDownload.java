@@ -21,7 +21,7 @@ import java.util.Map;
 import java.util.function.Function;
 
 /**
- * Replaces the closed store of this node by a copy from another member. The old store stays until
+ * Replaces the closed store of this server by a copy from another member. The old store stays until
  * the copy has arrived.
  *
  * @param group the options of the system group, for some addresses
@@ -44,7 +44,7 @@ record StoreDownload(
     }
 
     /**
-     * For a node without a complete store. The source of an interrupted copy is the first one,
+     * For a server without a complete store. The source of an interrupted copy is the first one,
      * because the members at the time of the join can all be gone.
      *
      * @throws HedgerowException UNAVAILABLE if no member answers, DISK_FULL or INPUT_OUTPUT
@@ -115,7 +115,7 @@ record StoreDownload(
     }
 
     /**
-     * This node's logs have dropped entries that its store had. With an older copy, they would be
+     * This server's logs have dropped entries that its store had. With an older copy, they would be
      * missing in both.
      */
     private void requireNewer(InstanceId member, Path image) {

@@ -54,7 +54,7 @@ abstract class ClusterFixture {
         }
     }
 
-    /** A running node with the part of REST that others join through. */
+    /** A running server with the part of REST that others join through. */
     record Member(Cluster cluster, Store store, URI url) {}
 
     Member start(Path data) throws IOException {

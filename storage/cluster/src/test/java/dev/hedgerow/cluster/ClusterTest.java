@@ -36,7 +36,7 @@ import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
-/** Nodes in one process that found and join a cluster. */
+/** Servers in one process that found and join a cluster. */
 @SystemTier
 class ClusterTest extends ClusterFixture {
     @Test
@@ -66,7 +66,7 @@ class ClusterTest extends ClusterFixture {
         ClusterSetup third = setup(folder.resolve("third"));
         assertFailure(
                 () -> third.join(founder.url(), token), Failure.UNAUTHENTICATED, "was used by");
-        // any member can admit a node
+        // any member can admit a server
         third.join(joined.url(), joined.cluster().createToken());
         Member last = start(folder.resolve("third"));
         awaitVoters(founder, 3);

@@ -118,7 +118,7 @@ final class StoreCopiesTest {
         assertThatThrownBy(() -> request(Kind.CONTENT)).hasMessageContaining("has no copy");
     }
 
-    /** DISK_FULL would make the other node blame its own disk. */
+    /** DISK_FULL would make the other server blame its own disk. */
     @Test
     void failureOfTheSourceLetsTheOtherNodeAskElsewhere() {
         backupSucceeds.complete(false);

@@ -24,13 +24,13 @@ import org.jspecify.annotations.Nullable;
  * section 6.4.1). It lets the leader serve linearizable reads locally, without a quorum round trip.
  * Unlike there, followers make no promise about votes; a new leader waits instead.
  *
- * <p>The leader pings the other nodes, and each answers with the newest term that it knows. The
+ * <p>The leader pings the other servers, and each answers with the newest term that it knows. The
  * lease lasts for {@link #DURATION} from the time at which the leader sent the newest ping that a
  * majority has answered with the leader's own term. While it is valid, no later leader has
  * acknowledged anything:
  *
  * <ul>
- *   <li>A node stores a term before it votes in it. If it answers with the leader's term, it has
+ *   <li>A server stores a term before it votes in it. If it answers with the leader's term, it has
  *       not voted for a later leader before the ping was sent.
  *   <li>Quorums intersect. Therefore every later leader is elected after the ping was sent.
  *   <li>A new leader neither reads nor writes for {@link #WAIT} after it was elected. This is
@@ -38,7 +38,7 @@ import org.jspecify.annotations.Nullable;
  * </ul>
  *
  * <p>Every method has the term as a parameter, so a request that began in an earlier leadership of
- * this node is rejected.
+ * this server is rejected.
  *
  * <p>The answers also carry the wall clocks of the voters. Their {@link ClockRange} is reported
  * before the lease becomes valid, so a leader never serves with only its own clock.
@@ -53,7 +53,7 @@ public final class LeaderLease {
     private static final Duration INTERVAL = Duration.ofMillis(100);
     private static final String SERVICE = "lease";
 
-    /** How long the last reading of a silent node's wall clock counts. */
+    /** How long the last reading of a silent server's wall clock counts. */
     private static final Duration READING_VALID = Duration.ofSeconds(5);
 
     private final Supplier<Membership> membership;
@@ -67,14 +67,14 @@ public final class LeaderLease {
     private volatile @Nullable TermLease current;
     private volatile Election won = new Election(-1, 0);
 
-    /** An election that this node has won, and when. */
+    /** An election that this server has won, and when. */
     private record Election(long term, long nanos) {}
 
     /**
      * Answers the pings of other leaders from now on.
      *
-     * @param membership what this node knows about the group now; must not call this lease
-     * @param clocks receives what the wall clocks of a majority say now, while this node leads
+     * @param membership what this server knows about the group now; must not call this lease
+     * @param clocks receives what the wall clocks of a majority say now, while this server leads
      * @param environment with the wall clock of this machine
      */
     public LeaderLease(
@@ -137,7 +137,7 @@ public final class LeaderLease {
     }
 
     /**
-     * Whether this node leads in the term, and its wait is over. It can then append entries and
+     * Whether this server leads in the term, and its wait is over. It can then append entries and
      * acknowledge them. Reads also need {@link #isValid}.
      */
     public boolean isReady(long term) {
@@ -145,7 +145,7 @@ public final class LeaderLease {
         return lease != null && lease.isReady(lease.now());
     }
 
-    /** Waits until {@link #isReady}. Returns false if this node stops leading in the term. */
+    /** Waits until {@link #isReady}. Returns false if this server stops leading in the term. */
     public boolean awaitReady(long term) {
         lock.lock();
         try {
@@ -163,9 +163,9 @@ public final class LeaderLease {
     }
 
     /**
-     * Whether this node can answer a read. A read first takes the state of this node, which must
-     * include everything that was applied when the term began, and then calls this method. So the
-     * state contains every write that was acknowledged before the read began.
+     * Whether this server can answer a read. A read first takes the state of this server, which
+     * must include everything that was applied when the term began, and then calls this method. So
+     * the state contains every write that was acknowledged before the read began.
      */
     public boolean isValid(long term) {
         var lease = lease(term);
@@ -173,10 +173,10 @@ public final class LeaderLease {
     }
 
     /**
-     * Ends the lease before a planned transfer of the leadership. This node then serves nothing for
-     * the rest of the term. It appends an entry that says so, and transfers the leadership.
+     * Ends the lease before a planned transfer of the leadership. This server then serves nothing
+     * for the rest of the term. It appends an entry that says so, and transfers the leadership.
      *
-     * @return false if this node is not ready in the term. An earlier lease may be valid, so the
+     * @return false if this server is not ready in the term. An earlier lease may be valid, so the
      *     next leader has to wait.
      */
     public boolean release(long term) {
@@ -197,7 +197,7 @@ public final class LeaderLease {
         return lease != null && lease.term == term ? lease : null;
     }
 
-    /** The lease in one term. Its times are nanoseconds since this node began to lead. */
+    /** The lease in one term. Its times are nanoseconds since this server began to lead. */
     private final class TermLease {
         /**
          * The time of a ping that was never answered. A lease from then on has ended before the
@@ -208,7 +208,7 @@ public final class LeaderLease {
         private final long term;
         private final long start = clock.nanos();
 
-        /** When the newest ping was sent that a node has answered. */
+        /** When the newest ping was sent that a server has answered. */
         private final Map<InstanceId, Long> answered = new HashMap<>();
 
         /** The wall clock in that answer, extrapolated back to the start. */
@@ -236,7 +236,7 @@ public final class LeaderLease {
         }
 
         /**
-         * Pings until this node stops leading. Each ping has a thread, so none waits for another.
+         * Pings until this server stops leading. Each ping has a thread, so none waits for another.
          */
         void run() {
             while (current == this) {
@@ -312,7 +312,7 @@ public final class LeaderLease {
                     nodes.size());
         }
 
-        /** When the newest ping was sent that a majority of these nodes has answered. */
+        /** When the newest ping was sent that a majority of these servers has answered. */
         private long base(Set<InstanceId> nodes) {
             long[] sent =
                     nodes.stream()

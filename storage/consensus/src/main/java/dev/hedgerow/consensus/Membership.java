@@ -6,12 +6,13 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * What a node knows about its group. It can be older than what other nodes know.
+ * What a server knows about its group. It can be older than what other servers know.
  *
- * @param self this node
- * @param term the newest term that this node has seen. It is durable before the node votes in it.
- * @param leader the node that leads in this term, if it is known
- * @param voters the configuration in force: one set of nodes, or two while the group changes. A
+ * @param self this server
+ * @param term the newest term that this server has seen. It is durable before the server votes in
+ *     it.
+ * @param leader the server that leads in this term, if it is known
+ * @param voters the configuration in force: one set of servers, or two while the group changes. A
  *     decision needs a majority of each.
  */
 public record Membership(

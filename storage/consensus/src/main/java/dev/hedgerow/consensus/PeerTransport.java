@@ -3,13 +3,13 @@ package dev.hedgerow.consensus;
 import dev.hedgerow.kernel.InstanceId;
 import java.time.Duration;
 
-/** Requests between the nodes of a group. They can be lost, repeated, delayed and reordered. */
+/** Requests between the servers of a group. They can be lost, repeated, delayed and reordered. */
 public interface PeerTransport {
     /** Answers a request. Runs on a thread that can block. */
     @FunctionalInterface
     interface Handler {
         /**
-         * @param from the node that sent the request
+         * @param from the server that sent the request
          */
         byte[] answer(InstanceId from, byte[] request);
     }
@@ -21,7 +21,7 @@ public interface PeerTransport {
      * Sends a request and waits for the answer.
      *
      * @throws dev.hedgerow.kernel.HedgerowException UNAVAILABLE if no answer arrives in time. The
-     *     other node may have received the request, and may still receive it. Failures of the
+     *     other server may have received the request, and may still receive it. Failures of the
      *     handler are thrown as they are.
      */
     byte[] request(InstanceId node, String service, byte[] request, Duration timeout);

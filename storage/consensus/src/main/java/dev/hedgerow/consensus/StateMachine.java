@@ -1,14 +1,14 @@
 package dev.hedgerow.consensus;
 
 /**
- * The state that a node derives from the log. The log calls one method at a time.
+ * The state that a server derives from the log. The log calls one method at a time.
  *
- * <p>If a method throws an exception, the node stops applying entries until it is started again.
+ * <p>If a method throws an exception, the server stops applying entries until it is started again.
  */
 public interface StateMachine {
     /**
-     * The newest entry whose effect is durable on this node. The log can drop entries up to it, and
-     * repeats later ones after a restart.
+     * The newest entry whose effect is durable on this server. The log can drop entries up to it,
+     * and repeats later ones after a restart.
      */
     LogPosition applied();
 
@@ -16,22 +16,22 @@ public interface StateMachine {
     void apply(LogPosition position, byte[] entry);
 
     /**
-     * This node has won the election of the term. {@link #startLeading} follows, unless the node
-     * stops leading before. Can be called while another method runs, and must not block.
+     * This server has won the election of the term. {@link #startLeading} follows, unless the
+     * server stops leading before. Can be called while another method runs, and must not block.
      */
     void elected(long term);
 
     /**
-     * This node leads the group. It has applied every entry of earlier terms, and one entry of this
-     * term.
+     * This server leads the group. It has applied every entry of earlier terms, and one entry of
+     * this term.
      */
     void startLeading(long term);
 
-    /** This node does not lead any more. */
+    /** This server does not lead any more. */
     void stopLeading();
 
     /**
-     * Prepares a planned transfer of the leadership. This node answers no more reads in the term,
+     * Prepares a planned transfer of the leadership. This server answers no more reads in the term,
      * and appends an entry that says so. Then the next leader need not wait for the end of the
      * lease. Runs on a thread of the caller, which can block.
      */

@@ -21,7 +21,7 @@ final class LeaderLeaseTest {
         }
     }
 
-    /** A leader of the first three nodes, 2 s after it was elected. */
+    /** A leader of the first three servers, 2 s after it was elected. */
     private static void playLeader(Consumer<TestGroup> test) {
         play(group -> {
             group.lease().startLeading(TERM, 0);

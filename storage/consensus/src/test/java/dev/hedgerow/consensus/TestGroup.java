@@ -16,7 +16,7 @@ import java.util.Optional;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/** The first node of a group, and the answers of the other nodes, which a test changes. */
+/** The first server of a group, and the answers of the other servers, which a test changes. */
 final class TestGroup implements PeerTransport {
     final Map<InstanceId, Long> terms = new HashMap<>();
     final Set<InstanceId> silent = new HashSet<>();
@@ -27,7 +27,7 @@ final class TestGroup implements PeerTransport {
     /** Replaces every answer. */
     byte @Nullable [] repeated;
 
-    /** What the first node answers to other leaders. */
+    /** What the first server answers to other leaders. */
     @Nullable Handler handler;
 
     int pings;

@@ -33,10 +33,10 @@ import org.wildfly.security.x500.cert.SubjectKeyIdentifierExtension;
 import org.wildfly.security.x500.cert.X509CertificateBuilder;
 
 /**
- * Issues the certificates of a cluster's nodes. Nodes accept connections of nodes with such a
+ * Issues the certificates of a cluster's servers. Servers accept connections of servers with such a
  * certificate only.
  *
- * @param key signs certificates; it can add nodes, so it is a secret
+ * @param key signs certificates; it can add servers, so it is a secret
  */
 public record CertificateAuthority(PrivateKey key, X509Certificate certificate) {
     private static final String CURVE = "secp256r1";
@@ -49,9 +49,9 @@ public record CertificateAuthority(PrivateKey key, X509Certificate certificate) 
     private static final String SERVER_AUTHENTICATION = "1.3.6.1.5.5.7.3.1";
 
     /**
-     * Certificates between nodes do not depend on clocks: a generation ends them, and a wrong clock
-     * must not lock a member out. RFC 5280, section 4.1.2.5, reserves this end for "no expiration
-     * date".
+     * Certificates between servers do not depend on clocks: a generation ends them, and a wrong
+     * clock must not lock a member out. RFC 5280, section 4.1.2.5, reserves this end for "no
+     * expiration date".
      */
     private static final ZonedDateTime NO_END = ZonedDateTime.parse("9999-12-31T23:59:59Z");
 
@@ -76,7 +76,7 @@ public record CertificateAuthority(PrivateKey key, X509Certificate certificate) 
                                                 KeyUsage.keyCertSign, KeyUsage.cRLSign))));
     }
 
-    /** New keys for a node. */
+    /** New keys for a server. */
     public static KeyPair keys() {
         try {
             var generator = KeyPairGenerator.getInstance("EC");
@@ -88,18 +88,18 @@ public record CertificateAuthority(PrivateKey key, X509Certificate certificate) 
     }
 
     /**
-     * Issues the certificate of a node.
+     * Issues the certificate of a server.
      *
-     * @param host the name or address at which other nodes reach it
+     * @param host the name or address at which other servers reach it
      */
     public X509Certificate issue(InstanceId node, String host, PublicKey nodeKey) {
         return build(ofNode(node, List.of(host), nodeKey));
     }
 
     /**
-     * Issues a certificate for the ports that clients use. Other nodes do not accept it.
+     * Issues a certificate for the ports that clients use. Other servers do not accept it.
      *
-     * @param names host names and addresses at which clients reach the node
+     * @param names host names and addresses at which clients reach the server
      */
     public X509Certificate issueForClients(
             InstanceId node,
@@ -116,7 +116,7 @@ public record CertificateAuthority(PrivateKey key, X509Certificate certificate) 
                                         false, List.of(SERVER_AUTHENTICATION))));
     }
 
-    /** Issues the successor of a node's certificate, with a new key and the next generation. */
+    /** Issues the successor of a server's certificate, with a new key and the next generation. */
     public MemberCertificate renew(InstanceId node, String host, MemberCertificate previous) {
         KeyPair keys = keys();
         BigInteger serial =
@@ -130,7 +130,7 @@ public record CertificateAuthority(PrivateKey key, X509Certificate certificate) 
     }
 
     /**
-     * How often a node's certificate was renewed: the bits of the serial number above its random
+     * How often a server's certificate was renewed: the bits of the serial number above its random
      * ones.
      */
     public static long generation(X509Certificate certificate) {

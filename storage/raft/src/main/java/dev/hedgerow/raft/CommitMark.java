@@ -15,11 +15,11 @@ import org.apache.ratis.server.protocol.TermIndex;
 import org.apache.ratis.server.raftlog.RaftLog;
 
 /**
- * A lower bound of this node's commit index in one group, which outlives the process. Raft assumes
- * that a node keeps what it has acknowledged (Ongaro and Ousterhout, section 5.4). One that has
- * lost entries can elect a leader without them, so it must stop instead. The mark detects lost log
- * files; what other members know about this node detects a data directory that was replaced by an
- * older copy, mark included.
+ * A lower bound of this server's commit index in one group, which outlives the process. Raft
+ * assumes that a server keeps what it has acknowledged (Ongaro and Ousterhout, section 5.4). One
+ * that has lost entries can elect a leader without them, so it must stop instead. The mark detects
+ * lost log files; what other members know about this server detects a data directory that was
+ * replaced by an older copy, mark included.
  *
  * <p>The file is beside the log's directory, and has the index and its complement. It is not
  * synced, because an older or unreadable mark is still a lower bound.
@@ -57,7 +57,7 @@ final class CommitMark {
         }
     }
 
-    /** Records that this node has known this entry as committed. */
+    /** Records that this server has known this entry as committed. */
     void raise(long committed) {
         lock.lock();
         try {
@@ -107,7 +107,7 @@ final class CommitMark {
     /**
      * Checks a request of the leader before Ratis acts on it.
      *
-     * @throws HedgerowException CORRUPT if this node has lost entries, or the leader has
+     * @throws HedgerowException CORRUPT if this server has lost entries, or the leader has
      */
     void checkRequest(AppendEntriesRequestProto request, RaftServer.Division group) {
         RaftLog log = group.getRaftLog();

@@ -20,8 +20,9 @@ import org.apache.ratis.util.SizeInBytes;
 /**
  * The file in which Ratis keeps the newest applied members of a group.
  *
- * <p>A copy of the store lets a node skip entries of each log, and changes of the members are among
- * them. Without this file of the same source, the node would count majorities of earlier members.
+ * <p>A copy of the store lets a server skip entries of each log, and changes of the members are
+ * among them. Without this file of the same source, the server would count majorities of earlier
+ * members.
  */
 record ConfigurationFile(Path groupFolder) {
     private Path file() {
@@ -62,7 +63,7 @@ record ConfigurationFile(Path groupFolder) {
     }
 
     /**
-     * Takes over newer content. Ratis does not run. A node that is no member yet gets the entry
+     * Takes over newer content. Ratis does not run. A server that is no member yet gets the entry
      * that adds it.
      */
     void install(byte[] content, InstanceId self) {

@@ -19,11 +19,11 @@ import org.apache.ratis.server.protocol.TermIndex;
 import org.apache.ratis.server.raftlog.RaftLog;
 
 /**
- * Takes a node out of its Raft groups while its disk hangs. Heartbeats need no disk, so a leader
+ * Takes a server out of its Raft groups while its disk hangs. Heartbeats need no disk, so a leader
  * that cannot sync would keep its followers from electing another one, and Ratis commits nothing
- * that the leader has not synced. While a log makes no progress, this node neither sends nor
- * answers Raft requests. The others see a partition, and the node catches up when its disk answers
- * again.
+ * that the leader has not synced. While a log makes no progress, this server neither sends nor
+ * answers Raft requests. The others see a partition, and the server catches up when its disk
+ * answers again.
  *
  * <p>Stalls are counted in ticks of the watching thread, so a pause of the process is none.
  */
@@ -67,7 +67,7 @@ final class DiskWatch {
         }
     }
 
-    /** Watches the syncs of a started group, and the store's writes while this node leads it. */
+    /** Watches the syncs of a started group, and the store's writes while this server leads it. */
     void watch(RaftServer.Division group) {
         RaftLog log = group.getRaftLog();
         DivisionInfo info = group.getInfo();

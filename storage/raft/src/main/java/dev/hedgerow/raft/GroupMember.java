@@ -7,7 +7,7 @@ import java.util.Optional;
 /**
  * A member of a group.
  *
- * @param address for other nodes, {@code HOST:PORT}
+ * @param address for other servers, {@code HOST:PORT}
  * @param isVoter whether it counts for majorities; otherwise it only has a copy
  * @param silence the time since its last answer to the leader; only the leader knows it
  */

@@ -33,8 +33,8 @@ import org.jspecify.annotations.Nullable;
 /**
  * The members of a group, and their changes. Only the leader can change them.
  *
- * <p>The number of voters stays odd when nodes are added: a second node would only add another
- * reason to stop. So it has a copy and does not vote until a third node arrives.
+ * <p>The number of voters stays odd when servers are added: a second server would only add another
+ * reason to stop. So it has a copy and does not vote until a third server arrives.
  */
 public final class GroupMembers {
     private static final Duration TRANSFER_MAX = Duration.ofSeconds(2);
@@ -44,7 +44,7 @@ public final class GroupMembers {
 
     private static final Duration PAUSE = Duration.ofMillis(20);
 
-    /** A node that has not answered for this time gets neither the leadership nor a vote. */
+    /** A server that has not answered for this time gets neither the leadership nor a vote. */
     private static final Duration SILENCE_MAX = Duration.ofSeconds(1);
 
     /** Less than the election timeout, which a new leader takes as the silence of all members. */
@@ -59,7 +59,7 @@ public final class GroupMembers {
         this.clock = clock;
     }
 
-    /** The members as this node knows them, ordered by id. */
+    /** The members as this server knows them, ordered by id. */
     public List<GroupMember> all() {
         DivisionInfo info = log.division().getInfo();
         RaftConfiguration now = log.division().getRaftConf();
@@ -75,7 +75,7 @@ public final class GroupMembers {
         return all;
     }
 
-    /** This node and the members that answer its heartbeats; empty unless it leads. */
+    /** This server and the members that answer its heartbeats; empty unless it leads. */
     public List<InstanceId> heard() {
         if (!isLeading()) {
             return List.of();
@@ -114,10 +114,10 @@ public final class GroupMembers {
     }
 
     /**
-     * Adds a node, which has started its log already. A repeated call changes nothing.
+     * Adds a server, which has started its log already. A repeated call changes nothing.
      *
-     * @throws HedgerowException NOT_READY if this node does not lead, UNAVAILABLE if the new node
-     *     does not answer
+     * @throws HedgerowException NOT_READY if this server does not lead, UNAVAILABLE if the new
+     *     server does not answer
      */
     public void add(InstanceId node, String address) {
         addLearner(node, address);
@@ -156,7 +156,7 @@ public final class GroupMembers {
         return member.silence().orElse(Duration.ZERO).compareTo(SILENCE_MAX) > 0;
     }
 
-    /** Adds a node that does not vote, unless it is a member. Fails like {@link #add}. */
+    /** Adds a server that does not vote, unless it is a member. Fails like {@link #add}. */
     public void addLearner(InstanceId node, String address) {
         update((voters, learners) ->
                 !contains(voters, node)
@@ -209,12 +209,13 @@ public final class GroupMembers {
     }
 
     /**
-     * Removes a node. It must not lead. A repeated call changes nothing.
+     * Removes a server. It must not lead. A repeated call changes nothing.
      *
      * @param isRunning asks another member whether it runs. What the leader knows is not enough: a
-     *     new one regards every node as running for some time.
-     * @throws HedgerowException NOT_READY if this node does not lead; WRONG_STATE if the remaining
-     *     nodes that run and follow the log are no majority, so that nothing could be written
+     *     new one regards every server as running for some time.
+     * @throws HedgerowException NOT_READY if this server does not lead; WRONG_STATE if the
+     *     remaining servers that run and follow the log are no majority, so that nothing could be
+     *     written
      */
     public void remove(InstanceId node, Predicate<InstanceId> isRunning) {
         changing.lock();
@@ -251,7 +252,9 @@ public final class GroupMembers {
         }
     }
 
-    /** Waits until a node has an entry. One that runs but does not follow could commit nothing. */
+    /**
+     * Waits until a server has an entry. One that runs but does not follow could commit nothing.
+     */
     private boolean follows(InstanceId node, long entry, Deadline deadline) {
         while (committed(node) < entry) {
             if (deadline.passed(clock)) {
@@ -262,7 +265,7 @@ public final class GroupMembers {
         return true;
     }
 
-    /** The newest commit index that a node has reported, or -1. */
+    /** The newest commit index that a server has reported, or -1. */
     long committed(InstanceId node) {
         return log.division().getCommitInfos().stream()
                 .filter(each -> each.getServer().getId().toStringUtf8().equals(node.value()))
@@ -274,8 +277,9 @@ public final class GroupMembers {
     /**
      * Makes another voter the leader.
      *
-     * @throws HedgerowException NOT_READY if this node does not lead, WRONG_STATE if the other node
-     *     cannot lead, UNAVAILABLE if it does not take over in time. Then any node can lead.
+     * @throws HedgerowException NOT_READY if this server does not lead, WRONG_STATE if the other
+     *     server cannot lead, UNAVAILABLE if it does not take over in time. Then any server can
+     *     lead.
      */
     public void transfer(InstanceId node) {
         requireLeader();
@@ -322,7 +326,7 @@ public final class GroupMembers {
         return true;
     }
 
-    /** This node serves nothing any more in its term, so the members have to elect a leader. */
+    /** This server serves nothing any more in its term, so the members have to elect a leader. */
     private void stopLeading(HedgerowException failure) {
         try {
             changeLeader(null);
@@ -364,13 +368,13 @@ public final class GroupMembers {
         CompletableFuture<RaftClientReply> start() throws IOException;
     }
 
-    /** Whether this node leads. */
+    /** Whether this server leads. */
     public boolean isLeading() {
         return log.division().getInfo().isLeaderReady();
     }
 
     /**
-     * @throws HedgerowException NOT_READY if this node does not lead
+     * @throws HedgerowException NOT_READY if this server does not lead
      */
     public void requireLeader() {
         if (!isLeading()) {

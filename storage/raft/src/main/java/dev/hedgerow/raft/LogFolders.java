@@ -13,7 +13,7 @@ import java.util.UUID;
 import org.apache.ratis.protocol.RaftPeer;
 
 /**
- * The files of all logs of a node. The public methods read them while no log is started.
+ * The files of all logs of a server. The public methods read them while no log is started.
  *
  * @param options of the system group
  */
@@ -24,7 +24,7 @@ public record LogFolders(RaftGroupOptions options) {
     }
 
     /**
-     * The newest members of the cluster that this node has stored, with their addresses.
+     * The newest members of the cluster that this server has stored, with their addresses.
      *
      * @throws HedgerowException INPUT_OUTPUT or CORRUPT
      */

@@ -9,14 +9,14 @@ import java.util.function.Supplier;
 
 /**
  * Decides which entries the log keeps although they are durable in the store: the newest ones up to
- * a size. A node that was stopped for some time catches up with them and needs no copy of the
+ * a size. A server that was stopped for some time catches up with them and needs no copy of the
  * store. Ratis calls it on one thread.
  */
 final class LogRetention {
     /** The log drops whole files of about this size. */
     static final long PART_BYTES = 8L << 20;
 
-    /** The log keeps this many times more while a node copies the store. */
+    /** The log keeps this many times more while a server copies the store. */
     static final int HOLD_FACTOR = 16;
 
     /** With less free space a hold has no effect. All members would fill their disks at once. */
@@ -36,7 +36,7 @@ final class LogRetention {
 
     /**
      * @param bytesMax the approximate size of what is kept
-     * @param isHeld whether a node copies the store, and will need the entries after its copy
+     * @param isHeld whether a server copies the store, and will need the entries after its copy
      * @param room the free space for the log, in bytes
      */
     LogRetention(long bytesMax, BooleanSupplier isHeld, LongSupplier room) {

@@ -49,8 +49,8 @@ final class LogSegments {
 
     /**
      * Deletes the oldest files until about this size is left, if the store has their entries.
-     * {@link LogRetention} counts only the entries of one process, so the log of a node that often
-     * restarts would grow without limit.
+     * {@link LogRetention} counts only the entries of one process, so the log of a server that
+     * often restarts would grow without limit.
      */
     static void trim(RaftStorage storage, TermIndex applied, long bytesMax) throws IOException {
         List<LogSegmentPath> segments = LogSegmentPath.getLogSegmentPaths(storage);

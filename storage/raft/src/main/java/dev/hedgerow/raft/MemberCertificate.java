@@ -15,10 +15,10 @@ import javax.net.ssl.TrustManager;
 import javax.net.ssl.TrustManagerFactory;
 
 /**
- * With this certificate a node proves that it belongs to a cluster.
+ * With this certificate a server proves that it belongs to a cluster.
  *
- * @param key the node's own, which no other node knows
- * @param authority of the cluster, which issued the certificates of all nodes
+ * @param key the server's own, which no other server knows
+ * @param authority of the cluster, which issued the certificates of all servers
  */
 public record MemberCertificate(
         PrivateKey key, X509Certificate certificate, X509Certificate authority) {

@@ -6,16 +6,16 @@ import java.util.Map;
 import java.util.UUID;
 
 /**
- * A group of nodes with one log, seen by one of them.
+ * A group of servers with one log, seen by one of them.
  *
- * @param folder for the log of this node
- * @param group the same on all nodes
- * @param self this node
- * @param addresses of known members and of this node, as {@code HOST:PORT}. After the first start,
- *     the log knows the members.
- * @param isNew whether the first start founds the group. Otherwise this node waits until the leader
- *     {@linkplain GroupMembers#add adds} it.
- * @param keptBytes how much of the log is kept for nodes that were stopped, approximately
+ * @param folder for the log of this server
+ * @param group the same on all servers
+ * @param self this server
+ * @param addresses of known members and of this server, as {@code HOST:PORT}. After the first
+ *     start, the log knows the members.
+ * @param isNew whether the first start founds the group. Otherwise this server waits until the
+ *     leader {@linkplain GroupMembers#add adds} it.
+ * @param keptBytes how much of the log is kept for servers that were stopped, approximately
  */
 public record RaftGroupOptions(
         Path folder,
@@ -32,7 +32,7 @@ public record RaftGroupOptions(
         }
     }
 
-    /** The address on which this node listens. */
+    /** The address on which this server listens. */
     public String address() {
         return String.valueOf(addresses.get(self));
     }

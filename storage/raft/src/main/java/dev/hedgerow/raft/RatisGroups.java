@@ -26,11 +26,10 @@ import org.apache.ratis.protocol.RaftPeerId;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The Raft groups of a node. Each has a server of Ratis and a folder, and all share the
- * connections.
+ * The Raft groups of a server. Each has a Ratis server and a folder, and all share the connections.
  */
 public final class RatisGroups implements RaftGroups {
-    /** A node leaves the system group last, and has to vote in it until then. */
+    /** A server leaves the system group last, and has to vote in it until then. */
     private static final Duration REMOVAL_MAX = Duration.ofSeconds(30);
 
     private static final String CONFIGURATION = "raft-configuration";
@@ -92,10 +91,10 @@ public final class RatisGroups implements RaftGroups {
     }
 
     /**
-     * Asks the running members how far this node had come. A log that has less then refuses to
+     * Asks the running members how far this server had come. A log that has less then refuses to
      * start, now and later. Call it before the logs start.
      *
-     * @throws HedgerowException WRONG_STATE if this node was removed
+     * @throws HedgerowException WRONG_STATE if this server was removed
      */
     public void learnProgress(Collection<InstanceId> members) {
         List<Task<byte[]>> answers =
@@ -124,7 +123,7 @@ public final class RatisGroups implements RaftGroups {
             if (e.failure() == Failure.WRONG_STATE) {
                 throw e;
             }
-            // a leader tells this node the same with each request
+            // a leader tells this server the same with each request
             return new byte[0];
         }
     }
@@ -135,7 +134,7 @@ public final class RatisGroups implements RaftGroups {
     }
 
     /**
-     * Lets a member connect to the address of this node.
+     * Lets a member connect to the address of this server.
      *
      * @throws HedgerowException INVALID_CONFIGURATION if it cannot, UNAVAILABLE if it does not
      *     answer
@@ -150,7 +149,7 @@ public final class RatisGroups implements RaftGroups {
                                 TIMEOUT.multipliedBy(2));
     }
 
-    /** Rejects the requests of removed nodes, as soon as no group needs their votes any more. */
+    /** Rejects the requests of removed servers, as soon as no group needs their votes any more. */
     public void refuse(Predicate<InstanceId> isRemoved) {
         system().connections().refuse(node -> isRemoved.test(node) && !isMember(node));
     }
@@ -166,7 +165,7 @@ public final class RatisGroups implements RaftGroups {
         return CertificateAuthority.generation(presented.certificate());
     }
 
-    /** Refuses the certificates of a node that are older than this generation. */
+    /** Refuses the certificates of a server that are older than this generation. */
     public void refuseBefore(InstanceId node, long generation) {
         system().connections().refuseBefore(node, generation);
     }
@@ -182,7 +181,7 @@ public final class RatisGroups implements RaftGroups {
                                 != null);
     }
 
-    /** Present while this node takes no part in its groups, because its disk hangs. */
+    /** Present while this server takes no part in its groups, because its disk hangs. */
     public Optional<HedgerowException> stall() {
         return system().disk().failure();
     }
@@ -191,7 +190,7 @@ public final class RatisGroups implements RaftGroups {
         try {
             return folders.configuration(group).read();
         } catch (HedgerowException e) {
-            // INPUT_OUTPUT would make the other node blame its own disk
+            // INPUT_OUTPUT would make the other server blame its own disk
             throw HedgerowException.causedBy(
                     e, Failure.UNAVAILABLE, "On the other server, " + e.getMessage());
         }
@@ -222,12 +221,12 @@ public final class RatisGroups implements RaftGroups {
         return IntStream.range(0, count()).mapToLong(folders::bytes).sum();
     }
 
-    /** Whether a {@linkplain #holdLogs hold} is in force on this node. */
+    /** Whether a {@linkplain #holdLogs hold} is in force on this server. */
     public boolean isHeld() {
         return system().isHeld();
     }
 
-    /** The number of connections to and from other nodes. */
+    /** The number of connections to and from other servers. */
     public int openConnections() {
         return system().connections().openConnections();
     }
@@ -237,7 +236,7 @@ public final class RatisGroups implements RaftGroups {
         return system().connections().unansweredRequests();
     }
 
-    /** The started log of a group; NOT_READY if this node has none. */
+    /** The started log of a group; NOT_READY if this server has none. */
     public RatisLog log(int group) {
         if (group >= count()) {
             throw HedgerowException.of(
@@ -294,8 +293,8 @@ public final class RatisGroups implements RaftGroups {
     }
 
     /**
-     * Gets the members of all groups from the node whose store this one has just copied. No log is
-     * started.
+     * Gets the members of all groups from the server whose store this one has just copied. No log
+     * is started.
      */
     public void copyConfigurations(InstanceId source) {
         for (byte group = 0; group < GROUPS_MAX; group++) {
@@ -306,7 +305,7 @@ public final class RatisGroups implements RaftGroups {
         }
     }
 
-    /** Sets the folder in which this node keeps copies of its store for others. */
+    /** Sets the folder in which this server keeps copies of its store for others. */
     public void copiesIn(Path folder) {
         copies = folder;
     }
@@ -318,8 +317,8 @@ public final class RatisGroups implements RaftGroups {
     }
 
     /**
-     * Makes the logs of all members keep up to 16 times as much for this time, because a node that
-     * copies the store needs the entries after its copy. It waits for no other member.
+     * Makes the logs of all members keep up to 16 times as much for this time, because a server
+     * that copies the store needs the entries after its copy. It waits for no other member.
      */
     public void holdLogs(Duration time) {
         system().hold(time);
@@ -337,7 +336,7 @@ public final class RatisGroups implements RaftGroups {
         }
     }
 
-    /** Delays the report that a group has removed this node. */
+    /** Delays the report that a group has removed this server. */
     private final class DataGroupListener implements LogListener {
         @Override
         public void outdated(InstanceId leader, String address) {

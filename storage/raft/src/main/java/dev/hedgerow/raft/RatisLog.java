@@ -123,7 +123,7 @@ public final class RatisLog implements ReplicatedLog {
                         : system.transport;
     }
 
-    /** Requests between the nodes, which work as soon as the log is started. */
+    /** Requests between the servers, which work as soon as the log is started. */
     public PeerTransport transport() {
         return transport.ofGroup(number);
     }
@@ -133,7 +133,7 @@ public final class RatisLog implements ReplicatedLog {
         return members;
     }
 
-    /** The state of the log on this node, once it is started. */
+    /** The state of the log on this server, once it is started. */
     public LogStatus status() {
         RaftServer.Division division = division();
         DivisionInfo info = division.getInfo();
@@ -168,7 +168,7 @@ public final class RatisLog implements ReplicatedLog {
                     .filter(node -> !node.equals(options.self()))
                     .toList();
         } catch (HedgerowException _) {
-            // the group has removed this node
+            // the group has removed this server
             return List.of();
         }
     }
@@ -218,7 +218,7 @@ public final class RatisLog implements ReplicatedLog {
         try {
             startServer(stateMachine);
         } catch (RuntimeException e) {
-            // no request waits for this start, so the failure has to end the node
+            // no request waits for this start, so the failure has to end the server
             listener.failed(
                     HedgerowException.causedBy(
                             e,
@@ -230,7 +230,7 @@ public final class RatisLog implements ReplicatedLog {
         }
     }
 
-    /** Makes the logs of this node keep more entries, for at least this time. */
+    /** Makes the logs of this server keep more entries, for at least this time. */
     void hold(Duration time) {
         Clock clock = environment.clock();
         hold.updateAndGet(
@@ -329,8 +329,8 @@ public final class RatisLog implements ReplicatedLog {
 
     /**
      * The members that count while Ratis has no configuration entry. That happens at the first
-     * start, and when entries arrive that are older than a copied configuration. A node that joins
-     * does not vote until it is added.
+     * start, and when entries arrive that are older than a copied configuration. A server that
+     * joins does not vote until it is added.
      */
     private List<RaftPeer> firstMembers() {
         List<RaftPeer> stored =

@@ -37,20 +37,22 @@ final class RatisSettings {
     private static final TimeDuration ELECTION_MAX =
             TimeDuration.valueOf(900, TimeUnit.MILLISECONDS);
 
-    /** A node that starts does not know of a leader; if there is one, the others refuse to vote. */
+    /**
+     * A server that starts does not know of a leader; if there is one, the others refuse to vote.
+     */
     private static final TimeDuration FIRST_MIN = TimeDuration.valueOf(150, TimeUnit.MILLISECONDS);
 
     private static final TimeDuration FIRST_MAX = TimeDuration.valueOf(400, TimeUnit.MILLISECONDS);
 
-    /** How long a new node can take for its first entries, also on a busy machine. */
+    /** How long a new server can take for its first entries, also on a busy machine. */
     private static final TimeDuration STAGING_MAX = TimeDuration.valueOf(20, TimeUnit.SECONDS);
 
-    /** Ratis closes itself after a longer pause of the process, and the node would not notice. */
+    /** Ratis closes itself after a longer pause of the process, and the server would not notice. */
     private static final TimeDuration PAUSE_MAX = TimeDuration.valueOf(36_500, TimeUnit.DAYS);
 
     /**
      * How long a leader that has lost its majority starts no election. If only it has the newest
-     * entry, no other node can win one meanwhile.
+     * entry, no other server can win one meanwhile.
      */
     private static final TimeDuration STEP_DOWN_WAIT =
             TimeDuration.valueOf(1_500, TimeUnit.MILLISECONDS);

@@ -36,7 +36,7 @@ import org.apache.ratis.statemachine.impl.BaseStateMachine;
 import org.apache.ratis.statemachine.impl.FileListSnapshotInfo;
 import org.jspecify.annotations.Nullable;
 
-/** Connects Ratis with the {@link StateMachine} of this node. */
+/** Connects Ratis with the {@link StateMachine} of this server. */
 final class RatisStateMachine extends BaseStateMachine {
     private static final Logger LOG = System.getLogger("dev.hedgerow.raft");
 
@@ -50,7 +50,7 @@ final class RatisStateMachine extends BaseStateMachine {
     /** The folder with the files of the log. */
     private @Nullable File current;
 
-    /** The state of this node after a crash, which Ratis regards as a snapshot. */
+    /** The state of this server after a crash, which Ratis regards as a snapshot. */
     private final AtomicReference<@Nullable TermIndex> durable = new AtomicReference<>();
 
     /** The server's view of the term, which is asked while it holds the lock of the log. */
@@ -140,7 +140,7 @@ final class RatisStateMachine extends BaseStateMachine {
     }
 
     /**
-     * The log is closed on purpose, so requests that fail from now on are no failure of the node.
+     * The log is closed on purpose, so requests that fail from now on are no failure of the server.
      */
     void expectClose() {
         isClosed = true;
@@ -238,7 +238,7 @@ final class RatisStateMachine extends BaseStateMachine {
         return new IllegalStateException("This server does not apply the log any more");
     }
 
-    /** Ratis drops the log up to here. Nodes that were stopped need the entries after it. */
+    /** Ratis drops the log up to here. Servers that were stopped need the entries after it. */
     @Override
     public long takeSnapshot() {
         LogPosition dropped = logRetention.drop(stateMachine::applied);

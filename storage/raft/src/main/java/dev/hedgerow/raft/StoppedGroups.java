@@ -66,7 +66,7 @@ public final class StoppedGroups implements RaftGroups {
         return new PeerTransport() {
             @Override
             public void serve(String service, Handler handler) {
-                // no other node sends requests
+                // no other server sends requests
             }
 
             @Override

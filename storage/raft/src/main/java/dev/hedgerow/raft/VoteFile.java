@@ -14,16 +14,16 @@ import java.util.Properties;
 import java.util.UUID;
 
 /**
- * The file {@code raft-meta}, in which Ratis keeps the term of this node and its vote in it. A node
- * that votes while its disk is full can lose the content: Ratis 3.3.0 moves the new file in its
- * place although the write has failed. Ratis does not start without it, and a node that has
+ * The file {@code raft-meta}, in which Ratis keeps the term of this server and its vote in it. A
+ * server that votes while its disk is full can lose the content: Ratis 3.3.0 moves the new file in
+ * its place although the write has failed. Ratis does not start without it, and a server that has
  * forgotten its vote must not vote again in the same term.
  *
- * <p>So each start keeps a copy. If the file is damaged, the node continues in a term that is so
+ * <p>So each start keeps a copy. If the file is damaged, the server continues in a term that is so
  * much higher than that of the copy that it cannot have voted in it.
  */
 final class VoteFile {
-    /** More terms than elections are possible in the life of a node. */
+    /** More terms than elections are possible in the life of a server. */
     static final long TERMS_SKIPPED = 1L << 32;
 
     private static final Logger LOG = System.getLogger(VoteFile.class.getName());

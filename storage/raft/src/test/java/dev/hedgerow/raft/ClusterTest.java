@@ -26,7 +26,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Three nodes in one process, with their logs on disk and their requests over TCP. */
+/** Three servers in one process, with their logs on disk and their requests over TCP. */
 @SystemTier
 class ClusterTest {
     private static final Subspace ROWS = new Subspace(100, "rows");
@@ -193,7 +193,7 @@ class ClusterTest {
         }
     }
 
-    /** As Ratis leaves the file if the disk is full while the node votes. */
+    /** As Ratis leaves the file if the disk is full while the server votes. */
     @Test
     void K14_nodeThatLostItsVoteContinuesInATermInWhichItCannotHaveVoted() throws IOException {
         write(cluster.store(0), "row", 1);
@@ -204,7 +204,8 @@ class ClusterTest {
             cluster.open(1);
             write(cluster.store(0), "row", i);
             assertThat(number(cluster.store(1), "row")).isEqualTo(i);
-            // each skip counts from the term at the node's start, whatever elections have followed
+            // each skip counts from the term at the server's start, whatever elections have
+            // followed
             assertThat(cluster.leader().status().term())
                     .isGreaterThanOrEqualTo((i + 1) * VoteFile.TERMS_SKIPPED);
         }

@@ -45,7 +45,7 @@ import org.apache.ratis.thirdparty.com.google.protobuf.MessageLite;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** One node of a group of three. The test sends the requests of the two others. */
+/** One server of a group of three. The test sends the requests of the two others. */
 @SystemTier
 final class FollowerTest {
 
@@ -66,7 +66,7 @@ final class FollowerTest {
                                 .setId(cluster.ratis(0).group().toByteString()));
     }
 
-    /** Starts the node. Its handlers run on the thread of the caller. */
+    /** Starts the server. Its handlers run on the thread of the caller. */
     private void start(TestCluster cluster) throws IOException {
         cluster.foundWithOneRunning(3);
         serve(cluster);
@@ -121,7 +121,7 @@ final class FollowerTest {
         return append(cluster, entry.build());
     }
 
-    /** Appends a configuration in which this node is a learner or a voter. */
+    /** Appends a configuration in which this server is a learner or a voter. */
     private void appendMembers(TestCluster cluster, long index, RaftPeerRole role) {
         var members = RaftConfigurationProto.newBuilder();
         for (RaftPeer peer : cluster.ratis(0).division().getGroup().getPeers()) {

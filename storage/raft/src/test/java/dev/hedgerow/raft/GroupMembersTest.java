@@ -137,7 +137,7 @@ class GroupMembersTest {
         }
     }
 
-    /** Gives a stopped node a configuration that is newer than its log. */
+    /** Gives a stopped server a configuration that is newer than its log. */
     private static void storeMembers(
             TestCluster cluster, int node, UnaryOperator<RaftConfigurationProto.Builder> edit)
             throws IOException {

@@ -25,7 +25,7 @@ import java.util.UUID;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.IntStream;
 
-/** Nodes in one process, with their logs on disk and their requests over TCP with TLS. */
+/** Servers in one process, with their logs on disk and their requests over TCP with TLS. */
 final class TestCluster implements AutoCloseable {
 
     /**
@@ -52,7 +52,7 @@ final class TestCluster implements AutoCloseable {
         return new InstanceId("in_%026d".formatted(number));
     }
 
-    /** Starts nodes that found the group. */
+    /** Starts servers that found the group. */
     void found(int nodes) {
         foundWithOneRunning(nodes);
         for (int i = 1; i < nodes; i++) {
@@ -60,7 +60,7 @@ final class TestCluster implements AutoCloseable {
         }
     }
 
-    /** Starts only the first node of a new group. */
+    /** Starts only the first server of a new group. */
     void foundWithOneRunning(int nodes) {
         for (int i = 0; i < nodes; i++) {
             addresses.put(node(i), freeAddress());
@@ -82,7 +82,7 @@ final class TestCluster implements AutoCloseable {
         return "127.0.0.1:" + Ports.reserve();
     }
 
-    /** The folder of a node's log. */
+    /** The folder of a server's log. */
     Path log(int number) {
         return folder.resolve(node(number).value()).resolve("log");
     }
@@ -91,13 +91,13 @@ final class TestCluster implements AutoCloseable {
         return group;
     }
 
-    /** Starts a node of the group, for the first time or again. */
+    /** Starts a server of the group, for the first time or again. */
     void open(int number) {
         open(number, true);
     }
 
     /**
-     * @param isNew whether the node is one of the first voters
+     * @param isNew whether the server is one of the first voters
      */
     void open(int number, boolean isNew) {
         InstanceId node = node(number);
@@ -124,7 +124,7 @@ final class TestCluster implements AutoCloseable {
         };
     }
 
-    /** Why the log of a node cannot go on, if it has reported that. */
+    /** Why the log of a server cannot go on, if it has reported that. */
     Optional<HedgerowException> failure(int number) {
         return Optional.ofNullable(failures.get(number));
     }
@@ -145,7 +145,7 @@ final class TestCluster implements AutoCloseable {
                 authority.certificate());
     }
 
-    /** Adds a node with a copy of another one's store. */
+    /** Adds a server with a copy of another one's store. */
     void join(int number, int source) {
         InstanceId node = node(number);
         Path copy = folder.resolve("copy-" + number);
@@ -157,7 +157,7 @@ final class TestCluster implements AutoCloseable {
         leader().members().add(node, address);
     }
 
-    /** Gives a stopped node a copy instead of its store, and deletes its entries. */
+    /** Gives a stopped server a copy instead of its store, and deletes its entries. */
     void replaceStore(int number, Path copy) throws IOException {
         Path store = log(number).resolveSibling("store");
         Files.move(store, store.resolveSibling("old-store"));
@@ -170,7 +170,7 @@ final class TestCluster implements AutoCloseable {
         }
     }
 
-    /** The log of the node that leads. */
+    /** The log of the server that leads. */
     RatisLog leader() {
         var deadline = environment.clock().deadline(Duration.ofSeconds(30));
         while (!deadline.passed(environment.clock())) {
@@ -197,7 +197,7 @@ final class TestCluster implements AutoCloseable {
         logs.remove(node(number));
     }
 
-    /** A snapshot of a node that may have to catch up first. */
+    /** A snapshot of a server that may have to catch up first. */
     Store.Snapshot ready(Store store) {
         var deadline = environment.clock().deadline(Duration.ofMinutes(1));
         while (true) {

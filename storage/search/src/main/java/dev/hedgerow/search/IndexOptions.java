@@ -36,10 +36,10 @@ public record IndexOptions(
     /** The candidates that HNSW tracks while it inserts a vector. */
     public static final String EF_CONSTRUCTION = "ef_construction";
 
-    /** The text property from which the node computes the vectors, in an open graph. */
+    /** The text property from which the server computes the vectors, in an open graph. */
     public static final String EMBED = "embed";
 
-    /** The model for {@link #EMBED}. Without it, the node's default. */
+    /** The model for {@link #EMBED}. Without it, the server's default. */
     public static final String MODEL = "model";
 
     public static final List<String> OF_TEXTS = List.of(ANALYZER);

@@ -9,8 +9,8 @@ import java.util.function.Consumer;
 import java.util.function.Predicate;
 
 /**
- * The search indexes of all graphs of a node. An index costs nothing before its first search, and a
- * small one never has a file or a thread. Thread-safe.
+ * The search indexes of all graphs of a server. An index costs nothing before its first search, and
+ * a small one never has a file or a thread. Thread-safe.
  */
 public final class SearchIndexes implements AutoCloseable {
     private final Indexes indexes;

@@ -52,13 +52,16 @@ import java.util.zip.CRC32C;
 import org.jspecify.annotations.Nullable;
 import org.rocksdb.Slice;
 
-/** The store on one node: transactions through a coordinator, and reads of this node's replica. */
+/**
+ * The store on one server: transactions through a coordinator, and reads of this server's replica.
+ */
 final class ReplicaStore implements Store {
     /** How long a read waits for the leader of a cluster. */
     private static final Duration READ_MAX = Duration.ofSeconds(5);
 
     /**
-     * The interval of the check, which is shorter than the time after which a silent node is down.
+     * The interval of the check, which is shorter than the time after which a silent server is
+     * down.
      */
     private static final Duration LOADS_CHECKED = Duration.ofSeconds(5);
 
@@ -110,7 +113,7 @@ final class ReplicaStore implements Store {
         garbageCollector.start();
     }
 
-    /** The components that a node builds before its coordinator. */
+    /** The components that a server builds before its coordinator. */
     private record State(
             Storage storage,
             Replica replica,
@@ -131,7 +134,7 @@ final class ReplicaStore implements Store {
         }
     }
 
-    /** Opens the store of a node without a cluster. */
+    /** Opens the store of a server without a cluster. */
     static ReplicaStore local(Storage storage, Environment machine, StoreOptions options) {
         State state = State.of(storage, machine, options);
         var open = new PinnedTimestamps();
@@ -206,7 +209,7 @@ final class ReplicaStore implements Store {
 
     /**
      * Ends the bulk loads of dead processes. While any load is in progress, the periodic read also
-     * tells the leader that this node is alive.
+     * tells the leader that this server is alive.
      */
     private void endAbandonedLoads(ClusterCoordinator cluster) {
         environment
@@ -244,7 +247,7 @@ final class ReplicaStore implements Store {
     @Override
     public Snapshot snapshot(KeyRange keys, CommitTimestamp at) {
         if (at.isAfter(replica.state().group(RaftGroups.SYSTEM).closed())) {
-            // Another node may have committed at that timestamp, so this replica catches up.
+            // Another server may have committed at that timestamp, so this replica catches up.
             coordinator.read(environment.clock().deadline(READ_MAX)).close();
         }
         if (at.isAfter(lastCommitted())) {

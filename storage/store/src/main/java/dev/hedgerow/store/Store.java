@@ -152,8 +152,8 @@ public interface Store extends AutoCloseable {
     boolean hasRoom();
 
     /**
-     * Returns the reason why writes through this node fail now: its log has failed or does not
-     * answer, or its disk is full. The call does not wait for the disk or for other nodes.
+     * Returns the reason why writes through this server fail now: its log has failed or does not
+     * answer, or its disk is full. The call does not wait for the disk or for other servers.
      *
      * @return NOT_READY for a stalled write, DISK_FULL, or SHUTTING_DOWN. Without a cluster, any
      *     other code is a failure of the log, which lasts until the store is opened again
@@ -161,8 +161,8 @@ public interface Store extends AutoCloseable {
     Optional<HedgerowException> writeFailure();
 
     /**
-     * Reads every row of this node that is visible at a timestamp, except idempotency tokens. The
-     * nodes of a cluster have the same checksum for the same timestamp, however much garbage each
+     * Reads every row of this server that is visible at a timestamp, except idempotency tokens. The
+     * servers of a cluster have the same checksum for the same timestamp, however much garbage each
      * has collected.
      *
      * @throws HedgerowException as {@link #snapshot(CommitTimestamp)}
@@ -195,19 +195,21 @@ public interface Store extends AutoCloseable {
      * merged as necessary. A repeated call changes nothing.
      *
      * @param group an existing group, or the next number, which creates one
-     * @throws HedgerowException WRONG_STATE if this node runs alone, INVALID_REQUEST,
+     * @throws HedgerowException WRONG_STATE if this server runs alone, INVALID_REQUEST,
      *     LIMIT_EXCEEDED, or as {@link #transact}
      */
     void move(List<KeyRange> keys, int group);
 
     /**
-     * Waits until this node has every commit of every group that was acknowledged before the call.
+     * Waits until this server has every commit of every group that was acknowledged before the
+     * call.
      *
-     * @throws HedgerowException NOT_READY if a group has no leader, or this node does not follow it
+     * @throws HedgerowException NOT_READY if a group has no leader, or this server does not follow
+     *     it
      */
     void catchUp();
 
-    /** The state of this node as the leader of a cluster, for metrics. */
+    /** The state of this server as the leader of a cluster, for metrics. */
     default Leadership leadership() {
         return Leadership.NONE;
     }
@@ -218,14 +220,14 @@ public interface Store extends AutoCloseable {
     /**
      * The metrics of a cluster's leader.
      *
-     * @param leads whether this node leads
+     * @param leads whether this server leads
      * @param hasLease whether it can answer reads
-     * @param sessions the number of nodes that send it transactions
-     * @param intents the unresolved intents of all groups that this node leads; the other values
+     * @param sessions the number of servers that send it transactions
+     * @param intents the unresolved intents of all groups that this server leads; the other values
      *     are those of the system group
      */
     record Leadership(boolean leads, boolean hasLease, int sessions, int intents) {
-        /** The metrics of a node that does not lead. */
+        /** The metrics of a server that does not lead. */
         public static final Leadership NONE = new Leadership(false, false, 0, 0);
     }
 
@@ -315,7 +317,7 @@ public interface Store extends AutoCloseable {
     }
 
     /**
-     * The stored versions: their size, and their removal from the files of all nodes. To erase
+     * The stored versions: their size, and their removal from the files of all servers. To erase
      * data, a layer calls {@link #settle}, finds its versions with {@link #scan}, changes them with
      * {@link Transaction#erase} and {@link Transaction#rewrite}, and calls {@link #purge}.
      *
@@ -323,10 +325,10 @@ public interface Store extends AutoCloseable {
      * exception from that callback ends the method, which can be called again.
      */
     interface Versions {
-        /** The approximate size of a range on this node's disk. Reads no rows. */
+        /** The approximate size of a range on this server's disk. Reads no rows. */
         long bytes(KeyRange keys);
 
-        /** Measures a range by reading all of its versions on this node. */
+        /** Measures a range by reading all of its versions on this server. */
         Usage usage(KeyRange keys);
 
         /**
@@ -355,13 +357,13 @@ public interface Store extends AutoCloseable {
          * write-ahead logs, manifests and Raft logs. The call waits for members that are down, and
          * for open snapshots that hold such data.
          *
-         * @return the members; empty if this node runs alone
+         * @return the members; empty if this server runs alone
          */
         List<InstanceId> purge(List<KeyRange> ranges, Consumer<String> waiting);
 
         /**
-         * Sets how this node removes what the layers have derived from purged ranges. A member of a
-         * cluster takes no part in a purge before this call.
+         * Sets how this server removes what the layers have derived from purged ranges. A member of
+         * a cluster takes no part in a purge before this call.
          *
          * @param remove returns false if it has to be called again
          */

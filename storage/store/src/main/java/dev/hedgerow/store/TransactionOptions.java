@@ -43,7 +43,7 @@ public record TransactionOptions(
      * {@code stamp}.
      *
      * <p>In a cluster the first attempt saves a request to the leader: the attempt reads what this
-     * node has applied, which can be some milliseconds old. The attempt counts only if it is
+     * server has applied, which can be some milliseconds old. The attempt counts only if it is
      * committed.
      */
     public TransactionOptions withCheckedReads() {

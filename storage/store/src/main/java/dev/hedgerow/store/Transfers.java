@@ -59,7 +59,7 @@ public interface Transfers {
 
     void unseal(Transaction tx, Extent extent);
 
-    /** Whether a scope is hidden as of this node's last applied entry. The call reads no row. */
+    /** Whether a scope is hidden as of this server's last applied entry. The call reads no row. */
     boolean isHidden(KeyRange scope);
 
     /**

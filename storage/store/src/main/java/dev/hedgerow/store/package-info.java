@@ -42,7 +42,7 @@
  * <pre>
  * 00 'applied'                                        [8 B index][8 B stamp]   with every entry
  * 00 'format'                                         [4 B version]            once
- * 00 'gap'                                            the last long gap at a start, on this node
+ * 00 'gap'                                            the last long gap at a start, on this server
  * 00 'swept'                                          progress of garbage collection
  * 00 'probe'                                          nothing                  after a full disk
  * 00 'stretches'                                      (from, to, since, …)     tombstone ranges

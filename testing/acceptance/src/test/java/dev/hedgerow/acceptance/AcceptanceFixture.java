@@ -9,13 +9,13 @@ import java.util.List;
 import org.assertj.core.api.Assertions;
 import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
 
-/** The common fixture of acceptance tests: the packaged node and its data folder. */
+/** The common fixture of acceptance tests: the packaged server and its data folder. */
 final class AcceptanceFixture {
     static final Environment ENVIRONMENT = Environment.system();
 
     private AcceptanceFixture() {}
 
-    /** A node that is not started yet, with its data in the folder. */
+    /** A server that is not started yet, with its data in the folder. */
     static PackagedServer node(Path folder, String... flags) {
         return new PackagedServer(
                 PackagedServer.distribution(), folder.resolve("data"), ENVIRONMENT, List.of(flags));

@@ -138,7 +138,7 @@ final class ArchiveTest {
             robin.remember(tea, card);
         }
 
-        // The node has ended with its last user, so these two find only what is on the disk.
+        // The server has ended with its last user, so these two find only what is on the disk.
         try (var wren = memory.converse("wren");
                 var robin = memory.converse("robin")) {
             assertThat(robin.recall()).containsExactlyInAnyOrder(tea, card);

@@ -18,7 +18,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Cypher queries that try to leave the graph, on the packaged node. */
+/** Cypher queries that try to leave the graph, on the packaged server. */
 @Timeout(300)
 @SystemTier
 class AttackTest {

@@ -83,7 +83,7 @@ class BadInputTest {
     }
 
     private static void ended(PackagedCommand.Result result, int code, String... expected) {
-        // the JVM of a node prints this before any code of ours runs
+        // the JVM of a server prints this before any code of ours runs
         String own = result.err().replaceFirst("^WARNING: Using incubator modules.*\n", "");
         assertThat(own).startsWith("hedgerow: ").contains(expected);
         assertThat(result.err()).doesNotContain("Exception", "\tat ", "[error]");

@@ -27,8 +27,8 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * A client grows a deep tree, and deletes inner branches and subtrees, while its node is killed. It
- * repeats each request with its idempotency key, so the tree must be exactly that of the model.
+ * A client grows a deep tree, and deletes inner branches and subtrees, while its server is killed.
+ * It repeats each request with its idempotency key, so the tree must be exactly that of the model.
  */
 @LongTier
 @Timeout(900)

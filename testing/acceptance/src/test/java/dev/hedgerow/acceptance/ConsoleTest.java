@@ -28,7 +28,7 @@ import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /**
- * The console in a browser, with a packaged node, and the copies of its libraries. {@code
+ * The console in a browser, with a packaged server, and the copies of its libraries. {@code
  * testing/install-clients} has installed what the scripts in {@code server/console} need. Without
  * Node or Chromium, they are skipped.
  */
@@ -74,7 +74,8 @@ final class ConsoleTest {
     }
 
     /**
-     * Runs a script on the first node, and kills and starts nodes when it asks. Returns its output.
+     * Runs a script on the first server, and kills and starts servers when it asks. Returns its
+     * output.
      */
     private static String run(ProcessBuilder script, List<PackagedServer> nodes)
             throws IOException {

@@ -34,8 +34,8 @@ import org.junit.jupiter.api.io.TempDir;
 import tools.jackson.databind.json.JsonMapper;
 
 /**
- * Data of many shapes goes through every path of a node whose heap is smaller than the data. The
- * node ends when its heap is full, so the test detects memory that is counted in rows.
+ * Data of many shapes goes through every path of a server whose heap is smaller than the data. The
+ * server ends when its heap is full, so the test detects memory that is counted in rows.
  */
 @LongTier
 @Timeout(1_800)
@@ -312,7 +312,7 @@ final class DataShapesTest {
         assertThat(result.code()).as("%s", result.err()).isZero();
     }
 
-    /** Records a failure and goes on, so that one run shows all paths that end the node. */
+    /** Records a failure and goes on, so that one run shows all paths that end the server. */
     private void step(String name, boolean mayMeetLimit, Runnable work) {
         long begun = AcceptanceFixture.ENVIRONMENT.clock().nanos();
         String outcome = "ok";

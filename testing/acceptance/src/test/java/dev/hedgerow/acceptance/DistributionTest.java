@@ -17,11 +17,11 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The native libraries of the distribution, and what a node loads before it is ready. */
+/** The native libraries of the distribution, and what a server loads before it is ready. */
 @Timeout(300)
 class DistributionTest {
 
-    /** Parts of the JDK that take long to load, and that a node does not need. */
+    /** Parts of the JDK that take long to load, and that a server does not need. */
     private static final List<String> SLOW =
             List.of(
                     "jdk.jfr.internal.jfc.model.JFCModel",

@@ -17,7 +17,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The guide to exports, with a packaged node and SeaweedFS. */
+/** The guide to exports, with a packaged server and SeaweedFS. */
 @Timeout(300)
 @LongTier
 final class ExportPageTest {

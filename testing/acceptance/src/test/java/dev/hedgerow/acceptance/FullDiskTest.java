@@ -20,7 +20,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/** A single node on a file system without a free byte. */
+/** A single server on a file system without a free byte. */
 @Timeout(300)
 @LongTier
 class FullDiskTest {

@@ -29,7 +29,7 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * Attacks by other programs on the machine or in the network, on a packaged node of the default
+ * Attacks by other programs on the machine or in the network, on a packaged server of the default
  * size.
  */
 @Timeout(300)
@@ -95,7 +95,7 @@ class HostileClientsTest {
     }
 
     /**
-     * Sends the body from all clients at once, and checks that the node answers its probes
+     * Sends the body from all clients at once, and checks that the server answers its probes
      * meanwhile.
      */
     private static List<HttpResponse<String>> answers(

@@ -38,7 +38,7 @@ import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
 /**
- * One tenant fills every pool of a node with a small heap and a small disk at once, with many
+ * One tenant fills every pool of a server with a small heap and a small disk at once, with many
  * tokens, idle and busy. Each point query and small write of a quiet tenant succeeds, without a
  * retry.
  */
@@ -56,7 +56,7 @@ class HostileTenantTest {
     private static final int TOKENS = 12;
     private static final int QUIET_ROUNDS = 100;
 
-    /** What the node says when the pools are full. */
+    /** What the server says when the pools are full. */
     private static final List<String> LIMITS =
             List.of(
                     "working memory of this tenant",
@@ -354,7 +354,7 @@ class HostileTenantTest {
                         // The step is the work.
                     }
                 } catch (UncheckedIOException _) {
-                    // The node has closed the connection, or the test is over.
+                    // The server has closed the connection, or the test is over.
                     if (!isOver) {
                         repeat(1, step);
                     }

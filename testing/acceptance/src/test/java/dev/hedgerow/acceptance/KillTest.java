@@ -31,7 +31,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/** A node that is killed repeatedly while it works. */
+/** A server that is killed repeatedly while it works. */
 @SystemTier
 class KillTest {
     private static final int ROUNDS = Scale.of(10, 2);

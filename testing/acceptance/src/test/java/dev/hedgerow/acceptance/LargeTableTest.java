@@ -24,8 +24,8 @@ import org.junit.jupiter.api.io.TempDir;
 import tools.jackson.databind.JsonNode;
 
 /**
- * A table of four times the node's heap, with a partition as large as the heap. The node ends when
- * its heap is full, so the test detects code that keeps more than single pages.
+ * A table of four times the server's heap, with a partition as large as the heap. The server ends
+ * when its heap is full, so the test detects code that keeps more than single pages.
  */
 @LongTier
 final class LargeTableTest {

@@ -41,7 +41,7 @@ record Ledger(GraphClient graph) {
         return new Ledger(node.client(PATIENCE).graph(NAME));
     }
 
-    /** The same ledger on a restarted node. */
+    /** The same ledger on a restarted server. */
     Ledger on(PackagedServer node) {
         return new Ledger(node.client(PATIENCE).graph(NAME));
     }

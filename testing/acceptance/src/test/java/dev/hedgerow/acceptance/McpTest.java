@@ -44,7 +44,7 @@ import org.junit.jupiter.api.io.TempDir;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
-/** Agents use a packaged node with the clients of the official SDK. */
+/** Agents use a packaged server with the clients of the official SDK. */
 @Timeout(300)
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 @SystemTier

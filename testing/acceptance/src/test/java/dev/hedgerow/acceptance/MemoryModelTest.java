@@ -18,7 +18,8 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * Runs the {@link MemoryModel} while its node is killed with SIGKILL, in the middle of any request.
+ * Runs the {@link MemoryModel} while its server is killed with SIGKILL, in the middle of any
+ * request.
  */
 @SystemTier
 @Timeout(1_800)

@@ -78,7 +78,7 @@ class SecretsTest {
         }
     }
 
-    /** All files of the node, and its output. */
+    /** All files of the server, and its output. */
     private List<Path> files() throws IOException {
         try (Stream<Path> all = Files.walk(folder)) {
             return all.filter(Files::isRegularFile).toList();

@@ -38,7 +38,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Packaged nodes follow a real PostgreSQL. */
+/** Packaged servers follow a real PostgreSQL. */
 @SystemTier
 @Timeout(450)
 final class SourcesTest {
@@ -146,7 +146,7 @@ final class SourcesTest {
         }
     }
 
-    /** The leader, the database, another node, and the leader during a rebuild. */
+    /** The leader, the database, another server, and the leader during a rebuild. */
     private static void fault(
             int round, Postgres postgres, PackagedCluster cluster, HedgerowClient client)
             throws IOException {

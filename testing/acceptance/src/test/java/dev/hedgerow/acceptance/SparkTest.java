@@ -28,7 +28,7 @@ import org.junit.jupiter.api.io.TempDir;
 import tools.jackson.databind.json.JsonMapper;
 
 /**
- * The guide to Spark with a real master and worker, and their results against those of the node.
+ * The guide to Spark with a real master and worker, and their results against those of the server.
  */
 @LongTier
 @Timeout(1800)

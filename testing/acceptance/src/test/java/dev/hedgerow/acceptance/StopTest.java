@@ -24,7 +24,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The shutdown of a node. */
+/** The shutdown of a server. */
 @Timeout(300)
 @SystemTier
 class StopTest {

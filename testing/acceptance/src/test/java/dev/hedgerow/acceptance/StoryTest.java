@@ -40,7 +40,7 @@ import tools.jackson.databind.json.JsonMapper;
 
 /**
  * The complete story of the README: the flights of 2008 are loaded, changed and queried, and the
- * node is killed.
+ * server is killed.
  */
 @Timeout(300)
 class StoryTest {

@@ -83,7 +83,7 @@ final class TableWriter {
                 work.step(number);
             }
         } catch (IOException _) {
-            // the node has ended: the outcome of the last request is open
+            // the server has ended: the outcome of the last request is open
         } catch (RuntimeException | Error e) {
             failure = Optional.of(e);
         } finally {

@@ -25,7 +25,7 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import tools.jackson.databind.JsonNode;
 
-/** A node that is killed repeatedly while it answers requests of the DynamoDB API. */
+/** A server that is killed repeatedly while it answers requests of the DynamoDB API. */
 @SystemTier
 class TablesKillTest {
     private static final int ROUNDS = Scale.of(4, 2);

@@ -1,4 +1,4 @@
-/** Tests of the packaged node as a process, over HTTP and with its command line. */
+/** Tests of the packaged server as a process, over HTTP and with its command line. */
 @NullMarked
 package dev.hedgerow.acceptance;
 

@@ -76,7 +76,7 @@ final class BoundariesTest {
                     .orShould()
                     .callConstructor(Random.class)
                     .because(
-                            "the simulation runs a complete node from one seed; use kernel's Environment");
+                            "the simulation runs a complete server from one seed; use kernel's Environment");
 
     @ArchTest
     static final ArchRule VALUES_OF_CALLERS_ARE_IN_NO_TABLE_WITHOUT_A_BOUND =

@@ -47,7 +47,7 @@ final class EndpointsTest {
                             "ROLL_BACK_TRANSACTION"),
                     "agents use them through MCP",
                     List.of("CHECK_MERGE", "FORGET", "RECALL"),
-                    "for other programs: nodes, probes, Prometheus, generators, consumers of changes",
+                    "for other programs: servers, probes, Prometheus, generators, consumers of changes",
                     List.of("JOIN_CLUSTER", "HEALTH", "METRICS", "OPENAPI", "FEED"));
 
     @Test

@@ -15,7 +15,7 @@ import java.util.Optional;
 import java.util.StringJoiner;
 
 /**
- * Runs the workloads of {@code bolt_compare.py} against a packaged node and a peer, each with a
+ * Runs the workloads of {@code bolt_compare.py} against a packaged server and a peer, each with a
  * heap of 2 GB. Neo4j is GPL, and only runs as a process of its own.
  *
  * @param python a program that can import {@code neo4j} and {@code numpy}

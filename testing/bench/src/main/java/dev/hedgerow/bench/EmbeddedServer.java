@@ -21,9 +21,9 @@ import java.util.Map;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/** The components of a node without its server: store, graphs and queries. */
+/** The components of a server without its ports: store, graphs and queries. */
 final class EmbeddedServer implements AutoCloseable {
-    /** As in a node with the default settings. */
+    /** As in a server with the default settings. */
     private static final long GRAPH_BYTES = Runtime.getRuntime().maxMemory() / 100 * 40;
 
     private static final long WORKING_BYTES = 256L << 20;
@@ -44,7 +44,7 @@ final class EmbeddedServer implements AutoCloseable {
     }
 
     /**
-     * @param store is closed with the node
+     * @param store is closed with the server
      */
     EmbeddedServer(Store store, Path folder) {
         this(store, folder, GRAPH_BYTES);

@@ -17,7 +17,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicLong;
 
-/** Measures loads, commits, branches and merges of a graph without a node. */
+/** Measures loads, commits, branches and merges of a graph without a server. */
 final class GraphBench implements Benchmark {
     private static final int NODES = 20_000;
     private static final int LOADS = 2;

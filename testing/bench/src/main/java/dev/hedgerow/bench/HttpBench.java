@@ -7,7 +7,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 
-/** Measures queries to the packaged node over HTTP, and the same queries in the process. */
+/** Measures queries to the packaged server over HTTP, and the same queries in the process. */
 final class HttpBench implements Benchmark {
     private static final SocialGraph PEOPLE = new SocialGraph(100_000, 4);
     private static final String GRAPH = "people";
@@ -36,9 +36,9 @@ final class HttpBench implements Benchmark {
                         node.startMillis(), node.residentMebibytes());
                 fill(node, file, report);
                 queryBench.overHttp(node, side, graph, report);
-                report.line("resident memory of the node: %d MiB", node.residentMebibytes());
+                report.line("resident memory of the server: %d MiB", node.residentMebibytes());
                 new HttpWrites(node).run(GRAPH, report);
-                report.line("resident memory of the node: %d MiB", node.residentMebibytes());
+                report.line("resident memory of the server: %d MiB", node.residentMebibytes());
             }
         }
         restarts(data, queryBench, report);

@@ -10,8 +10,8 @@ import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 
 /**
- * A persistent HTTP connection with minimal overhead, so that a measurement shows the node and not
- * the client. Not thread-safe.
+ * A persistent HTTP connection with minimal overhead, so that a measurement shows the server and
+ * not the client. Not thread-safe.
  */
 public final class HttpConnection implements AutoCloseable {
     private static final String LENGTH = "\r\ncontent-length:";
@@ -95,7 +95,7 @@ public final class HttpConnection implements AutoCloseable {
         }
         int read = in.read(buffer, filled, buffer.length - filled);
         if (read < 0) {
-            throw new IOException("The node closed the connection");
+            throw new IOException("The server closed the connection");
         }
         return filled + read;
     }

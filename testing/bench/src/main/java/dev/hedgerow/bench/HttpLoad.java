@@ -14,7 +14,7 @@ import java.util.function.LongSupplier;
  *
  * @param latencies of the single requests
  * @param perSecond of all connections together
- * @param nodeMillis of processors that the node used for a request, all its threads together
+ * @param nodeMillis of processors that the server used for a request, all its threads together
  */
 public record HttpLoad(LatencySamples latencies, double perSecond, double nodeMillis) {
     /** One request. */
@@ -33,9 +33,9 @@ public record HttpLoad(LatencySamples latencies, double perSecond, double nodeMi
     }
 
     /**
-     * The same with connections that are spread evenly over several nodes.
+     * The same with connections that are spread evenly over several servers.
      *
-     * @param processorNanos the processor time that all nodes together have used
+     * @param processorNanos the processor time that all servers together have used
      */
     public static HttpLoad of(
             List<Address> nodes,
@@ -89,7 +89,7 @@ public record HttpLoad(LatencySamples latencies, double perSecond, double nodeMi
     public String toString() {
         return String.format(
                 Locale.ROOT,
-                "%s, %.0f/s, %.3f ms of the node's processors",
+                "%s, %.0f/s, %.3f ms of the server's processors",
                 latencies,
                 perSecond,
                 nodeMillis);

@@ -22,7 +22,7 @@ public final class MeasuredServer implements AutoCloseable {
         this.startMillis = startMillis;
     }
 
-    /** Starts a node on the data folder, with more flags, and waits until it takes requests. */
+    /** Starts a server on the data folder, with more flags, and waits until it takes requests. */
     public static MeasuredServer start(Path data, String... flags) {
         return start(data, Map.of(), flags);
     }
@@ -51,7 +51,7 @@ public final class MeasuredServer implements AutoCloseable {
 
     private static MeasuredServer start(PackagedServer node, Map<String, String> environment) {
         node.set("JAVA_HOME", System.getProperty("java.home"));
-        // nodes announce themselves in this folder: no other node uses it
+        // servers announce themselves in this folder: no other server uses it
         node.set("HOME", node.data().resolveSibling("home").toString());
         environment.forEach(node::set);
         long begin = System.nanoTime();

@@ -20,7 +20,7 @@ import software.amazon.awssdk.services.dynamodb.DynamoDbClientBuilder;
 import software.amazon.awssdk.services.dynamodb.streams.DynamoDbStreamsClient;
 import software.amazon.awssdk.services.dynamodb.waiters.DynamoDbWaiter;
 
-/** The packaged node with signed requests to the DynamoDB API, and clients for it. */
+/** The packaged server with signed requests to the DynamoDB API, and clients for it. */
 final class DynamoDbFixture implements AutoCloseable {
     static final Environment ENVIRONMENT = Environment.system();
     static final Region REGION = Region.EU_CENTRAL_1;
@@ -95,7 +95,7 @@ final class DynamoDbFixture implements AutoCloseable {
                 .build();
     }
 
-    /** Kills the node and starts it again, with another port. */
+    /** Kills the server and starts it again, with another port. */
     void crash() {
         node.kill();
         node.start();

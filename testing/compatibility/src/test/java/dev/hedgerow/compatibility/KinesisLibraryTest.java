@@ -29,7 +29,7 @@ import software.amazon.kinesis.metrics.NullMetricsFactory;
 
 /**
  * The Kinesis Client Library with Amazon's adapter for streams. Its leases are in tables of the
- * same node.
+ * same server.
  */
 @Timeout(600)
 @LongTier

@@ -40,7 +40,7 @@ import software.amazon.awssdk.services.dynamodb.model.TransactWriteItem;
 import software.amazon.awssdk.services.dynamodb.model.TransactionCanceledException;
 import software.amazon.awssdk.services.dynamodb.model.WriteRequest;
 
-/** Both clients of the AWS SDK for Java against the packaged node. */
+/** Both clients of the AWS SDK for Java against the packaged server. */
 @Timeout(300)
 @SystemTier
 final class LowLevelTest {

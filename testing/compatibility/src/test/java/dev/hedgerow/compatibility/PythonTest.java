@@ -15,7 +15,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
 /**
- * The tests of the Python client, with its wheel and a packaged node. {@code
+ * The tests of the Python client, with its wheel and a packaged server. {@code
  * testing/install-clients} has installed the wheel into {@code target/python}, or has written why
  * it could not.
  */

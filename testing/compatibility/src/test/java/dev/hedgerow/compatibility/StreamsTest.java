@@ -26,7 +26,7 @@ import software.amazon.awssdk.services.dynamodb.model.StreamStatus;
 import software.amazon.awssdk.services.dynamodb.model.StreamViewType;
 import software.amazon.awssdk.services.dynamodb.streams.DynamoDbStreamsClient;
 
-/** The streams client of the AWS SDK for Java against the packaged node. */
+/** The streams client of the AWS SDK for Java against the packaged server. */
 @Timeout(300)
 @LongTier
 final class StreamsTest {

@@ -38,7 +38,7 @@ public final class FileSearch {
 
     /**
      * All files and directories below one. Unlike {@link Files#walk}, it does not fail if a running
-     * node deletes some.
+     * server deletes some.
      */
     public static List<Path> below(Path directory) {
         var found = new ArrayList<Path>();
@@ -56,7 +56,7 @@ public final class FileSearch {
             return new String(bytes, StandardCharsets.ISO_8859_1).contains(text)
                     || (path.toString().endsWith(".sst") && new FileSearch(bytes).isInBlock(text));
         } catch (NoSuchFileException _) {
-            // a running node has deleted it
+            // a running server has deleted it
             return false;
         } catch (IOException e) {
             throw new UncheckedIOException(e);

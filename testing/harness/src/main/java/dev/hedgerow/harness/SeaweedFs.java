@@ -129,7 +129,7 @@ public final class SeaweedFs implements AutoCloseable {
         return endpoint;
     }
 
-    /** The flags with which a node uses this server. */
+    /** The flags with which a server uses this server. */
     public List<String> flags() {
         return List.of(
                 "--s3-endpoint",
@@ -150,7 +150,7 @@ public final class SeaweedFs implements AutoCloseable {
         return request("GET", "/" + key, "").orElseThrow();
     }
 
-    /** Signed by curl, a client that shares nothing with the node's. Empty after a failure. */
+    /** Signed by curl, a client that shares nothing with the server's. Empty after a failure. */
     private Optional<byte[]> request(String method, String path, String body)
             throws IOException, InterruptedException {
         Process curl =

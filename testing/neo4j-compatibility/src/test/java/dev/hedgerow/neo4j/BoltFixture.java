@@ -12,7 +12,7 @@ import org.neo4j.driver.AuthTokens;
 import org.neo4j.driver.Driver;
 import org.neo4j.driver.GraphDatabase;
 
-/** The packaged node with Bolt, one for all tests of a class. */
+/** The packaged server with Bolt, one for all tests of a class. */
 final class BoltFixture implements AutoCloseable {
     private final PackagedServer node;
     private final Path folder;
@@ -54,7 +54,7 @@ final class BoltFixture implements AutoCloseable {
         return GraphDatabase.driver(url(), AuthTokens.basic(user, token()));
     }
 
-    /** Runs the command line against the node, with a password for Neo4j. */
+    /** Runs the command line against the server, with a password for Neo4j. */
     PackagedCommand.Result command(String password, String... arguments) {
         return new PackagedCommand(PackagedServer.distribution(), folder)
                 .run(

@@ -13,7 +13,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/** {@code import bolt://…} and {@code graph convert}. The source is a graph of the same node. */
+/** {@code import bolt://…} and {@code graph convert}. The source is a graph of the same server. */
 @Timeout(300)
 @LongTier
 final class CopyTest {

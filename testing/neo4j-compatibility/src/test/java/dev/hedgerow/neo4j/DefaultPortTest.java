@@ -17,7 +17,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/** A node beside Neo4j, or beside another node. */
+/** A server beside Neo4j, or beside another server. */
 @Timeout(120)
 @LongTier
 final class DefaultPortTest {
@@ -39,7 +39,7 @@ final class DefaultPortTest {
         }
     }
 
-    /** What a node prints until it listens or ends. */
+    /** What a server prints until it listens or ends. */
     private String start(String... flags) throws IOException, InterruptedException {
         var command =
                 new ArrayList<>(

@@ -24,7 +24,7 @@ import org.neo4j.driver.Session;
 import org.neo4j.driver.SessionConfig;
 
 /**
- * The openCypher TCK through the Java driver, on open graphs of the packaged node. Scenarios that
+ * The openCypher TCK through the Java driver, on open graphs of the packaged server. Scenarios that
  * declare a procedure of their own cannot run on a server.
  */
 @Timeout(600)

@@ -27,7 +27,7 @@ import org.neo4j.driver.GraphDatabase;
 import org.neo4j.driver.Record;
 import org.neo4j.driver.exceptions.Neo4jException;
 
-/** Sends the same statements to a node and to OpenGDS, which runs in a process of its own. */
+/** Sends the same statements to a server and to OpenGDS, which runs in a process of its own. */
 @Timeout(600)
 @LongTier
 final class OpenGdsTest {

@@ -26,8 +26,8 @@ public final class Leftovers {
     }
 
     /**
-     * Removes what belongs to processes that have ended, with the nodes that still run there. Does
-     * nothing if this process cannot create namespaces either.
+     * Removes what belongs to processes that have ended, with the servers that still run there.
+     * Does nothing if this process cannot create namespaces either.
      */
     public static void remove() {
         if (NetworkNamespaces.obstacle().isPresent()) {

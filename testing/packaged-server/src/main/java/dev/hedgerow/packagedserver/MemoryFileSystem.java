@@ -8,7 +8,8 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 
 /**
- * A file system in memory for the data of one node, which a test can fill. It needs root on Linux.
+ * A file system in memory for the data of one server, which a test can fill. It needs root on
+ * Linux.
  */
 public final class MemoryFileSystem implements AutoCloseable {
     private static final String ROOM = "4g";
@@ -47,7 +48,7 @@ public final class MemoryFileSystem implements AutoCloseable {
                 resize(Long.toString(used()));
                 return;
             } catch (HedgerowException e) {
-                // the node has written meanwhile
+                // the server has written meanwhile
                 last = e;
             }
         }

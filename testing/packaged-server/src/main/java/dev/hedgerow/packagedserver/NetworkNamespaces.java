@@ -7,10 +7,10 @@ import java.util.Optional;
 import java.util.concurrent.atomic.AtomicInteger;
 
 /**
- * A network namespace for each node of a cluster. A router connects them, and loses packets between
- * two nodes in one direction or in both, without a message to the sender.
+ * A network namespace for each server of a cluster. A router connects them, and loses packets
+ * between two servers in one direction or in both, without a message to the sender.
  *
- * <p>This process always reaches all nodes. It needs root on Linux. Not thread-safe.
+ * <p>This process always reaches all servers. It needs root on Linux. Not thread-safe.
  */
 public final class NetworkNamespaces implements AutoCloseable {
     private static final AtomicInteger CREATED = new AtomicInteger();

@@ -23,7 +23,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/** Three packaged nodes that form a cluster. Not thread-safe. */
+/** Three packaged servers that form a cluster. Not thread-safe. */
 public final class PackagedCluster implements AutoCloseable {
     private static final List<String> NAMES = List.of("one", "two", "three");
     private static final Duration PATIENCE = Duration.ofMinutes(1);
@@ -46,7 +46,7 @@ public final class PackagedCluster implements AutoCloseable {
     }
 
     /**
-     * @param flags of {@code hedgerow up} for each node
+     * @param flags of {@code hedgerow up} for each server
      */
     public PackagedCluster(
             Path distribution, Path folder, Environment environment, List<String> flags) {
@@ -54,8 +54,8 @@ public final class PackagedCluster implements AutoCloseable {
     }
 
     /**
-     * @param network has a host for each node; without it, all nodes use the loopback address
-     * @param flags of {@code hedgerow up} for each node
+     * @param network has a host for each server; without it, all servers use the loopback address
+     * @param flags of {@code hedgerow up} for each server
      */
     public PackagedCluster(
             Path distribution,
@@ -70,17 +70,17 @@ public final class PackagedCluster implements AutoCloseable {
         this.flags = List.copyOf(flags);
     }
 
-    /** Sets a variable of the environment for the nodes that start from now on. */
+    /** Sets a variable of the environment for the servers that start from now on. */
     public void set(String name, String value) {
         variables.put(name, value);
     }
 
-    /** The number of nodes. */
+    /** The number of servers. */
     public static int size() {
         return NAMES.size();
     }
 
-    /** The data folder of a node in the folder of a cluster. */
+    /** The data folder of a server in the folder of a cluster. */
     public static Path data(Path folder, int number) {
         return folder.resolve(NAMES.get(number));
     }
@@ -89,7 +89,7 @@ public final class PackagedCluster implements AutoCloseable {
         return data(folder, number);
     }
 
-    /** Makes the first node a cluster, and lets the others join. */
+    /** Makes the first server a cluster, and lets the others join. */
     public void start() {
         var words = new ArrayList<>(List.of("cluster", "init", "--data", data(0).toString()));
         words.addAll(address(0));
@@ -108,7 +108,7 @@ public final class PackagedCluster implements AutoCloseable {
         }
     }
 
-    /** The nodes choose free ports for each other. */
+    /** The servers choose free ports for each other. */
     private List<String> address(int number) {
         String host = network.map(hosts -> hosts.address(number)).orElse("127.0.0.1");
         return List.of("--cluster-address", host + ":0");
@@ -133,9 +133,9 @@ public final class PackagedCluster implements AutoCloseable {
     }
 
     /**
-     * Starts each node that has its own network in its own session, for which Linux reserves an
-     * equal share of the processors. Otherwise a node that starts gets the share of one thread
-     * among all busy ones. Ctrl-C does not reach such nodes.
+     * Starts each server that has its own network in its own session, for which Linux reserves an
+     * equal share of the processors. Otherwise a server that starts gets the share of one thread
+     * among all busy ones. Ctrl-C does not reach such servers.
      */
     public void useSessions() {
         usesSessions = true;
@@ -150,7 +150,7 @@ public final class PackagedCluster implements AutoCloseable {
     }
 
     /**
-     * Kills a node. At its next start, its monotonic clocks show another time, as after a restart
+     * Kills a server. At its next start, its monotonic clocks show another time, as after a restart
      * of its machine. It needs root on Linux.
      *
      * @param ahead of the clocks of this machine
@@ -164,7 +164,7 @@ public final class PackagedCluster implements AutoCloseable {
         nodes.get(number).startWith(words);
     }
 
-    /** Removes a node from the cluster permanently. Its process goes on. */
+    /** Removes a server from the cluster permanently. Its process goes on. */
     public void remove(int number) {
         int other = (number + 1) % nodes.size();
         var _ =
@@ -172,7 +172,7 @@ public final class PackagedCluster implements AutoCloseable {
                         .call(ClusterEndpoints.REMOVE_MEMBER, new OfMember(id(number)));
     }
 
-    /** Kills a node, deletes its data, and lets a new one join in its place. */
+    /** Kills a server, deletes its data, and lets a new one join in its place. */
     public void replace(int number) {
         nodes.get(number).kill();
         try (Stream<Path> files = Files.walk(data(number))) {
@@ -193,9 +193,9 @@ public final class PackagedCluster implements AutoCloseable {
     }
 
     /**
-     * A client that goes on with the next node if one does not answer.
+     * A client that goes on with the next server if one does not answer.
      *
-     * @param first the node that it asks first
+     * @param first the server that it asks first
      */
     public HedgerowClient client(int first, Duration patience) {
         var urls = new ArrayList<>(nodes.stream().map(node -> Address.url(node.url())).toList());
@@ -204,7 +204,7 @@ public final class PackagedCluster implements AutoCloseable {
         return HedgerowClient.connect(address, environment, patience);
     }
 
-    /** The id of a running node, as the cluster shows it. */
+    /** The id of a running server, as the cluster shows it. */
     public String id(int node) {
         return client(node, PATIENCE).pages(FleetEndpoints.LIST_INSTANCES, page -> page).stream()
                 .flatMap(page -> page.instances().stream())
@@ -216,7 +216,7 @@ public final class PackagedCluster implements AutoCloseable {
                 .orElseThrow();
     }
 
-    /** The number of the node that leads, as a node says. */
+    /** The number of the server that leads, as a server says. */
     public int leader(int asked) {
         HedgerowClient client = client(asked, PATIENCE);
         String leader =
@@ -239,7 +239,7 @@ public final class PackagedCluster implements AutoCloseable {
                 return i;
             }
         }
-        throw HedgerowException.of(Failure.NOT_READY, "No node leads the cluster now");
+        throw HedgerowException.of(Failure.NOT_READY, "No server leads the cluster now");
     }
 
     @Override

@@ -52,7 +52,7 @@ public final class PackagedCommand {
         }
     }
 
-    /** Runs one command against a node. */
+    /** Runs one command against a server. */
     public Result run(PackagedServer node, String... arguments) {
         return run(
                 Map.of("HEDGEROW_URL", node.url(), "HEDGEROW_TOKEN", node.token().orElse("")),

@@ -6,7 +6,7 @@ import dev.hedgerow.kernel.Environment;
 import java.nio.file.Path;
 import java.util.List;
 
-/** A node of the built distribution on a free port, which tests can also pause. */
+/** A server of the built distribution on a free port, which tests can also pause. */
 public final class PackagedServer extends ServerProcess {
     /**
      * @param distribution the folder that holds {@code bin/hedgerow}
@@ -31,7 +31,7 @@ public final class PackagedServer extends ServerProcess {
         super(distribution().resolve("bin/hedgerow"), data, port, Environment.system());
     }
 
-    /** The folder of the packaged node from the build. */
+    /** The folder of the packaged server from the build. */
     public static Path distribution() {
         return Repository.file("dist/target/hedgerow");
     }

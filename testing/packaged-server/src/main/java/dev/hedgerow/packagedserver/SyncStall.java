@@ -38,7 +38,8 @@ public record SyncStall(Path file) {
     }
 
     /**
-     * Runs the start of a node so that its process has this disk. Later starts have the machine's.
+     * Runs the start of a server so that its process has this disk. Later starts have the
+     * machine's.
      */
     public void start(PackagedServer node, Runnable start) {
         // a running process can have loaded an earlier library, which must not be overwritten

@@ -10,7 +10,7 @@ import java.util.concurrent.locks.Lock;
 import java.util.concurrent.locks.LockSupport;
 
 /**
- * The clocks of a node, derived from the simulated time. Its waits end when the run of the node
+ * The clocks of a server, derived from the simulated time. Its waits end when the run of the server
  * ends.
  */
 final class ServerClock implements Clock {

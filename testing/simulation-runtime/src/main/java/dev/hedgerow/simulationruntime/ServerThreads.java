@@ -2,7 +2,9 @@ package dev.hedgerow.simulationruntime;
 
 import dev.hedgerow.kernel.Threads;
 
-/** Threads of one run of a node. They end with it. The simulation needs only one kind of thread. */
+/**
+ * Threads of one run of a server. They end with it. The simulation needs only one kind of thread.
+ */
 final class ServerThreads implements Threads {
     private final Scheduler scheduler;
     private final ProcessLifetime processLifetime;

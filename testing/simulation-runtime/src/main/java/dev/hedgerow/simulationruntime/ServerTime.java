@@ -4,7 +4,7 @@ import java.time.Duration;
 import java.time.Instant;
 
 /**
- * Computes the two clocks of a node from the simulated time: the rate of both, and the offset of
+ * Computes the two clocks of a server from the simulated time: the rate of both, and the offset of
  * the wall clock.
  */
 final class ServerTime {
@@ -24,7 +24,7 @@ final class ServerTime {
         return START.plusNanos(local(global)).plus(offset);
     }
 
-    /** The time in the simulation during which this much time passes on the node; never less. */
+    /** The time in the simulation during which this much time passes on the server; never less. */
     long global(long local) {
         return (long) Math.ceil(local / rate);
     }

@@ -42,17 +42,17 @@ public final class SimulatedServer {
     }
 
     /**
-     * Clock, threads and random numbers for the current run of the node. Code of the node gets it
-     * as a parameter.
+     * Clock, threads and random numbers for the current run of the server. Code of the server gets
+     * it as a parameter.
      */
     public Environment environment() {
         return environment;
     }
 
     /**
-     * Stops every thread of the node permanently, without unwinding it. Its locks stay held, so
-     * objects that survive the crash must not share a lock with the node. Timers are deleted. The
-     * next run can begin at once. A thread that crashes its own node does not return.
+     * Stops every thread of the server permanently, without unwinding it. Its locks stay held, so
+     * objects that survive the crash must not share a lock with the server. Timers are deleted. The
+     * next run can begin at once. A thread that crashes its own server does not return.
      */
     public void crash() {
         var over = processLifetime;
@@ -68,14 +68,14 @@ public final class SimulatedServer {
     }
 
     /**
-     * Stops every thread of the node at its current position, as SIGSTOP does. The clocks go on. A
-     * thread outside of the node must not wait for a lock that a thread of the node holds.
+     * Stops every thread of the server at its current position, as SIGSTOP does. The clocks go on.
+     * A thread outside of the server must not wait for a lock that a thread of the server holds.
      */
     public void pause() {
         scheduler.pause(processLifetime);
     }
 
-    /** Continues the threads of a paused node. */
+    /** Continues the threads of a paused server. */
     public void resume() {
         scheduler.resume(processLifetime);
     }
@@ -95,7 +95,7 @@ public final class SimulatedServer {
     /**
      * Changes the rate of both clocks. Waits that have started keep their length.
      *
-     * @param rate seconds of the node for each second of the simulation, above 0
+     * @param rate seconds of the server for each second of the simulation, above 0
      */
     public void rate(double rate) {
         if (!(rate > 0)) {

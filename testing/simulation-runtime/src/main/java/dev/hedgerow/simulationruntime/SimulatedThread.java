@@ -5,7 +5,7 @@ import java.util.Objects;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
-/** A simulated thread with the run of the node that it belongs to. */
+/** A simulated thread with the run of the server that it belongs to. */
 final class SimulatedThread {
     private static final int FRAMES = 16;
 

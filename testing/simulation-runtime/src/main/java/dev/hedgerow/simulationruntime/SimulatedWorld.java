@@ -53,7 +53,7 @@ public final class SimulatedWorld {
         return node;
     }
 
-    /** An environment that belongs to no node and survives every crash. */
+    /** An environment that belongs to no server and survives every crash. */
     public Environment outside() {
         return outside.environment();
     }
@@ -72,7 +72,7 @@ public final class SimulatedWorld {
     }
 
     /**
-     * Runs the body as a thread outside of all nodes, with everything that it starts, until it
+     * Runs the body as a thread outside of all servers, with everything that it starts, until it
      * ends. Other threads then stop at their current position. Can be called once.
      *
      * @throws SimulationFailure if a thread throws an exception, including the body; if no thread
@@ -105,7 +105,7 @@ public final class SimulatedWorld {
         return scheduler.switches();
     }
 
-    /** The number of crashes of all nodes. */
+    /** The number of crashes of all servers. */
     public int crashes() {
         return nodes.stream().mapToInt(SimulatedServer::crashes).sum();
     }

@@ -1,6 +1,6 @@
 /**
  * The runtime of deterministic simulation testing (Zhou et al., "FoundationDB", SIGMOD 2021,
- * section 4): any number of nodes, from one seed, on one platform thread.
+ * section 4): any number of servers, from one seed, on one platform thread.
  *
  * <p>Simulated code is ordinary blocking Java. Its threads are virtual threads with a custom
  * scheduler ({@link dev.hedgerow.simulationruntime.Scheduler}), which {@link

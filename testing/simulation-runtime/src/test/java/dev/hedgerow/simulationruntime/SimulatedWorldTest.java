@@ -206,7 +206,7 @@ final class SimulatedWorldTest {
             assertThat(others).hasValue(9);
             ticker(node, ticks, SECOND);
             world.outside().clock().sleep(Duration.ofMillis(2500));
-            assertThat(ticks).as("the node's next life").hasValue(14);
+            assertThat(ticks).as("the server's next life").hasValue(14);
         });
         assertThat(world.crashes()).isEqualTo(1);
     }
@@ -235,7 +235,7 @@ final class SimulatedWorldTest {
             node.crash();
             ticker(node, ticks, SECOND);
             outside.sleep(Duration.ofMillis(1500));
-            assertThat(ticks).as("only the node's next life").hasValue(5);
+            assertThat(ticks).as("only the server's next life").hasValue(5);
         });
     }
 

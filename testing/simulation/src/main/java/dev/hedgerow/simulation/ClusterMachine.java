@@ -22,11 +22,11 @@ import java.util.function.BiFunction;
 import java.util.random.RandomGenerator;
 
 /**
- * The counterpart of {@link Machine} for a cluster: simulated nodes with disks, whose stores
+ * The counterpart of {@link Machine} for a cluster: simulated servers with disks, whose stores
  * replicate a log.
  */
 public final class ClusterMachine {
-    /** What runs on a node as soon as its store is open. */
+    /** What runs on a server as soon as its store is open. */
     public interface Work {
         /**
          * @param node its number, from 0
@@ -43,7 +43,7 @@ public final class ClusterMachine {
     private final Map<InstanceId, MemoryDisk> disks = new HashMap<>();
     private Work work = (_, _, _) -> {};
 
-    /** A cluster in which every node votes at first. */
+    /** A cluster in which every server votes at first. */
     public ClusterMachine(SimulatedWorld world, int nodes, StoreOptions options) {
         this(world, nodes, options, (_, log) -> log);
     }
@@ -80,29 +80,29 @@ public final class ClusterMachine {
         return store;
     }
 
-    /** Starts the nodes without work. */
+    /** Starts the servers without work. */
     public List<Store> start() {
         cluster.start();
         return awaitStores();
     }
 
-    /** The nodes and their network, for a test that chooses its faults. */
+    /** The servers and their network, for a test that chooses its faults. */
     public SimulatedCluster<Store> cluster() {
         return cluster;
     }
 
-    /** Ends the process of a node. */
+    /** Ends the process of a server. */
     public void crash(int node) {
         cluster.crash(cluster.nodes().get(node));
     }
 
-    /** Restarts every node with this work, and causes faults for this time. */
+    /** Restarts every server with this work, and causes faults for this time. */
     public void runWithFaults(Duration time, Work work) {
         restart(work);
         new ClusterFaults(world, cluster).run(time);
     }
 
-    /** Restarts every node with this work, and causes no faults. */
+    /** Restarts every server with this work, and causes no faults. */
     public List<Store> runWithoutFaults(Work work) {
         restart(work);
         return awaitStores();

@@ -13,7 +13,7 @@ import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A simulated node with a disk and a store over several runs. Its clocks jump, its disk is slow,
+ * A simulated server with a disk and a store over several runs. Its clocks jump, its disk is slow,
  * full or broken, its process is killed, and its power fails.
  */
 public final class Machine {
@@ -56,7 +56,7 @@ public final class Machine {
     }
 
     /**
-     * Runs the node for a while with random faults, and ends it in a random way.
+     * Runs the server for a while with random faults, and ends it in a random way.
      *
      * @param phase the maximum time between two faults
      */
@@ -74,7 +74,7 @@ public final class Machine {
         end(phase);
     }
 
-    /** Runs the node without further faults. */
+    /** Runs the server without further faults. */
     public Store runWithoutFaults() {
         node.rate(1);
         return open();
@@ -107,7 +107,7 @@ public final class Machine {
         disk.failing(false);
     }
 
-    /** Closes the store, if this run of the node has opened it. */
+    /** Closes the store, if this run of the server has opened it. */
     public void close() {
         var open = store;
         if (open != null) {

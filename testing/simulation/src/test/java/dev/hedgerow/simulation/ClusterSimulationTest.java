@@ -38,7 +38,7 @@ final class ClusterSimulationTest {
         var workloadStatistics = play(new ClusterScenario(1), STORE_SEEDS);
         if (workloadStatistics.plays() >= STORE_SEEDS) {
             assertThat(workloadStatistics.crashes())
-                    .as("at least one of each node")
+                    .as("at least one of each server")
                     .isGreaterThan(3 * workloadStatistics.plays());
             assertThat(workloadStatistics.acknowledged())
                     .isGreaterThan(100 * workloadStatistics.plays());

@@ -68,7 +68,7 @@ final class MutantsTest {
                             "!session.accept(transaction)",
                             "transaction.session() == session.number() && !session.accept(transaction)"),
                     new Case(
-                            "conflict window that forgets what another node needs",
+                            "conflict window that forgets what another server needs",
                             new Mutant(
                                     "store.commit.Sequencer",
                                     "oldest.read().apply(replica.visible())",
@@ -86,7 +86,7 @@ final class MutantsTest {
                             "nextLeaderKeepsTheClaimOfABulkLoad",
                             "to raise a throwable"),
                     new Case(
-                            "transactions of one node without turns",
+                            "transactions of one server without turns",
                             new Mutant(
                                     "store.commit.TransactionRunner",
                                     "ticket.recordConflict(key);",

@@ -26,7 +26,7 @@ import java.util.function.Consumer;
 import java.util.function.Function;
 import org.junit.jupiter.api.Test;
 
-/** Transactions on several nodes of a simulated cluster, without random faults. */
+/** Transactions on several servers of a simulated cluster, without random faults. */
 final class ReplicatedTransactionsTest {
     private static final Subspace ROWS = new Subspace(100, "rows");
     private static final int SEEDS = 3;

@@ -26,7 +26,9 @@ import java.util.function.Consumer;
 import java.util.function.Supplier;
 import java.util.stream.IntStream;
 
-/** Three simulated nodes and three groups. Node N leads group N, which owns the rows from 100 N. */
+/**
+ * Three simulated servers and three groups. Server N leads group N, which owns the rows from 100 N.
+ */
 final class ThreeGroups {
     static final Subspace ROWS = new Subspace(100, "rows");
 
@@ -68,7 +70,7 @@ final class ThreeGroups {
             store(0).move(List.of(rows(100 * group, 100 * group + 100)), group);
             lead(group, group);
         }
-        // each node begins its sessions
+        // each server begins its sessions
         stores.forEach(store -> increment(store, 99, 199, 299));
         sleep(2_000);
     }

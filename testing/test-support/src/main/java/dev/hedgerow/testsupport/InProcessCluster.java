@@ -6,7 +6,7 @@ import dev.hedgerow.consensus.ReplicatedLog;
 import dev.hedgerow.kernel.Environment;
 import java.util.List;
 
-/** The groups of two nodes in one process. The first node leads all of them. */
+/** The groups of two servers in one process. The first server leads all of them. */
 final class InProcessCluster {
     private final List<InProcessGroup> groups;
 

@@ -51,7 +51,7 @@ final class InProcessGroup {
         return follower;
     }
 
-    /** The log and the requests of one node. */
+    /** The log and the requests of one server. */
     final class Member implements ReplicatedLog, PeerTransport {
         private final InstanceId id;
         private final Map<String, Handler> handlers = new ConcurrentHashMap<>();

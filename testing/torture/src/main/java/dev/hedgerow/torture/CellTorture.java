@@ -33,7 +33,7 @@ import java.util.stream.Collectors;
 
 /**
  * Graphs move between the cells of a {@link PackagedFleet}, hibernate and are backed up, while
- * processes are killed and paused, and two instances are replaced automatically. Every node has
+ * processes are killed and paused, and two instances are replaced automatically. Every server has
  * clients, and serves a graph itself if it owns it. So two owners would show as an anomaly.
  */
 record CellTorture(

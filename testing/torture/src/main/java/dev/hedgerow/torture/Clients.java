@@ -13,12 +13,14 @@ import java.util.SplittableRandom;
 import java.util.function.Predicate;
 import java.util.random.RandomGenerator;
 
-/** Threads that send the requests of workloads, each to one node, also while it does not answer. */
+/**
+ * Threads that send the requests of workloads, each to one server, also while it does not answer.
+ */
 final class Clients {
 
     private static final Duration PAUSE = Duration.ofMillis(20);
 
-    /** A cluster whose nodes all run answers after this time. */
+    /** A cluster whose servers all run answers after this time. */
     private static final Duration RECOVERY_MAX = Duration.ofMinutes(1);
 
     private final Environment environment;
@@ -75,14 +77,14 @@ final class Clients {
         running.forEach(Task::await);
     }
 
-    /** Repeats a read at each node until it answers. */
+    /** Repeats a read at each server until it answers. */
     void readEverywhere(Predicate<Endpoint> read) {
         for (int node = 0; node < endpoints.size(); node++) {
             Deadline deadline = environment.clock().deadline(RECOVERY_MAX);
             while (!read.test(endpoints.get(node))) {
                 InvariantViolation.unless(
                         !deadline.passed(environment.clock()),
-                        "node %d has refused reads for %s, although all nodes run",
+                        "server %d has refused reads for %s, although all servers run",
                         node,
                         RECOVERY_MAX);
                 environment.clock().sleep(PAUSE);

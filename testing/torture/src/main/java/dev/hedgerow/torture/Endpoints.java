@@ -17,7 +17,7 @@ import org.neo4j.driver.Driver;
 import org.neo4j.driver.GraphDatabase;
 import org.neo4j.driver.net.ServerAddress;
 
-/** Where the nodes of a cluster answer now. Each start of a node has other ports. */
+/** Where the servers of a cluster answer now. Each start of a server has other ports. */
 final class Endpoints implements AutoCloseable {
     private final AtomicReferenceArray<Endpoint> all;
     private final TableClients tables;
@@ -25,7 +25,7 @@ final class Endpoints implements AutoCloseable {
     private final BoltDrivers drivers;
 
     /**
-     * @param isCluster a node that runs alone routes to the name that the driver has used, which
+     * @param isCluster a server that runs alone routes to the name that the driver has used, which
      *     does not exist here
      */
     Endpoints(List<PackagedServer> nodes, boolean isCluster) {
@@ -38,7 +38,7 @@ final class Endpoints implements AutoCloseable {
         }
     }
 
-    /** The clients of a node continue at the address of its newest start. */
+    /** The clients of a server continue at the address of its newest start. */
     void connect(int node, PackagedServer started) {
         Driver direct = drivers.connect(node, started);
         all.set(
@@ -63,7 +63,7 @@ final class Endpoints implements AutoCloseable {
         drivers.close();
     }
 
-    /** Neo4j's driver, once with routing for the whole cluster, and once for each node. */
+    /** Neo4j's driver, once with routing for the whole cluster, and once for each server. */
     private static final class BoltDrivers implements AutoCloseable {
         private final String token;
         private final Map<Integer, URI> addresses = new ConcurrentHashMap<>();
@@ -72,7 +72,7 @@ final class Endpoints implements AutoCloseable {
 
         BoltDrivers(String token) {
             this.token = token;
-            // as a name with several addresses in the DNS; each start of a node has another port
+            // as a name with several addresses in the DNS; each start of a server has another port
             routed =
                     driver(
                             URI.create("neo4j://cluster"),
@@ -99,7 +99,7 @@ final class Endpoints implements AutoCloseable {
             return routed;
         }
 
-        /** The driver for the newest start of a node. */
+        /** The driver for the newest start of a server. */
         Driver connect(int node, PackagedServer started) {
             URI address = URI.create(started.bolt().orElseThrow());
             addresses.put(node, address);

@@ -33,7 +33,7 @@ import org.jspecify.annotations.Nullable;
 
 /** Causes faults in a cluster, most often at its leader. */
 final class Faults {
-    /** The node whose disk can be filled. */
+    /** The server whose disk can be filled. */
     static final int SMALL = PackagedCluster.size() - 1;
 
     /** The smallest log and write buffers. The log keeps what is only in a write buffer. */
@@ -63,8 +63,8 @@ final class Faults {
     private boolean movesCanFail;
 
     /**
-     * @param network null if the nodes use the loopback address
-     * @param disk of the node {@link #SMALL}
+     * @param network null if the servers use the loopback address
+     * @param disk of the server {@link #SMALL}
      */
     Faults(
             PackagedCluster cluster,
@@ -93,7 +93,7 @@ final class Faults {
         int other = random.nextInt(PackagedCluster.size());
 
         int node = random.nextInt(4) == 0 ? other : leader(other);
-        return "%s at node %d%s"
+        return "%s at server %d%s"
                 .formatted(
                         fault,
                         node,
@@ -116,11 +116,11 @@ final class Faults {
                         });
     }
 
-    /** Starts nodes that have ended by themselves, as a service manager does, and reports why. */
+    /** Starts servers that have ended by themselves, as a service manager does, and reports why. */
     void startEnded(Consumer<String> progress) {
         for (int number = 0; number < PackagedCluster.size(); number++) {
             if (!node(number).isRunning()) {
-                progress.accept("node %d has ended: %s".formatted(number, lastLine(number)));
+                progress.accept("server %d has ended: %s".formatted(number, lastLine(number)));
                 start(number);
             }
         }
@@ -154,7 +154,8 @@ final class Faults {
     }
 
     /**
-     * If it can, it also cuts the network, so that no other node tells the leader of its successor.
+     * If it can, it also cuts the network, so that no other server tells the leader of its
+     * successor.
      */
     private String stopLeader() {
         int leader = leader(0);
@@ -164,7 +165,7 @@ final class Faults {
         if (hosts != null) {
             hosts.heal();
         }
-        return " was node %d; %s".formatted(leader, answers);
+        return " was server %d; %s".formatted(leader, answers);
     }
 
     private String kill(int node, boolean shiftsClocks) {
@@ -208,7 +209,7 @@ final class Faults {
     private String startWithWrongClock(int node) {
         int second = (node + 1) % PackagedCluster.size();
         int third = (node + 2) % PackagedCluster.size();
-        // the node with the wrong clock gets the longer log, so it wins the election
+        // the server with the wrong clock gets the longer log, so it wins the election
         node(second).kill();
         var _ = awaitWrite(node, PATIENCE);
         node(node).kill();
@@ -254,7 +255,7 @@ final class Faults {
         return "%s; a write after %d ms".formatted(leads, pause.toMillis());
     }
 
-    /** The time until a write through a node succeeds. */
+    /** The time until a write through a server succeeds. */
     private Duration awaitWrite(int node, Duration max) {
         long start = clock.nanos();
         boolean isWritten = false;
@@ -264,7 +265,7 @@ final class Faults {
             waited = Duration.ofNanos(clock.nanos() - start);
         }
         InvariantViolation.unless(
-                waited.compareTo(max) <= 0, "no write through node %d within %s", node, max);
+                waited.compareTo(max) <= 0, "no write through server %d within %s", node, max);
         return waited;
     }
 
@@ -296,7 +297,7 @@ final class Faults {
         start(node);
         node(next).awaitStart();
         endpoints.connect(next, node(next));
-        return " and node " + next;
+        return " and server " + next;
     }
 
     private String transfer(int to) {
@@ -306,10 +307,10 @@ final class Faults {
                             .call(
                                     ClusterEndpoints.CHANGE_LEADER,
                                     new Cluster.ChangeLeader(cluster.id(to), Optional.empty()));
-            return ", node %d leads".formatted(to);
+            return ", server %d leads".formatted(to);
         } catch (ClientException e) {
             // the leader may have changed meanwhile
-            return ", not to node %d: %s".formatted(to, e.getMessage());
+            return ", not to server %d: %s".formatted(to, e.getMessage());
         }
     }
 
@@ -454,6 +455,6 @@ final class Faults {
         if (!runs) {
             start(SMALL);
         }
-        return " was node %d%s%s".formatted(SMALL, leads, runs ? "" : "; it had ended");
+        return " was server %d%s%s".formatted(SMALL, leads, runs ? "" : "; it had ended");
     }
 }

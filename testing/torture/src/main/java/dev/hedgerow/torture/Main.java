@@ -82,7 +82,7 @@ public final class Main {
 
         private DataFolder() {}
 
-        /** Creates the folder, and removes those of runs that were killed, with their nodes. */
+        /** Creates the folder, and removes those of runs that were killed, with their servers. */
         static Path create() throws IOException {
             Leftovers.remove();
             try (Stream<Path> files = Files.list(PARENT)) {

@@ -133,7 +133,7 @@ final class PackagedFleet implements AutoCloseable {
     }
 
     /**
-     * Starts a spare, causes a fault of the node on a volume, and only waits. Returns the time
+     * Starts a spare, causes a fault of the server on a volume, and only waits. Returns the time
      * until the spare listens.
      */
     Duration lose(int node, Consumer<PackagedServer> fault) throws IOException {

@@ -31,7 +31,7 @@ final class StoppedLeader {
     }
 
     /**
-     * Returns when the node has answered or refused all reads. Says how many.
+     * Returns when the server has answered or refused all reads. Says how many.
      *
      * @param beforeItContinues runs while the process is still stopped
      */
@@ -50,7 +50,7 @@ final class StoppedLeader {
                 }
                 InvariantViolation.unless(
                         !latest.passed(clock),
-                        "the other nodes wrote nothing for %s after their leader was stopped",
+                        "the other servers wrote nothing for %s after their leader was stopped",
                         ELECTION_MAX);
                 RegisterWorkload workload = registers.get(reads.size() % registers.size());
                 var random = new SplittableRandom(reads.size());

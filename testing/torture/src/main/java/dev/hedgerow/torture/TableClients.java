@@ -14,7 +14,7 @@ import software.amazon.awssdk.regions.Region;
 import software.amazon.awssdk.retries.DefaultRetryStrategy;
 import software.amazon.awssdk.services.dynamodb.DynamoDbClient;
 
-/** Clients of the DynamoDB API of a cluster's nodes. They send each request once. */
+/** Clients of the DynamoDB API of a cluster's servers. They send each request once. */
 public final class TableClients {
     /** Longer than any fault: the answers of a stopped process count. */
     private static final Duration ANSWER_MAX = Duration.ofMinutes(2);
@@ -44,7 +44,7 @@ public final class TableClients {
                         AwsBasicCredentials.create(key.id(), key.secret().orElseThrow()));
     }
 
-    /** A client of one node, whose DynamoDB API must be on. */
+    /** A client of one server, whose DynamoDB API must be on. */
     public DynamoDbClient connect(PackagedServer node) {
         return DynamoDbClient.builder()
                 .endpointOverride(URI.create(node.dynamodb().orElseThrow()))

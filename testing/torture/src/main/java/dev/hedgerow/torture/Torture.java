@@ -54,8 +54,8 @@ public final class Torture {
 
     /**
      * @param distribution the folder that holds {@code bin/hedgerow}
-     * @param folder for the data of the nodes, which must exist. After a violation, it also has the
-     *     operations of all clients.
+     * @param folder for the data of the servers, which must exist. After a violation, it also has
+     *     the operations of all clients.
      * @param progress gets a line about each fault
      */
     public Torture(
@@ -93,9 +93,9 @@ public final class Torture {
         leaveOutWithoutTools(possible);
         progress.accept(
                 obstacle.map(cause ->
-                                "The nodes share this machine's network, so these faults are left out: %s. %s"
+                                "The servers share this machine's network, so these faults are left out: %s. %s"
                                         .formatted(missing(faults), cause))
-                        .orElse("Each node has its own network"));
+                        .orElse("Each server has its own network"));
         var flags = new ArrayList<>(List.of("--dynamodb-port", "0", "--bolt-port", "0"));
         if (possible.contains(Fault.FALL_BEHIND)) {
             flags.addAll(Faults.SMALL_LOG);
@@ -191,7 +191,7 @@ public final class Torture {
                 counts.merge(fault, 1, Integer::sum);
                 environment.clock().sleep(CALM);
 
-                // otherwise the next restart would hide a node that does not recover
+                // otherwise the next restart would hide a server that does not recover
                 clients.readEverywhere(node -> {
                     causes.startEnded(progress);
                     return registers.getLast().read(node, environment.random());

@@ -11,7 +11,7 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * The wall clock of one node. All processes of a machine share theirs, so libfaketime adds an
+ * The wall clock of one server. All processes of a machine share theirs, so libfaketime adds an
  * offset to what this process reads. Its monotonic clocks stay correct.
  *
  * @param file has the offset, which the process reads once a second
@@ -30,7 +30,8 @@ record WallClock(Path file) {
     }
 
     /**
-     * Runs the start of a node so that its process has this clock. Later starts have the machine's.
+     * Runs the start of a server so that its process has this clock. Later starts have the
+     * machine's.
      */
     void start(PackagedServer node, Duration offset, Runnable start) {
         set(offset);

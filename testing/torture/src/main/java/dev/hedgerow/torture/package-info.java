@@ -1,5 +1,5 @@
 /**
- * Fault injection on real processes, in the style of Jepsen: runs a cluster of packaged nodes,
+ * Fault injection on real processes, in the style of Jepsen: runs a cluster of packaged servers,
  * injects process, network and disk faults, and checks the history that clients observed. {@link
  * dev.hedgerow.torture.Main} is {@code ./hedgerow torture}.
  */

@@ -108,10 +108,10 @@ public final class InstanceLifecycle {
     }
 
     /**
-     * Renews the heartbeats of the instances that this node has heard. It renews its own only if no
-     * other node does.
+     * Renews the heartbeats of the instances that this server has heard. It renews its own only if
+     * no other server does.
      *
-     * @param overdue the age of a heartbeat that no other node renews
+     * @param overdue the age of a heartbeat that no other server renews
      */
     public Instance heartbeat(Instance node, List<InstanceId> heard, Duration overdue) {
         return store.transact(tx -> {

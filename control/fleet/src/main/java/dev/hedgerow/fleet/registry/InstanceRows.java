@@ -36,7 +36,7 @@ public final class InstanceRows {
                                 "unknown instance %s; it must register first".formatted(id)));
     }
 
-    /** The row of the calling node, which must be the newest incarnation. */
+    /** The row of the calling server, which must be the newest incarnation. */
     public static Instance current(Reader reader, Instance node) {
         Instance row = require(reader, node.id());
         if (row.epoch() != node.epoch()) {

@@ -9,7 +9,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 
-/** The operation types that a node can run, by kind. */
+/** The operation types that a server can run, by kind. */
 public final class Types {
     private final Map<String, OperationType<?>> byKind = new LinkedHashMap<>();
 
@@ -30,7 +30,7 @@ public final class Types {
         return Optional.ofNullable(byKind.get(kind));
     }
 
-    /** Whether this node knows the type of an operation, and can run it here. */
+    /** Whether this server knows the type of an operation, and can run it here. */
     public boolean canRun(Operation operation) {
         return find(operation.work().kind())
                 .filter(type -> canRun(type, operation.work()))

@@ -38,7 +38,7 @@ public final class AttachedRuns {
     private final WorkerPool pool;
     private final Claims claims;
 
-    /** Starts on one target compete for its next position, so those of one node take turns. */
+    /** Starts on one target compete for its next position, so those of one server take turns. */
     private final List<ReentrantLock> turns =
             Stream.generate(() -> new ReentrantLock(true)).limit(STRIPES).toList();
 

@@ -59,7 +59,7 @@ public final class Claims {
     }
 
     /**
-     * Claims an operation that this node can run: round-robin across tenants, and by rank within
+     * Claims an operation that this server can run: round-robin across tenants, and by rank within
      * one.
      */
     Optional<Claimed> claim() {

@@ -21,7 +21,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 
-/** Creates the operations of schedules that are due. If several nodes try, one succeeds. */
+/** Creates the operations of schedules that are due. If several servers try, one succeeds. */
 public final class DueSchedules {
     private static final int BATCH = 256;
 
@@ -71,7 +71,7 @@ public final class DueSchedules {
         Schedule schedule = ScheduleRows.require(transaction, turn.key().tuple().string(2));
         Optional<OperationType<?>> type = types.find(schedule.job().kind());
         if (type.isEmpty()) {
-            // another node knows the kind
+            // another server knows the kind
             return false;
         }
         Optional<Operation> last = last(transaction, schedule);

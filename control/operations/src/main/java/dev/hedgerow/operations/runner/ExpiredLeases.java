@@ -21,9 +21,9 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * Finds operations whose worker is gone, and queues them again. A lease has expired if this node
+ * Finds operations whose worker is gone, and queues them again. A lease has expired if this server
  * saw no renewal for its whole duration on the monotonic clock, or if it belongs to an earlier
- * incarnation of this node.
+ * incarnation of this server.
  */
 public final class ExpiredLeases {
     private final OperationsContext operationsContext;
@@ -99,7 +99,7 @@ public final class ExpiredLeases {
 
     /**
      * @param renewal the commit of the last renewal
-     * @param sinceNanos when this node first saw this renewal
+     * @param sinceNanos when this server first saw this renewal
      */
     private record LeaseObservation(CommitTimestamp renewal, long sinceNanos) {
         boolean olderThan(Duration time, long nanos) {

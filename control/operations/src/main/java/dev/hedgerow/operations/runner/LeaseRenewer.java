@@ -5,7 +5,7 @@ import dev.hedgerow.operations.record.OperationsContext;
 import java.lang.System.Logger.Level;
 import java.util.List;
 
-/** Renews the leases of all operations that run on this node, until the worker pool ends. */
+/** Renews the leases of all operations that run on this server, until the worker pool ends. */
 public final class LeaseRenewer implements Runnable {
     private static final System.Logger LOG = System.getLogger(LeaseRenewer.class.getName());
 

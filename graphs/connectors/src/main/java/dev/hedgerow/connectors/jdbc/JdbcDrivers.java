@@ -84,7 +84,7 @@ public final class JdbcDrivers {
         properties.setProperty("password", password);
         if (parts.group("scheme").matches("jdbc:(mariadb|mysql)")) {
             // the text protocol rounds a FLOAT to six digits, and a server could ask for files of
-            // the node
+            // the server
             Map.of("useServerPrepStmts", "true", "allowLocalInfile", "false")
                     .forEach(properties::putIfAbsent);
         }

@@ -1,4 +1,4 @@
-/** Catalogs and snapshots over JDBC, and the drivers that the node's operator has added. */
+/** Catalogs and snapshots over JDBC, and the drivers that the server's operator has added. */
 @NullMarked
 package dev.hedgerow.connectors.jdbc;
 

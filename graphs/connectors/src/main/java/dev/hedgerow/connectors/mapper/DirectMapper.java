@@ -20,8 +20,8 @@ import java.util.TreeSet;
 import java.util.stream.Collectors;
 
 /**
- * A table becomes a node type, a foreign key an edge type, and a table whose key is two foreign
- * keys an edge type with properties.
+ * A table becomes a node type, a foreign key a relationship type, and a table whose key is two
+ * foreign keys a relationship type with properties.
  */
 public final class DirectMapper {
     private final Database database;

@@ -117,7 +117,7 @@ public final class PostgresServer {
                         PORT);
         var properties = new Properties();
         properties.putAll(own);
-        // the password file, certificate and Kerberos ticket of the node's account are not the
+        // the password file, certificate and Kerberos ticket of the server's account are not the
         // caller's
         properties.putAll(
                 Map.of(

@@ -85,7 +85,7 @@ record ReplicationCatalog(SqlSession session) {
     }
 
     /**
-     * The connection of a node that was cut off would hold the slot until {@code
+     * The connection of a server that was cut off would hold the slot until {@code
      * wal_sender_timeout}.
      */
     void evictReader(String slot) {

@@ -122,7 +122,8 @@ public final class JsonTreeParser {
             return refused(column(), problem);
         }
         if (parser.nextToken() != null) {
-            return refused(column(), "unexpected content after the object; write one object per line");
+            return refused(
+                    column(), "unexpected content after the object; write one object per line");
         }
         return new Parsed(members, columns);
     }
@@ -176,7 +177,7 @@ public final class JsonTreeParser {
                 to.accept(list);
                 return elements(list);
             }
-            default -> throw new IllegalStateException("Unexpected token " + parser.currentUnexpected token());
+            default -> throw new IllegalStateException("Unexpected token " + parser.currentToken());
         }
         return null;
     }

@@ -111,7 +111,9 @@ public final class ChangePage {
         };
     }
 
-    /** A declared name selects all pairs of an edge type, unless a node type has that name. */
+    /**
+     * A declared name selects all pairs of a relationship type, unless a node type has that name.
+     */
     private static boolean isOf(Ref ref, Schema schema, String name) {
         return schema.node(name)
                 .map(node -> node.number() == ref.type())

@@ -35,10 +35,10 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The changes of one node or edge. A row has the commit that wrote it, so the state before it is
- * read just before that commit. Only a deletion on main leaves no tombstone, and is searched in the
- * log. A schema change that gives it a default, or converts, renames or drops a value, is a change
- * too.
+ * The changes of one node or relationship. A row has the commit that wrote it, so the state before
+ * it is read just before that commit. Only a deletion on main leaves no tombstone, and is searched
+ * in the log. A schema change that gives it a default, or converts, renames or drops a value, is a
+ * change too.
  *
  * <p>A merge writes the rows of the merged branch again. The changes that it contains are those on
  * the merged branch which the target did not contain before it.

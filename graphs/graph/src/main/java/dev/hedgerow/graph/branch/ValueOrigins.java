@@ -341,7 +341,7 @@ public final class ValueOrigins implements AutoCloseable {
         EntityType type = rows.of(ref).type();
         List<Commit> log = History.log(then, Optional.empty(), SEARCHED_MAX);
         for (Commit commit : log) {
-            // a commit from before an edge type got more ends counts it by its declared name
+            // a commit from before a relationship type got more ends counts it by its declared name
             if (commit.counts().of(type.name()).deleted() > 0
                     || commit.counts().of(type.declaredName()).deleted() > 0) {
                 Optional<Version> before = read(state.before(commit.id()), ref);

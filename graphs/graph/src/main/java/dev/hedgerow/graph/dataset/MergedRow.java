@@ -196,12 +196,12 @@ final class MergedRow {
                                                                 row.get(each.number()))));
     }
 
-    /** The encoded key of an edge's source. */
+    /** The encoded key of a relationship's source. */
     byte[] source() {
         return LoadedRow.nodeKeyAt(key, type.sortPrefix().length);
     }
 
-    /** The encoded key of an edge among parallel ones. */
+    /** The encoded key of a relationship among parallel ones. */
     byte[] ownKey(List<String> properties) {
         if (!type.rows().isOpen()) {
             return Arrays.copyOfRange(

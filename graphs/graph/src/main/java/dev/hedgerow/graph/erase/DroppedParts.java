@@ -49,7 +49,7 @@ final class DroppedParts {
                 properties.addAll(forms(drop));
             }
         }
-        // edges of any time have the keys of their ends
+        // relationships of any time have the keys of their ends
         for (EntityType type : history.types()) {
             if (type instanceof EdgeType edge
                     && (types.contains(edge.from().number())

@@ -54,7 +54,7 @@ final class Edits {
         }
     }
 
-    /** Commits the rest. Scans of this node see it afterwards. */
+    /** Commits the rest. Scans of this server see it afterwards. */
     void flush() {
         if (pending.isEmpty()) {
             return;

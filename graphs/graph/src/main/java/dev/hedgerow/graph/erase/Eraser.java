@@ -44,7 +44,7 @@ public final class Eraser {
     /** A writer that keeps writing the erased data again would cause passes without end. */
     private static final int PASSES_MAX = 10;
 
-    /** The number of edges that one commit deletes. */
+    /** The number of relationships that one commit deletes. */
     private static final int EDGES_MAX = 5_000;
 
     /** The number of nodes that one commit deletes. */
@@ -259,7 +259,9 @@ public final class Eraser {
         return hasDeleted;
     }
 
-    /** Commits the deletion of the nodes, or of a part of their edges. False if none exists. */
+    /**
+     * Commits the deletion of the nodes, or of a part of their relationships. False if none exists.
+     */
     private boolean delete(
             Transaction tx, String name, List<NodeRef> nodes, String message, String actor) {
         Optional<ChangeSetCommit> deletion = deletion(tx, name, nodes);

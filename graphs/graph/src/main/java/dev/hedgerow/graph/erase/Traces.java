@@ -95,7 +95,10 @@ public final class Traces {
                 || subject.nodes().stream().anyMatch(node -> numbers.contains(node.type()));
     }
 
-    /** The types whose keys or rows can have a trace: edges first, so that none loses its end. */
+    /**
+     * The types whose keys or rows can have a trace: relationships first, so that none loses its
+     * end.
+     */
     List<EntityType> types() {
         return affected.values().stream()
                 .sorted(Comparator.comparing(type -> type instanceof NodeType))
@@ -125,7 +128,7 @@ public final class Traces {
         return hasType(type) || rules.getOrDefault(type, Set.of()).contains(Math.toIntExact(rule));
     }
 
-    /** Whether the node or edge goes. */
+    /** Whether the node or relationship goes. */
     boolean has(Ref ref) {
         return hasType(ref.type())
                 || switch (ref) {

@@ -19,9 +19,9 @@ import java.util.Map;
 import java.util.function.Consumer;
 
 /**
- * Checks {@code @card} in a load or a large merge. A limit counts the edges of several types if
- * their declaration has several ends, and the types are written one after the other. So the changes
- * of each node's degree are sorted by limit and node, and summed at the end.
+ * Checks {@code @card} in a load or a large merge. A limit counts the relationships of several
+ * types if their declaration has several ends, and the types are written one after the other. So
+ * the changes of each node's degree are sorted by limit and node, and summed at the end.
  */
 public final class BulkCardinalityCheck implements AutoCloseable {
 
@@ -58,11 +58,11 @@ public final class BulkCardinalityCheck implements AutoCloseable {
     }
 
     /**
-     * Records the changed edges of a type at a node that exists afterwards.
+     * Records the changed relationships of a type at a node that exists afterwards.
      *
      * @param node its key, encoded
-     * @param inserted the number of new edges
-     * @param deleted the number of deleted stored edges
+     * @param inserted the number of new relationships
+     * @param deleted the number of deleted stored relationships
      */
     public void add(
             EdgeType type,
@@ -109,8 +109,8 @@ public final class BulkCardinalityCheck implements AutoCloseable {
     }
 
     /**
-     * Reports the violations, after all edges were added. New nodes without edges can violate a
-     * minimum.
+     * Reports the violations, after all relationships were added. New nodes without relationships
+     * can violate a minimum.
      */
     public void check(LoadedNodes nodes) {
         for (DegreeLimit limit : rowMapper.minima()) {

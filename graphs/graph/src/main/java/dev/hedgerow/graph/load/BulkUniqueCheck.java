@@ -66,7 +66,7 @@ public final class BulkUniqueCheck implements AutoCloseable {
     }
 
     /**
-     * A node or edge that claims or releases the values of a constraint.
+     * A node or relationship that claims or releases the values of a constraint.
      *
      * @param values the number of the constraint, and then the values
      */

@@ -5,8 +5,8 @@ import dev.hedgerow.schema.NodeType;
 import java.util.Iterator;
 
 /**
- * Checks that the nodes at one end of the edges of one type exist after a load or a large merge.
- * The edges are sorted by this end and are read together with the changed nodes.
+ * Checks that the nodes at one end of the relationships of one type exist after a load or a large
+ * merge. The relationships are sorted by this end and are read together with the changed nodes.
  */
 public final class EndpointCheck {
     private final Iterator<LoadedNodes.NodeState> nodes;

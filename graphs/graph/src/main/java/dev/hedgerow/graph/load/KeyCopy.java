@@ -40,7 +40,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Copies the rows of types that get a new key to their successors, as a large load would insert
- * them. The ends of edges are looked up and get the new keys of their nodes.
+ * them. The ends of relationships are looked up and get the new keys of their nodes.
  */
 public final class KeyCopy {
     private static final int STRIDE = 100;
@@ -140,7 +140,7 @@ public final class KeyCopy {
                 instanceof RowCheck.Refused(var problems)) {
             problems.forEach(violations::add);
         } else if (violations.isEmpty()) {
-            // nodes are copied before edges, so all ends have valid keys
+            // nodes are copied before relationships, so all ends have valid keys
             sorter.add(
                     LoadedRow.key(ref(copy, old, row, this::storedRow)),
                     LoadedRow.value(

@@ -39,10 +39,10 @@ import org.jspecify.annotations.Nullable;
  * <ol>
  *   <li>Nodes, joined with the stored ones ({@link LoadedRows}). {@link LoadedNodes} records which
  *       exist afterwards.
- *   <li>Edges by source, joined with the stored edges and with their source nodes ({@link
- *       EndpointCheck}).
- *   <li>Inserted and deleted edges by target, joined with their target nodes. This writes the index
- *       of incoming edges.
+ *   <li>Relationships by source, joined with the stored relationships and with their source nodes
+ *       ({@link EndpointCheck}).
+ *   <li>Inserted and deleted relationships by target, joined with their target nodes. This writes
+ *       the index of incoming relationships.
  *   <li>The ids that an open graph retires.
  *   <li>The degrees ({@link BulkCardinalityCheck}) and unique values ({@link BulkUniqueCheck}) that
  *       the passes have collected.
@@ -82,7 +82,7 @@ final class LoadWriter implements AutoCloseable {
      *     if they stay
      * @param unread the rows that are not among the sorted ones, because their key is unknown
      * @param progress gets the number of steps: one for each row, and one more for a new or deleted
-     *     edge
+     *     relationship
      * @param deleted gets the values of each deleted row
      */
     record Input(
@@ -308,7 +308,7 @@ final class LoadWriter implements AutoCloseable {
         }
     }
 
-    /** Writes all edges of a type, ordered by source. */
+    /** Writes all relationships of a type, ordered by source. */
     private void writeBySource(LoadedType type, LoadedRows loaded) {
         var edgeType = (EdgeType) type.type();
         var check = new EndpointCheck(branchOverlay, edgeType.from(), nodes);
@@ -328,7 +328,8 @@ final class LoadWriter implements AutoCloseable {
                     inserted += isDeleted ? 0 : 1;
                     deleted += isDeleted ? 1 : 0;
                 }
-                // the input can keep an edge whose target it deletes, which the next pass reports
+                // the input can keep a relationship whose target it deletes, which the next pass
+                // reports
                 if (changesDegree || (match.hasDeletedEnd() && !isDeleted)) {
                     incoming.add(next.byTarget(), EdgeByTarget.value(kind, next.encodedLocation()));
                 }
@@ -350,7 +351,8 @@ final class LoadWriter implements AutoCloseable {
     }
 
     /**
-     * Writes all new and deleted edges again, ordered by target, and the edges of deleted nodes.
+     * Writes all new and deleted relationships again, ordered by target, and the relationships of
+     * deleted nodes.
      */
     private void writeByTarget() {
         Iterator<KeyedBytes> sorted = incoming.sorted();
@@ -397,7 +399,7 @@ final class LoadWriter implements AutoCloseable {
     }
 
     /**
-     * An edge in the order of its target.
+     * A relationship in the order of its target.
      *
      * @param key from {@link LoadedRow#byTarget}
      * @param value from {@link #value}

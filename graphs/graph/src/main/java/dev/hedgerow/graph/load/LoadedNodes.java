@@ -9,7 +9,7 @@ import java.util.Iterator;
 
 /**
  * The nodes of a bulk load or large merge, sorted by type and key, to be read together with its
- * edges.
+ * relationships.
  */
 public final class LoadedNodes implements AutoCloseable {
     private static final byte THERE = 0;

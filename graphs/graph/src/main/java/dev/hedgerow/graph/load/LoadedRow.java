@@ -38,10 +38,10 @@ import org.jspecify.annotations.Nullable;
  * value            [1 B flags][2 B length][source location][8 B ifVersion]?[numbers]?[stored row]
  * </pre>
  *
- * <p>Keys are tuples, so nodes sort before edges, and edges by source. Only a conditional row has a
- * version. Only a <i>partial</i> row, which leaves other properties as they are stored, has the
- * tuple with the numbers of its properties. In its place, a {@linkplain #validated validated} row
- * has its unique entry.
+ * <p>Keys are tuples, so nodes sort before relationships, and relationships by source. Only a
+ * conditional row has a version. Only a <i>partial</i> row, which leaves other properties as they
+ * are stored, has the tuple with the numbers of its properties. In its place, a {@linkplain
+ * #validated validated} row has its unique entry.
  *
  * <p>The first byte has two meanings. In a load it holds what the input asks for, such as {@link
  * #mustBeAbsent}, and {@link LoadWriter} finds out what that changes. In a merge it holds the
@@ -353,19 +353,20 @@ public final class LoadedRow {
         return nodeKeyAt(key, keyOffset());
     }
 
-    /** The encoded key of the node that is nested at an offset of an edge's sort key. */
+    /** The encoded key of the node that is nested at an offset of a relationship's sort key. */
     public static byte[] nodeKeyAt(byte[] edgeKey, int offset) {
         return Arrays.copyOfRange(edgeKey, offset + 1, Tuple.end(edgeKey, offset) - 1);
     }
 
-    /** Whether two edges have the same type and source. */
+    /** Whether two relationships have the same type and source. */
     public boolean hasSourceOf(LoadedRow other) {
         int end = Tuple.end(key, keyOffset());
         return end <= other.key.length && Arrays.equals(key, 0, end, other.key, 0, end);
     }
 
     /**
-     * The sort key of an edge by target: number of the type, target, source and own key, encoded.
+     * The sort key of a relationship by target: number of the type, target, source and own key,
+     * encoded.
      */
     public byte[] byTarget() {
         int from = keyOffset();
@@ -393,7 +394,7 @@ public final class LoadedRow {
         return Ref.of(type.type(), Tuple.decode(key, keyOffset()));
     }
 
-    /** The edge of a key from {@link #byTarget}. */
+    /** The relationship of a key from {@link #byTarget}. */
     public static EdgeRef edgeByTarget(byte[] key) {
         Tuple all = Tuple.decode(key);
         return new EdgeRef(Math.toIntExact(all.number(0)), all.tuple(2), all.tuple(1), all.from(3));

@@ -34,14 +34,14 @@ import org.jspecify.annotations.Nullable;
  *
  * <ul>
  *   <li>the input;
- *   <li>the stored edges of the nodes that the load deletes ({@link #cascade});
+ *   <li>the stored relationships of the nodes that the load deletes ({@link #cascade});
  *   <li>in the mode {@code sync}, the stored rows of each type that the input has. Those that the
  *       input lacks are deleted.
  * </ul>
  *
  * <p>Of equal keys the input wins. {@link #take} reports repeated keys and failed preconditions.
  * The caller goes through the types in sort order, so all deleted nodes are known before the first
- * edge is read.
+ * relationship is read.
  */
 final class LoadedRows implements AutoCloseable {
     private final PeekingCursor input;
@@ -79,11 +79,13 @@ final class LoadedRows implements AutoCloseable {
     /**
      * A row and its stored version.
      *
-     * @param hasDeletedEnd whether it is an edge of a deleted node
+     * @param hasDeletedEnd whether it is a relationship of a deleted node
      */
     record Match(LoadedRow row, Optional<Entry> before, boolean hasDeletedEnd) {}
 
-    /** Deletes the edges of a deleted node. All nodes come before the first edge. */
+    /**
+     * Deletes the relationships of a deleted node. All nodes come before the first relationship.
+     */
     void cascade(LoadedRow node) {
         assert cascaded == null : "a node is deleted after the first relationship was read";
         byte[] location = node.encodedLocation();
@@ -219,7 +221,7 @@ final class LoadedRows implements AutoCloseable {
                 .orElseGet(() -> rowMapper.key(row.ref()).toString());
     }
 
-    /** Reports two rows of a load for the same node or edge. */
+    /** Reports two rows of a load for the same node or relationship. */
     private static Violation repeated(String location, String first, EntityKey key, String name) {
         return new Violation(
                 location,

@@ -13,7 +13,7 @@ import dev.hedgerow.store.Tuple;
 /** State of a bulk load for one type. */
 public final class LoadedType {
 
-    /** The first element of a sorted key: nodes sort before edges. */
+    /** The first element of a sorted key: nodes sort before relationships. */
     static final int NODE = 0;
 
     static final int EDGE = 1;

@@ -621,7 +621,8 @@ public final class Loader {
             return dryRun(input);
         }
         WriteOutcome outcome = committer.commit(input.commit(), deletionsFirst(typed));
-        // A transaction leaves out a node that lacks a property, and then rejects its edges too.
+        // A transaction leaves out a node that lacks a property, and then rejects its relationships
+        // too.
         return outcome instanceof WriteOutcome.Rejected
                         && input.statement.isEmpty()
                         && dryRun(input) instanceof WriteOutcome.Rejected all

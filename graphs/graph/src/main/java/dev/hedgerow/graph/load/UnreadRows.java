@@ -6,8 +6,8 @@ import java.util.Set;
 
 /**
  * The invalid rows of a load whose key is unknown, such as a record with too many fields. Such a
- * row can be the node or the edge that another row needs, so the load does not report that as
- * missing.
+ * row can be the node or the relationship that another row needs, so the load does not report that
+ * as missing.
  */
 public final class UnreadRows {
     private final Set<Integer> nodeTypes = new HashSet<>();

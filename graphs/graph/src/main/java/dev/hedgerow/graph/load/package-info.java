@@ -31,7 +31,8 @@
  * </ol>
  *
  * <p>If step 1 finds an invalid row, steps 3 and 4 run without lock and writes, only to find the
- * other problems. That row takes part with its key alone, so its edges are not reported too.
+ * other problems. That row takes part with its key alone, so its relationships are not reported
+ * too.
  *
  * <h2>Invariants</h2>
  *
@@ -39,9 +40,10 @@
  *   <li>Readers see all rows of a load or none, and never wait for it.
  *   <li>The snapshot is not older than the lock, so what step 4 has checked is still true in step
  *       6.
- *   <li>Every join reads its inputs in ascending key order: nodes before edges, types by number.
- *   <li>The order of the input has no meaning. An edge can precede its nodes, two rows can exchange
- *       unique values, and two rows with one key are a violation.
+ *   <li>Every join reads its inputs in ascending key order: nodes before relationships, types by
+ *       number.
+ *   <li>The order of the input has no meaning. A relationship can precede its nodes, two rows can
+ *       exchange unique values, and two rows with one key are a violation.
  * </ul>
  *
  * <h2>Races and failures</h2>

@@ -61,7 +61,7 @@ final class BaseSchema {
     private final MergeBase.State base;
     private final SchemaHistory history;
 
-    /** The position in ours of each edge type that both sides have. */
+    /** The position in ours of each relationship type that both sides have. */
     private final Map<Integer, Integer> shared = new HashMap<>();
 
     private final Map<Integer, Map<Kind, Map<Object, Object>>> byType = new HashMap<>();
@@ -135,9 +135,9 @@ final class BaseSchema {
     }
 
     /**
-     * Identifies the declaration of an edge type in any of the three schemas, by the first of its
-     * pairs that both sides have. Its own id would not do: that changes when a side adds a pair
-     * with a lower number.
+     * Identifies the declaration of a relationship type in any of the three schemas, by the first
+     * of its pairs that both sides have. Its own id would not do: that changes when a side adds a
+     * pair with a lower number.
      */
     int group(Schema schema, EdgeType type) {
         return schema.pairs(type).stream()

@@ -22,17 +22,17 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Keeps a large merge from leaving edges without their nodes.
+ * Keeps a large merge from leaving relationships without their nodes.
  *
- * <p>Theirs deletes a node with the edges that it knows. If ours has added another one, no row has
- * changed on both sides, and yet the result is invalid. So each node that {@link MergeDecisions}
- * deletes is checked for <i>remaining</i> edges: those that the target stores or the merge writes,
- * less those that the merge deletes. A remaining edge is a conflict of the node. With the
- * resolution {@code theirs} these edges are deleted too ({@link #cascadedEdges}); otherwise the
- * node stays ({@link #restoredNodes}).
+ * <p>Theirs deletes a node with the relationships that it knows. If ours has added another one, no
+ * row has changed on both sides, and yet the result is invalid. So each node that {@link
+ * MergeDecisions} deletes is checked for <i>remaining</i> relationships: those that the target
+ * stores or the merge writes, less those that the merge deletes. A remaining relationship is a
+ * conflict of the node. With the resolution {@code theirs} these relationships are deleted too
+ * ({@link #cascadedEdges}); otherwise the node stays ({@link #restoredNodes}).
  *
- * <p>The deleted nodes are merge-joined with the decided edges, once for each end of each edge
- * type. The stored edges take one range scan for each deleted node and end.
+ * <p>The deleted nodes are merge-joined with the decided relationships, once for each end of each
+ * relationship type. The stored relationships take one range scan for each deleted node and end.
  */
 final class DeletedNodeConflicts implements AutoCloseable {
     private static final byte[] NOTHING = {};
@@ -41,7 +41,10 @@ final class DeletedNodeConflicts implements AutoCloseable {
     private final ThreeWayMerge threeWayMerge;
     private final MergeDecisions decisions;
 
-    /** From the key of a node that stays to that of a remaining edge, which the conflict names. */
+    /**
+     * From the key of a node that stays to that of a remaining relationship, which the conflict
+     * names.
+     */
     private final ExternalSorter blockedNodes;
 
     private final ExternalSorter cascadedEdges;
@@ -116,19 +119,22 @@ final class DeletedNodeConflicts implements AutoCloseable {
         return new PeekingCursor(restoredNodes.of(type.type()));
     }
 
-    /** The edges that are deleted with their nodes. Edges can repeat. Can be read once. */
+    /**
+     * The relationships that are deleted with their nodes. Relationships can repeat. Can be read
+     * once.
+     */
     PeekingCursor cascadedEdges() {
         return new PeekingCursor(cascadedEdges.sorted());
     }
 
-    /** Joins the deleted nodes with one end of the edges of one type. */
+    /** Joins the deleted nodes with one end of the relationships of one type. */
     private final class EndJoin {
         private final LoadedType type;
         private final boolean outgoing;
         private final PeekingCursor decided;
         private final Key storedPrefix;
 
-        /** Of this end in the sort key of a decided edge. */
+        /** Of this end in the sort key of a decided relationship. */
         private final int endOffset;
 
         EndJoin(LoadedType type, boolean outgoing) {
@@ -178,8 +184,8 @@ final class DeletedNodeConflicts implements AutoCloseable {
         }
 
         /**
-         * The remaining edges of one deleted node. A decision replaces the stored edge with its
-         * key.
+         * The remaining relationships of one deleted node. A decision replaces the stored
+         * relationship with its key.
          */
         private final class RemainingEdges {
             private final byte[] end;

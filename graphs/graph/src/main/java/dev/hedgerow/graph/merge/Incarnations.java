@@ -30,8 +30,8 @@ import org.jspecify.annotations.Nullable;
  * <p>Equal derived ids do not say so: the entity can have been deleted and created again. Equal
  * incarnations do. Entities that two branches have created concurrently with one identity are
  * <i>joined</i>: the target keeps its row, and the merge records the pair of incarnations in two
- * rows of {@code RetiredId}, one for each direction. These rows are the edges of a graph whose
- * connected components are the entities.
+ * rows of {@code RetiredId}, one for each direction. These rows are the relationships of a graph
+ * whose connected components are the entities.
  */
 final class Incarnations {
     /** A search that reads more joins than this takes two incarnations for two entities. */

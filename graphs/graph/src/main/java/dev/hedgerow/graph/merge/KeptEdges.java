@@ -15,9 +15,10 @@ import java.util.Objects;
 import java.util.function.BiConsumer;
 
 /**
- * The edges of a node that one side deleted and the merge keeps. They were deleted only because the
- * node was, so they belong to its conflict: they stay, unless their other end goes or they have a
- * conflict of their own. Kept nodes are few, so merges of any size read their edges one by one.
+ * The relationships of a node that one side deleted and the merge keeps. They were deleted only
+ * because the node was, so they belong to its conflict: they stay, unless their other end goes or
+ * they have a conflict of their own. Kept nodes are few, so merges of any size read their
+ * relationships one by one.
  */
 final class KeptEdges {
     private static final int COUNTED_MAX = 100;
@@ -26,7 +27,7 @@ final class KeptEdges {
     private final MergeSides sides;
     private final ThreeWayMerge threeWayMerge;
 
-    /** Whether nodes exist after the merge. Finding out can read all edges of a hub. */
+    /** Whether nodes exist after the merge. Finding out can read all relationships of a hub. */
     private final Cache<NodeRef, Boolean> ends =
             Caffeine.newBuilder()
                     .maximumWeight(CACHE_BYTES)
@@ -47,7 +48,7 @@ final class KeptEdges {
                 && (row.ours() == null) != (row.theirs() == null);
     }
 
-    /** Passes the edges that stay with a kept node, and their values. */
+    /** Passes the relationships that stay with a kept node, and their values. */
     void of(NodeRef kept, BiConsumer<EdgeRef, Map<Integer, Object>> edges) {
         var _ =
                 sides.anyEdge(
@@ -81,13 +82,15 @@ final class KeptEdges {
                 });
     }
 
-    /** Whether an edge of the target branch prevents the deletion of the node. */
+    /** Whether a relationship of the target branch prevents the deletion of the node. */
     private boolean isHeld(NodeRef node) {
         return sides.anyEdge(
                 sides.ours(), node, edge -> threeWayMerge.exists(sides.versions(edge)));
     }
 
-    /** The conflicts; those of deleted nodes also say how many edges depend on the choice. */
+    /**
+     * The conflicts; those of deleted nodes also say how many relationships depend on the choice.
+     */
     List<ConflictRow> explained(List<ConflictRow> conflicts) {
         return conflicts.stream()
                 .map(each -> isDeletedOnOneSide(sides.base(), each.row()) ? explained(each) : each)

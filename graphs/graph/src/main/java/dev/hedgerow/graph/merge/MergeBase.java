@@ -127,7 +127,10 @@ public final class MergeBase {
                     rows, JoinedRow::of, JoinedRow::withoutBase);
         }
 
-        /** Whether it is merged from several states. It can then have an edge without its end. */
+        /**
+         * Whether it is merged from several states. It can then have a relationship without its
+         * end.
+         */
         default boolean isVirtual() {
             return !(this instanceof Single);
         }

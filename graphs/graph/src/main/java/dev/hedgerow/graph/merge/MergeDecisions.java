@@ -43,27 +43,27 @@ import org.jspecify.annotations.Nullable;
  * temporary files.
  *
  * <p>A small merge can revise any decision in its change set. These files are written once, in key
- * order, but the fate of an edge depends on that of its nodes, which depends on their other edges.
- * So there are two rounds:
+ * order, but the fate of a relationship depends on that of its nodes, which depends on their other
+ * relationships. So there are two rounds:
  *
  * <ol>
  *   <li>{@link #decideRows} sorts the keys that can differ, reads base, ours and theirs of each in
  *       one pass, and records a <i>decision</i> wherever the result of {@link ThreeWayMerge}
  *       differs from ours.
  *   <li>{@link DeletedNodeConflicts} reads these, and finds the deleted nodes that still have
- *       edges.
- *   <li>{@link #revise} records <i>revisions</i>: the edges that stay because their node does
- *       ({@link KeptEdges}), the {@link RecreatedRows} that lose against a deletion, and the marker
- *       rows of {@link Incarnations}.
+ *       relationships.
+ *   <li>{@link #revise} records <i>revisions</i>: the relationships that stay because their node
+ *       does ({@link KeptEdges}), the {@link RecreatedRows} that lose against a deletion, and the
+ *       marker rows of {@link Incarnations}.
  * </ol>
  *
  * <p>{@link #of} and {@link #byTarget} merge both rounds on read, and a revision replaces the
- * decision with its key. For example, theirs has deleted the node A and with it the edge A&rarr;B,
- * and ours has changed A. With the resolution {@code ours}, the first round decides nothing for A,
- * and deletes the edge. The second cancels that deletion.
+ * decision with its key. For example, theirs has deleted the node A and with it the relationship
+ * A&rarr;B, and ours has changed A. With the resolution {@code ours}, the first round decides
+ * nothing for A, and deletes the relationship. The second cancels that deletion.
  *
- * <p>Inserted and deleted edges are also recorded in the order of their targets, for the index of
- * incoming edges.
+ * <p>Inserted and deleted relationships are also recorded in the order of their targets, for the
+ * index of incoming relationships.
  */
 final class MergeDecisions implements AutoCloseable {
     private static final int PROGRESS_INTERVAL = 10_000;
@@ -97,7 +97,7 @@ final class MergeDecisions implements AutoCloseable {
     /**
      * The records of one round, in the form of {@link LoadedRow}.
      *
-     * @param rows nodes by key, and edges by source
+     * @param rows nodes by key, and relationships by source
      */
     private record Round(SortedRecords rows, SortedRecords edgesByTarget) implements AutoCloseable {
         Round(Path folder) {
@@ -268,9 +268,9 @@ final class MergeDecisions implements AutoCloseable {
         }
 
         /**
-         * Whether both ends of a revived edge exist after the merge; if not, that is a conflict.
-         * Edges of a dropped type were not deleted with their nodes, and {@link MergeWriter} checks
-         * only inserted ones.
+         * Whether both ends of a revived relationship exist after the merge; if not, that is a
+         * conflict. Relationships of a dropped type were not deleted with their nodes, and {@link
+         * MergeWriter} checks only inserted ones.
          */
         private boolean checkEnds(EdgeRef edge, RowVersions versions) {
             for (boolean isSource : List.of(true, false)) {
@@ -310,7 +310,7 @@ final class MergeDecisions implements AutoCloseable {
      * The second round.
      *
      * @param restoredNodes the nodes of a type that the first round has deleted, and that stay
-     *     because of their edges
+     *     because of their relationships
      */
     void revise(LoadedTypes types, Function<LoadedType, PeekingCursor> restoredNodes) {
         var edgeTypes = new HashMap<Integer, LoadedType>();
@@ -362,8 +362,8 @@ final class MergeDecisions implements AutoCloseable {
     }
 
     /**
-     * An edge that ours has deleted is inserted again. One that theirs has deleted stays as it is
-     * stored, unless the merged schema would misread it.
+     * A relationship that ours has deleted is inserted again. One that theirs has deleted stays as
+     * it is stored, unless the merged schema would misread it.
      */
     private byte[] revisionOfKeptEdge(
             LoadedType type, EdgeRef edge, boolean isStored, Map<Integer, Object> values) {
@@ -408,7 +408,7 @@ final class MergeDecisions implements AutoCloseable {
         return new Revised(decisions.rows().of(type.type()), revisions.rows().of(type.type()));
     }
 
-    /** The inserted and deleted edges of the type, ordered by target. */
+    /** The inserted and deleted relationships of the type, ordered by target. */
     Iterator<KeyedBytes> byTarget(LoadedType type) {
         return new Revised(
                 decisions.edgesByTarget().of(type.type()),

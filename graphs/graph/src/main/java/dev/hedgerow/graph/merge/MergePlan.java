@@ -25,19 +25,19 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Stages the result of a small merge or revert in the change set of its transaction. It reads only
- * the changed keys and the edges of deleted nodes, whatever the size of the graph.
+ * the changed keys and the relationships of deleted nodes, whatever the size of the graph.
  *
- * <p>{@link ThreeWayMerge} sees one row at a time, but edges need their nodes. So {@link #apply}
- * has four steps:
+ * <p>{@link ThreeWayMerge} sees one row at a time, but relationships need their nodes. So {@link
+ * #apply} has four steps:
  *
  * <ol>
  *   <li>Each changed row is merged.
- *   <li>A deleted node that still has edges is a conflict: the node stays, or these edges are
- *       deleted.
+ *   <li>A deleted node that still has relationships is a conflict: the node stays, or these
+ *       relationships are deleted.
  *   <li>A row that was created again under a new id is a conflict if the other side has deleted the
  *       original ({@link RecreatedRows}).
- *   <li>A new edge without one of its ends is a conflict, and a node that stays against a deletion
- *       keeps its edges ({@link KeptEdges}).
+ *   <li>A new relationship without one of its ends is a conflict, and a node that stays against a
+ *       deletion keeps its relationships ({@link KeptEdges}).
  * </ol>
  *
  * <p>A large merge must reach the same result with {@link MergeDecisions}, {@link
@@ -45,7 +45,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class MergePlan {
 
-    /** The reason of a conflict: an end of an edge that was added there is missing. */
+    /** The reason of a conflict: an end of a relationship that was added there is missing. */
     static final String END_LOST = "it was added there, and one of its endpoints was deleted here";
 
     /** A merge becomes a large one if {@link RecreatedRows} examines more rows than this. */
@@ -223,15 +223,15 @@ public final class MergePlan {
 
     /** What becomes of the deletion of a node. */
     private enum Deletion {
-        /** No edge remains at the node. */
+        /** No relationship remains at the node. */
         STANDS,
-        /** The resolution {@code theirs} deletes the remaining edges too. */
+        /** The resolution {@code theirs} deletes the remaining relationships too. */
         CASCADES,
-        /** The node stays for its remaining edges. */
+        /** The node stays for its remaining relationships. */
         UNDONE
     }
 
-    /** Looks for edges that ours has added to a deleted node, and settles that conflict. */
+    /** Looks for relationships that ours has added to a deleted node, and settles that conflict. */
     private Deletion resolveDeletion(StagedEntity node, NodeRef ref) {
         RowVersions row = versions.get(ref);
         for (EdgeRef edge : ours.edgesOf(ref)) {
@@ -247,20 +247,25 @@ public final class MergePlan {
         return Deletion.STANDS;
     }
 
-    /** The reason of a conflict: a node that was deleted there has edges here. */
+    /** The reason of a conflict: a node that was deleted there has relationships here. */
     static String heldBy(RowMapper rowMapper, EdgeRef edge) {
         return "it was deleted there, and has the relationship %s here"
                 .formatted(rowMapper.key(edge));
     }
 
-    /** Deletes edges after all nodes are decided, so that the order of nodes does not matter. */
+    /**
+     * Deletes relationships after all nodes are decided, so that the order of nodes does not
+     * matter.
+     */
     private void removeEdges(NodeRef node) {
         for (EdgeRef edge : ours.edgesOf(node)) {
             changeSet.set(ours.take(edge, LoadedRow.MERGE_LOCATION), null);
         }
     }
 
-    /** Checks the ends of an edge that is added, because a node may have been deleted here. */
+    /**
+     * Checks the ends of a relationship that is added, because a node may have been deleted here.
+     */
     private void checkEnds(RowVersions row, EdgeRef edge) {
         StagedEntity entry = ours.take(edge, LoadedRow.MERGE_LOCATION);
         if (entry.isNew()

@@ -133,7 +133,7 @@ record MergeSides(
                 .orElse(null);
     }
 
-    /** Whether an edge of a node in one of the states passes a test. */
+    /** Whether a relationship of a node in one of the states passes a test. */
     boolean anyEdge(BranchOverlay state, NodeRef node, Predicate<EdgeRef> test) {
         for (EdgeType type : rows().schema().edges()) {
             boolean leaves = type.from().number() == node.type();

@@ -35,16 +35,18 @@ import org.jspecify.annotations.Nullable;
 /**
  * Checks the constraints on the result of a large merge, and passes it to a {@link BulkLoadSink}.
  *
- * <p>It is the counterpart of a load's {@code LoadWriter}, with one difference: an inserted edge
- * whose end is missing is a conflict, which the resolution {@code ours} settles by omitting the
- * edge. Both ends must therefore be known before the edge is written, which takes one more pass:
+ * <p>It is the counterpart of a load's {@code LoadWriter}, with one difference: an inserted
+ * relationship whose end is missing is a conflict, which the resolution {@code ours} settles by
+ * omitting the relationship. Both ends must therefore be known before the relationship is written,
+ * which takes one more pass:
  *
  * <ol>
  *   <li>Nodes, without the deletions that {@link DeletedNodeConflicts} has taken back.
- *   <li>Inserted edges by target, only to find those whose target is missing.
- *   <li>Edges by source ({@link BySource}). Where this departs from {@link MergeDecisions}, by
- *       omitting an edge or deleting it with its node, it records a <i>correction</i>.
- *   <li>The index of incoming edges, from the decisions and their corrections ({@link ByTarget}).
+ *   <li>Inserted relationships by target, only to find those whose target is missing.
+ *   <li>Relationships by source ({@link BySource}). Where this departs from {@link MergeDecisions},
+ *       by omitting a relationship or deleting it with its node, it records a <i>correction</i>.
+ *   <li>The index of incoming relationships, from the decisions and their corrections ({@link
+ *       ByTarget}).
  *   <li>Degrees and unique values, including the rules that are new to the target branch.
  * </ol>
  *
@@ -65,7 +67,7 @@ final class MergeWriter implements AutoCloseable {
     private final LoadedNodes nodes;
     private final ExternalSorter missingTargets;
 
-    /** Edges by target. An empty value cancels the decision with its key. */
+    /** Relationships by target. An empty value cancels the decision with its key. */
     private final ExternalSorter corrections;
 
     private final BulkUniqueCheck uniques;
@@ -168,7 +170,10 @@ final class MergeWriter implements AutoCloseable {
                 after);
     }
 
-    /** New edges are checked by target first, because an edge without its target is refused. */
+    /**
+     * New relationships are checked by target first, because a relationship without its target is
+     * refused.
+     */
     private void findMissingTargets(LoadedType type) {
         EndpointCheck check = ends(type, false);
         Iterator<KeyedBytes> decided = decisions.byTarget(type);
@@ -196,7 +201,7 @@ final class MergeWriter implements AutoCloseable {
                 LoadedRow.mergeLocation());
     }
 
-    /** The number of inserted and deleted edges of one end. */
+    /** The number of inserted and deleted relationships of one end. */
     private static final class DegreeChange {
         private long inserted;
         private long deleted;
@@ -210,7 +215,10 @@ final class MergeWriter implements AutoCloseable {
         }
     }
 
-    /** The changed edges of a type, ordered by source: merged edges, and edges of deleted nodes. */
+    /**
+     * The changed relationships of a type, ordered by source: merged relationships, and
+     * relationships of deleted nodes.
+     */
     private final class BySource {
         private final LoadedType type;
         private final PeekingCursor decided;
@@ -253,7 +261,7 @@ final class MergeWriter implements AutoCloseable {
             return edge == null ? null : LoadedRow.read(type, edge);
         }
 
-        /** Writes the next edge, and returns its change; empty if it is omitted. */
+        /** Writes the next relationship, and returns its change; empty if it is omitted. */
         private Optional<Change.Kind> take(boolean hasSource) {
             KeyedBytes edge = decided.peek();
             KeyedBytes cascade = cascaded.peek(type.sortPrefix());
@@ -301,8 +309,8 @@ final class MergeWriter implements AutoCloseable {
         }
 
         /**
-         * Settles the conflict of an edge that lacks an end. The resolution {@code theirs} asks for
-         * the edge, which is a violation.
+         * Settles the conflict of a relationship that lacks an end. The resolution {@code theirs}
+         * asks for the relationship, which is a violation.
          */
         private boolean isForcedByResolution(LoadedRow row, boolean hasSource, boolean hasTarget) {
             var edge = (EdgeRef) row.ref();
@@ -324,7 +332,9 @@ final class MergeWriter implements AutoCloseable {
         }
     }
 
-    /** The inserted and deleted edges of a type, ordered by target, after the corrections. */
+    /**
+     * The inserted and deleted relationships of a type, ordered by target, after the corrections.
+     */
     private final class ByTarget {
         private final LoadedType type;
         private final PeekingCursor decided;

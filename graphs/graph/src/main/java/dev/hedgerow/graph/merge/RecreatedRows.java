@@ -112,8 +112,8 @@ final class RecreatedRows implements AutoCloseable {
      *
      * @param merged passes the rows that the merge takes from theirs; they can repeat
      * @param step runs for each row that is examined, and can throw to stop the search
-     * @param discard receives the new rows that lose against the deletion, and the edges of such
-     *     nodes; they can repeat
+     * @param discard receives the new rows that lose against the deletion, and the relationships of
+     *     such nodes; they can repeat
      */
     void resolve(Consumer<Consumer<Ref>> merged, Runnable step, Consumer<Ref> discard) {
         if (deletedTypes.isEmpty()) {
@@ -186,7 +186,7 @@ final class RecreatedRows implements AutoCloseable {
     }
 
     private void settle(Ref ref, boolean isOurs, Consumer<Ref> discard) {
-        // their edge without an end has a conflict with the same id already
+        // their relationship without an end has a conflict with the same id already
         if (!isOurs && ref instanceof EdgeRef edge && !ends(edge).allMatch(keptEdges::exists)) {
             return;
         }

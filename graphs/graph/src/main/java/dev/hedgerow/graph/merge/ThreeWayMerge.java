@@ -42,8 +42,8 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The three-way merge of one node or edge, property by property: the side that differs from the
- * base wins, and two different changes conflict (Mens, "A State-of-the-Art Survey on Software
+ * The three-way merge of one node or relationship, property by property: the side that differs from
+ * the base wins, and two different changes conflict (Mens, "A State-of-the-Art Survey on Software
  * Merging", TSE 2002).
  */
 final class ThreeWayMerge {

@@ -18,10 +18,10 @@
  *
  * <p>For each property, the side that differs from the base wins ({@link ThreeWayMerge}). Two
  * different changes are a <i>conflict</i>, and so is a deletion against a change or a new
- * incarnation of the row, or against a new edge at the node. A <i>resolution</i> in the request
- * settles a conflict; without one, the target's merge policy can settle that of a property. A
- * <i>violation</i> is a broken constraint in the result, or a resolution that cannot apply. An open
- * conflict or a violation ends the merge without a write. No merge is ever in progress between
+ * incarnation of the row, or against a new relationship at the node. A <i>resolution</i> in the
+ * request settles a conflict; without one, the target's merge policy can settle that of a property.
+ * A <i>violation</i> is a broken constraint in the result, or a resolution that cannot apply. An
+ * open conflict or a violation ends the merge without a write. No merge is ever in progress between
  * requests: the caller repeats it with resolutions.
  *
  * <p>A {@link VersionVector} says which commits a state contains. A merge of a branch raises that
@@ -56,8 +56,8 @@
  *   <li>Rows, schema, log entry, version vector and the receipt of the idempotency key commit
  *       together.
  *   <li>Small and large merges have the same result.
- *   <li>No edge lacks an end. A node that stays against a deletion keeps the edges that were
- *       deleted with it ({@link KeptEdges}).
+ *   <li>No relationship lacks an end. A node that stays against a deletion keeps the relationships
+ *       that were deleted with it ({@link KeptEdges}).
  *   <li>The base is exact. If the store no longer keeps it, the merge fails with {@code
  *       history_gone}, because an older base would undo changes.
  * </ul>
@@ -93,10 +93,10 @@
  * </pre>
  *
  * <p>The log of theirs lists ann and bob. Ann becomes 31 and stays in Bergen. Bob's row alone would
- * be deleted, but our edge remains at it, so the outcome is one conflict, of bob, and not even ann
- * is written. Repeated with {@code theirs} for bob, the merge updates ann, and deletes bob and the
- * edge. With {@code ours} it updates only ann. The target then contains the deleting commit, so the
- * next merge does not ask again.
+ * be deleted, but our relationship remains at it, so the outcome is one conflict, of bob, and not
+ * even ann is written. Repeated with {@code theirs} for bob, the merge updates ann, and deletes bob
+ * and the relationship. With {@code ours} it updates only ann. The target then contains the
+ * deleting commit, so the next merge does not ask again.
  */
 @NullMarked
 package dev.hedgerow.graph.merge;

@@ -20,10 +20,10 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One side of a {@code @card}: the number of edges that may leave ({@code outgoing}) or enter a
- * node.
+ * One side of a {@code @card}: the number of relationships that may leave ({@code outgoing}) or
+ * enter a node.
  *
- * @param counted the numbers of the types whose edges count
+ * @param counted the numbers of the types whose relationships count
  */
 public record DegreeLimit(EdgeType type, boolean outgoing, List<Integer> counted) {
     private static final int PAGE = 256;
@@ -73,7 +73,7 @@ public record DegreeLimit(EdgeType type, boolean outgoing, List<Integer> counted
         return leaving == outgoing && counted.contains(edgeType);
     }
 
-    /** The number of edges from which on more do not matter. */
+    /** The number of relationships from which on more do not matter. */
     public int enough() {
         return allowed().isBounded() ? allowed().max() + 1 : allowed().min();
     }
@@ -81,7 +81,7 @@ public record DegreeLimit(EdgeType type, boolean outgoing, List<Integer> counted
     /**
      * Checks a node.
      *
-     * @param change the number of edges that it gets in addition to the stored ones
+     * @param change the number of relationships that it gets in addition to the stored ones
      */
     public Optional<Violation> check(
             BranchOverlay stored, Tuple node, long change, Supplier<String> place) {
@@ -92,7 +92,7 @@ public record DegreeLimit(EdgeType type, boolean outgoing, List<Integer> counted
         return check(node, Math.min(count, enough()), place);
     }
 
-    /** Checks a node with this number of edges. */
+    /** Checks a node with this number of relationships. */
     public Optional<Violation> check(Tuple node, long count, Supplier<String> place) {
         boolean over = count > allowed().max();
         if (!over && count >= allowed().min()) {

@@ -98,7 +98,7 @@ public final class PendingChange {
         return List.copyOf(types.values());
     }
 
-    /** The stricter limits for the numbers of edges. */
+    /** The stricter limits for the numbers of relationships. */
     public List<DegreeLimit> limits() {
         return ordered;
     }

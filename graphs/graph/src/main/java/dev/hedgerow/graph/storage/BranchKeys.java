@@ -52,12 +52,12 @@ public final class BranchKeys {
         };
     }
 
-    /** The prefix of all entries for the targets of edges. Type and target follow. */
+    /** The prefix of all entries for the targets of relationships. Type and target follow. */
     public Key incomingPrefix() {
         return prefix.with(Tuple.of("i"));
     }
 
-    /** All nodes or edges of the type. */
+    /** All nodes or relationships of the type. */
     public KeyRange rows(EntityType type) {
         return switch (type) {
             case NodeType _ -> nodes(type.number());
@@ -77,7 +77,7 @@ public final class BranchKeys {
         return range("e", type);
     }
 
-    /** The edges between two nodes whose own keys begin with a value. */
+    /** The relationships between two nodes whose own keys begin with a value. */
     public KeyRange between(int type, Tuple from, Tuple to, Object first) {
         return range("e", type, from, to, first);
     }
@@ -86,7 +86,7 @@ public final class BranchKeys {
         return range("e", type, from);
     }
 
-    /** The entry that finds an edge by its target. */
+    /** The entry that finds a relationship by its target. */
     public Key incoming(EdgeRef edge) {
         return prefix.with(Tuple.of("i", edge.type(), edge.to(), edge.from()).with(edge.key()));
     }
@@ -135,7 +135,10 @@ public final class BranchKeys {
         return prefix.with(Tuple.of("q"));
     }
 
-    /** The counter of the type: nodes or edges that the branch has in addition to its ancestors. */
+    /**
+     * The counter of the type: nodes or relationships that the branch has in addition to its
+     * ancestors.
+     */
     public Key count(int type) {
         return prefix.with(Tuple.of("c", type));
     }
@@ -272,7 +275,10 @@ public final class BranchKeys {
                 range("n"), range("e"), range("i"), range("u"), range("x"), range("k"), range("p"));
     }
 
-    /** The key ranges that contain rows: nodes, edges in both directions, and unique entries. */
+    /**
+     * The key ranges that contain rows: nodes, relationships in both directions, and unique
+     * entries.
+     */
     public List<KeyRange> rows() {
         return List.of(range("n"), range("e"), range("i"), range("u"));
     }

@@ -37,7 +37,7 @@ public final class BranchOverlay {
     /** The value of entries that have all information in their key. */
     public static final byte[] PRESENT = {1};
 
-    /** What a node knows of the ancestors of one graph's branches. */
+    /** What a server knows of the ancestors of one graph's branches. */
     public interface Lineages {
         GraphId id();
 

@@ -5,7 +5,7 @@ import dev.hedgerow.schema.Property;
 import dev.hedgerow.store.Tuple;
 import java.util.List;
 
-/** Encodes the keys of nodes and edges as values and as parts of store keys. */
+/** Encodes the keys of nodes and relationships as values and as parts of store keys. */
 public final class EntityKeyCodec {
     private EntityKeyCodec() {}
 

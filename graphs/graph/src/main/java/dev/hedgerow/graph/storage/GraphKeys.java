@@ -277,7 +277,7 @@ public final class GraphKeys {
         return new NodeRef(Math.toIntExact(rest.number(0)), rest.from(1));
     }
 
-    /** The edge of a key from {@link BranchKeys#edge}. */
+    /** The relationship of a key from {@link BranchKeys#edge}. */
     public static EdgeRef edge(Key key) {
         Tuple rest = ofType(key);
         return new EdgeRef(
@@ -289,7 +289,7 @@ public final class GraphKeys {
         return key.tuple(BRANCH_DEPTH + 1);
     }
 
-    /** The node or edge of a key from {@link BranchKeys#row}. */
+    /** The node or relationship of a key from {@link BranchKeys#row}. */
     public static Ref ref(EntityType type, Key key) {
         return switch (type) {
             case NodeType _ -> node(key);
@@ -303,7 +303,7 @@ public final class GraphKeys {
         return Ref.of(type, rest.tuple(rest.size() - 1));
     }
 
-    /** The edge of a key from {@link BranchKeys#incoming(EdgeRef)}. */
+    /** The relationship of a key from {@link BranchKeys#incoming(EdgeRef)}. */
     public static EdgeRef incoming(Key key) {
         Tuple rest = inBranch(key);
         return new EdgeRef(

@@ -11,7 +11,7 @@ import java.util.function.Function;
 import java.util.function.Predicate;
 
 /**
- * The {@linkplain KeySummary summaries} in a node's memory, of single ancestors and of runs. The
+ * The {@linkplain KeySummary summaries} in a server's memory, of single ancestors and of runs. The
  * first read that needs one builds it, so each new branch of a chain pays for one ancestor.
  * Thread-safe.
  *

@@ -6,7 +6,7 @@ import dev.hedgerow.schema.EntityType;
 import dev.hedgerow.schema.NodeType;
 import dev.hedgerow.store.Tuple;
 
-/** A reference to a node or edge by the number of its type, as keys contain it. */
+/** A reference to a node or relationship by the number of its type, as keys contain it. */
 public sealed interface Ref {
     int type();
 
@@ -37,9 +37,9 @@ public sealed interface Ref {
     record NodeRef(int type, Tuple key) implements Ref {}
 
     /**
-     * An edge.
+     * A relationship.
      *
-     * @param key the key among parallel edges; empty if the type has none
+     * @param key the key among parallel relationships; empty if the type has none
      */
     record EdgeRef(int type, Tuple from, Tuple to, Tuple key) implements Ref {}
 

@@ -42,8 +42,8 @@ public record RowIds(Set<String> ids, Map<String, @Nullable Object> values) {
     }
 
     /**
-     * Whether an id is the one that OmniGraph exports for a row with this key. That of an edge
-     * begins with the ids of its ends.
+     * Whether an id is the one that OmniGraph exports for a row with this key. That of a
+     * relationship begins with the ids of its ends.
      */
     public static boolean isExported(
             RowMapper mapper, EntityType type, Row row, List<Object> key, String id) {

@@ -81,7 +81,7 @@ public final class RowMapper {
         return pending;
     }
 
-    /** The limits of both schemas that a new node without edges violates. */
+    /** The limits of both schemas that a new node without relationships violates. */
     public List<DegreeLimit> minima() {
         return minima;
     }
@@ -179,7 +179,7 @@ public final class RowMapper {
                 && new OpenRow.DerivedIds(schema).isLost(OpenRow.of(row), ends);
     }
 
-    /** The type of the nodes at one end of the edges. */
+    /** The type of the nodes at one end of the relationships. */
     public NodeRef endOf(int edgeType, Tuple end, boolean outgoing) {
         EdgeType type = schema.edge(edgeType);
         return new NodeRef((outgoing ? type.from() : type.to()).number(), end);
@@ -225,7 +225,7 @@ public final class RowMapper {
                 version);
     }
 
-    /** The node or edge with these values; null if there are no values. */
+    /** The node or relationship with these values; null if there are no values. */
     @Nullable
     public Object entity(Ref ref, @Nullable Map<Integer, Object> values) {
         return values == null
@@ -284,7 +284,7 @@ public final class RowMapper {
         return row(RowOperation.UPSERT, node.type(), node.key(), given(node.type(), node.values()));
     }
 
-    /** The edge as a row for a load. */
+    /** The relationship as a row for a load. */
     public Row row(Edge edge) {
         var key = new EntityKey.EdgeKey(edge.type().name(), edge.from(), edge.to(), edge.key());
         return row(RowOperation.UPSERT, edge.type(), key, given(edge.type(), edge.values()));

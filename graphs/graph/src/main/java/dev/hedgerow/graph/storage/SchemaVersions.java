@@ -47,7 +47,7 @@ public final class SchemaVersions {
         this.expressions = expressions;
     }
 
-    /** The rows that this node has checked or converted for pending versions. */
+    /** The rows that this server has checked or converted for pending versions. */
     public LongAdder backfilled() {
         return backfilled;
     }

@@ -26,7 +26,10 @@ import java.util.Set;
 import java.util.StringJoiner;
 import org.jspecify.annotations.Nullable;
 
-/** Codecs and checks for the rows of one node or edge type. They are created once for each type. */
+/**
+ * Codecs and checks for the rows of one node or relationship type. They are created once for each
+ * type.
+ */
 public final class TypeRowCodec {
     /** The first byte of a row. A row is never empty, because an empty value is a tombstone. */
     public static final byte FORMAT = 1;
@@ -281,8 +284,8 @@ public final class TypeRowCodec {
     }
 
     /**
-     * The prefix of the index entries of all rows with these values. Edges also share the ends of
-     * the columns.
+     * The prefix of the index entries of all rows with these values. Relationships also share the
+     * ends of the columns.
      */
     public Tuple indexPrefix(
             Constraint.Index index,

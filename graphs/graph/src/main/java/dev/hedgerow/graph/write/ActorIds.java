@@ -40,9 +40,9 @@ import org.jspecify.annotations.Nullable;
  * pending on another branch, it could make a later merge join that node with its own.
  *
  * <p>An id that both the branch and main lack is replaced by a SHA-256 hash of the actor and that
- * id, in nodes and at the ends of edges. The mapping has no state, so rows can come in any order,
- * and a repeated load finds its nodes. All lookups use one snapshot of each, which the first one
- * opens. Invalid ids are left to {@link RowValidator}. Not thread-safe.
+ * id, in nodes and at the ends of relationships. The mapping has no state, so rows can come in any
+ * order, and a repeated load finds its nodes. All lookups use one snapshot of each, which the first
+ * one opens. Invalid ids are left to {@link RowValidator}. Not thread-safe.
  *
  * <p>The rows of a clone also name their new relationships, whose hashes cover the type and the
  * ends (decision 0166). An insert keeps a derived id that {@code MERGE} could give it. Such a node

@@ -18,8 +18,8 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The write set of a request: the before and after image of every node and edge that it touched.
- * Constraints are deferred, and nothing is written until all changes are valid.
+ * The write set of a request: the before and after image of every node and relationship that it
+ * touched. Constraints are deferred, and nothing is written until all changes are valid.
  */
 public final class ChangeSet {
     private final Schema schema;
@@ -33,7 +33,7 @@ public final class ChangeSet {
         this.schema = schema;
     }
 
-    /** A node or edge that the request changes. */
+    /** A node or relationship that the request changes. */
     public static final class StagedEntity {
         private final Ref ref;
         private final Supplier<String> place;
@@ -126,7 +126,7 @@ public final class ChangeSet {
         return staged.values();
     }
 
-    /** The edges of the node that the request wrote. */
+    /** The relationships of the node that the request wrote. */
     Set<EdgeRef> written(NodeRef node) {
         for (EdgeRef edge : unindexed) {
             incident.computeIfAbsent(from(edge), _ -> new LinkedHashSet<>()).add(edge);

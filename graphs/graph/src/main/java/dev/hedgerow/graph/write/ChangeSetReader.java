@@ -23,13 +23,13 @@ import java.util.function.LongConsumer;
 import java.util.function.Supplier;
 
 /**
- * Reads the branch with the change set applied. Each node and edge is read from the store at most
- * once.
+ * Reads the branch with the change set applied. Each node and relationship is read from the store
+ * at most once.
  */
 public final class ChangeSetReader {
     private static final int EDGE_PAGE = 256;
 
-    /** The objects of an edge in a change set. */
+    /** The objects of a relationship in a change set. */
     private static final int EDGE_BYTES = 500;
 
     private final BranchOverlay branchOverlay;
@@ -59,7 +59,7 @@ public final class ChangeSetReader {
         this.rowMapper = rowMapper;
     }
 
-    /** Adds a stored node or edge to the change set, unless it is already there. */
+    /** Adds a stored node or relationship to the change set, unless it is already there. */
     public StagedEntity take(Ref ref, String place) {
         return take(ref, () -> place);
     }
@@ -95,8 +95,8 @@ public final class ChangeSetReader {
     }
 
     /**
-     * Whether the end of a new edge exists after the change. A statement connects only nodes that
-     * it sees.
+     * Whether the end of a new relationship exists after the change. A statement connects only
+     * nodes that it sees.
      */
     boolean isEnd(NodeRef node) {
         if (changeSet.find(node) == null && !present.containsKey(node) && premises.holdFor(node)) {
@@ -118,8 +118,8 @@ public final class ChangeSetReader {
     }
 
     /**
-     * The number of the node's outgoing edges of one type after the change, counted up to the
-     * limit.
+     * The number of the node's outgoing relationships of one type after the change, counted up to
+     * the limit.
      */
     int outgoing(int type, Tuple from, int limit) {
         int count = 0;
@@ -134,8 +134,8 @@ public final class ChangeSetReader {
     }
 
     /**
-     * The number of the node's incoming edges of one type after the change, counted up to the
-     * limit.
+     * The number of the node's incoming relationships of one type after the change, counted up to
+     * the limit.
      */
     int incoming(int type, Tuple to, int limit) {
         int count = 0;
@@ -167,11 +167,11 @@ public final class ChangeSetReader {
         return count;
     }
 
-    /** All edges of the node, stored or changed. Adds them to the change set. */
+    /** All relationships of the node, stored or changed. Adds them to the change set. */
     public Set<EdgeRef> edgesOf(NodeRef node) {
         var edges = new LinkedHashSet<EdgeRef>(changeSet.written(node));
         if (premises.holdForEdgesOf(node)) {
-            // a statement deletes the edges of a node before it
+            // a statement deletes the relationships of a node before it
             return edges;
         }
         for (EdgeType type : rowMapper.schema().edges()) {

@@ -35,7 +35,7 @@ final class ChangeSetWriter {
         this.rowMapper = rowMapper;
     }
 
-    /** Writes every changed row, nodes before edges. */
+    /** Writes every changed row, nodes before relationships. */
     void write(ChangeSet changeSet) {
         for (StagedEntity entry : changeSet.all()) {
             if (entry.ref() instanceof NodeRef node && entry.isChanged()) {

@@ -60,14 +60,14 @@ public final class Constraints {
     }
 
     private void endpoint(StagedEntity entry, EdgeRef edge, NodeRef node, boolean source) {
-        // a stored edge has its ends, unless the same request deletes them
+        // a stored relationship has its ends, unless the same request deletes them
         boolean doubtful = entry.isNew() || changeSet.find(node) != null;
         if (doubtful && !reader.isEnd(node)) {
             violations.add(endMissing(entry.place(), rowMapper, edge, source));
         }
     }
 
-    /** A node whose number of edges may have changed. */
+    /** A node whose number of relationships may have changed. */
     private record End(DegreeLimit limit, Tuple node) {}
 
     private void cardinality() {
@@ -127,7 +127,7 @@ public final class Constraints {
         limit.check(end.node(), count, cause::place).ifPresent(violations::add);
     }
 
-    /** Reports an edge to a node that does not exist. */
+    /** Reports a relationship to a node that does not exist. */
     public static Violation endMissing(
             String place, RowMapper rowMapper, EdgeRef edge, boolean source) {
         NodeRef node = rowMapper.endOf(edge.type(), source ? edge.from() : edge.to(), source);

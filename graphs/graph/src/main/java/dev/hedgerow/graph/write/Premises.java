@@ -25,7 +25,7 @@ final class Premises {
 
     /**
      * @param changed the rows of all commits after that of the statements
-     * @param hasAllEdges whether the edges of a node are in the read set
+     * @param hasAllEdges whether the relationships of a node are in the read set
      */
     Premises(Consumer<Ref> depend, Set<Ref> changed, Predicate<NodeRef> hasAllEdges) {
         this(
@@ -41,7 +41,7 @@ final class Premises {
         return isUnchanged.test(ref);
     }
 
-    /** Whether a node has no edges but those that the statements have seen. */
+    /** Whether a node has no relationships but those that the statements have seen. */
     boolean holdForEdgesOf(NodeRef node) {
         return hasAllEdges.test(node);
     }

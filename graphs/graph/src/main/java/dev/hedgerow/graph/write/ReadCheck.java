@@ -154,7 +154,7 @@ public final class ReadCheck {
         return isComplete ? new Premises(dependOnce, since, check::hasAllEdges) : Premises.NONE;
     }
 
-    /** Whether the statement depends on all edges of a node. */
+    /** Whether the statement depends on all relationships of a node. */
     private boolean hasAllEdges(Ref.NodeRef node) {
         for (EdgeType type : rowMapper.schema().edges()) {
             for (boolean outgoing : List.of(true, false)) {

@@ -98,7 +98,7 @@ public final class RowApplier {
         return entry.before() != null && entry.version().equals(requested);
     }
 
-    /** Deletes a node with its edges, or an edge. */
+    /** Deletes a node with its relationships, or a relationship. */
     void delete(StagedEntity entry) {
         changeSet.set(entry, null);
         if (entry.ref() instanceof NodeRef node) {

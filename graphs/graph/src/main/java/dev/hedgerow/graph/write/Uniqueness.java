@@ -34,7 +34,7 @@ public final class Uniqueness {
     private final Map<Key, Claim> claimed = new LinkedHashMap<>();
     private final List<ConflictingEntity> rivals = new ArrayList<>();
 
-    /** A combination of unique values that one node or edge has. */
+    /** A combination of unique values that one node or relationship has. */
     private record Claim(StagedEntity entry, Tuple values) {}
 
     /** An entity whose unique value another entity has claimed before. */
@@ -135,7 +135,7 @@ public final class Uniqueness {
                 holder);
     }
 
-    /** Reports two nodes or edges with the same unique values. */
+    /** Reports two nodes or relationships with the same unique values. */
     public static Violation alike(String place, EntityKey one, EntityKey other, String values) {
         // neomodel recognizes a duplicate by the words "already exists with label"
         boolean isOpenNode =

@@ -374,7 +374,9 @@ class BatchLoadModelTest {
                 .toList();
     }
 
-    /** A node type with a key of one or two properties, and an edge type between its nodes. */
+    /**
+     * A node type with a key of one or two properties, and a relationship type between its nodes.
+     */
     private List<Table> tables(StringBuilder schema) {
         var nodes = new LinkedHashMap<String, String>();
         var edges = new LinkedHashMap<String, String>();
@@ -411,7 +413,7 @@ class BatchLoadModelTest {
         }
     }
 
-    /** Rows with different keys, of which those of edges are among those of nodes. */
+    /** Rows with different keys, of which those of relationships are among those of nodes. */
     private String text(Table table, double odd) {
         List<String> header =
                 table.columns().keySet().stream()

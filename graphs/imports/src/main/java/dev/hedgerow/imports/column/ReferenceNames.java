@@ -184,8 +184,8 @@ public final class ReferenceNames {
     }
 
     /**
-     * The name of the edge type: {@code HasManager} for manager_id, and {@code ReportsTo} for
-     * reports_to.
+     * The name of the relationship type: {@code HasManager} for manager_id, and {@code ReportsTo}
+     * for reports_to.
      */
     public static String edge(String column) {
         String role = role(column);

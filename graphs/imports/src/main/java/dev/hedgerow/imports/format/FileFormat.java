@@ -149,7 +149,7 @@ public enum FileFormat {
      * Compares the first line with the columns of numbers below it, like Python's {@code
      * csv.Sniffer}. Years and dates can also name columns, and pandas numbers them after an empty
      * field. A first line of strings is in doubt if one of them is also a value below it. With two
-     * columns, it is an edge.
+     * columns, it is a relationship.
      */
     public static FirstLine firstLine(Path path, Dialect dialect) {
         var first = new LinkedHashMap<String, String>();

@@ -68,7 +68,7 @@ public record GraphColumn(Role role, String name, String type, String space, boo
                 parts.group(4) != null);
     }
 
-    /** Whether a header is that of nodes or edges. */
+    /** Whether a header is that of nodes or relationships. */
     public static boolean isGraph(Collection<String> header) {
         return header.stream()
                 .map(each -> parse(each).role())

@@ -23,7 +23,7 @@ public final class Gml {
     private final Reader input;
     private int next;
 
-    /** The characters of the current node or edge. */
+    /** The characters of the current node or relationship. */
     private int length;
 
     private Gml(Reader input) {

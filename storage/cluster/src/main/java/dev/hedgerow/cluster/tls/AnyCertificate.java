@@ -9,8 +9,8 @@ import javax.net.ssl.TrustManager;
 import javax.net.ssl.X509ExtendedTrustManager;
 
 /**
- * Accepts the certificate of every member, only for the request of a new node. A new node knows no
- * authority yet. Its join token protects the request without TLS too, see {@link JoinToken}.
+ * Accepts the certificate of every member, only for the request of a new server. A new server knows
+ * no authority yet. Its join token protects the request without TLS too, see {@link JoinToken}.
  */
 public final class AnyCertificate extends X509ExtendedTrustManager {
     private AnyCertificate() {}

@@ -42,7 +42,7 @@ public final class AddressBook {
         return Optional.ofNullable(entries.byNode().get(node.value())).map(Entry::address);
     }
 
-    /** Records the new address of this node. */
+    /** Records the new address of this server. */
     public void move(InstanceId self, String address) {
         long version =
                 Optional.ofNullable(entries.byNode().get(self.value()))

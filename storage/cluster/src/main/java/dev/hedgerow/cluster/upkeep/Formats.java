@@ -67,7 +67,7 @@ public final class Formats {
         });
     }
 
-    /** Takes the format of the cluster that this node joins; fails like {@link #check}. */
+    /** Takes the format of the cluster that this server joins; fails like {@link #check}. */
     public static void adopt(Path folder, PeerTransport transport, InstanceId member) {
         int format = status(transport, member).needed();
         require(format);
@@ -135,8 +135,8 @@ public final class Formats {
     }
 
     /**
-     * Reads the row. A node that joins during an upgrade has missed its first phase, and repeats it
-     * here.
+     * Reads the row. A server that joins during an upgrade has missed its first phase, and repeats
+     * it here.
      */
     void refresh() {
         int format;

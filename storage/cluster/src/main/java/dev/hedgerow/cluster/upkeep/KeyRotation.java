@@ -16,10 +16,10 @@ import java.time.Instant;
 import java.util.concurrent.locks.ReentrantLock;
 
 /**
- * Replaces the key with which this node proves itself to the other members.
+ * Replaces the key with which this server proves itself to the other members.
  *
  * <p>Certificates have a generation instead of an expiry, so neither a wrong clock nor a long stop
- * locks a member out. A node stores and uses its new certificate before it publishes the
+ * locks a member out. A server stores and uses its new certificate before it publishes the
  * generation. Members refuse only older ones, so one that is behind accepts the new certificate
  * too.
  */
@@ -40,7 +40,7 @@ public final class KeyRotation {
     private final Clock clock;
     private final ReentrantLock lock = new ReentrantLock();
 
-    /** The files with this node's key. */
+    /** The files with this server's key. */
     public interface Holder {
 
         Instant issued();

@@ -4,7 +4,7 @@
  * <p>Rows in subspace 25, and files in the directory {@code cluster}:
  *
  * <pre>
- * ("key", node)   the oldest generation of its certificate that members accept; 0 without a row
+ * ("key", server)   the oldest generation of its certificate that members accept; 0 without a row
  * ("format")      the format that members write; 1 without a row
  * addresses.json  the members that have moved
  * format.json     the format that a release needs to open this directory

@@ -109,7 +109,7 @@ final class PeerLogAppender extends LogAppenderBase {
                 }
             }
         } catch (InterruptedException | HedgerowException _) {
-            // Ratis interrupts the wait when this node stops leading
+            // Ratis interrupts the wait when this server stops leading
             Thread.currentThread().interrupt();
         }
     }
@@ -118,7 +118,7 @@ final class PeerLogAppender extends LogAppenderBase {
         entriesDue.drainPermits();
         TermIndex firstAvailable = shouldNotifyToInstallSnapshot();
         if (firstAvailable != null && firstAvailable.getIndex() == RaftLog.LEAST_VALID_LOG_INDEX) {
-            // the log is complete, and a node without any entry would regard itself as outdated
+            // the log is complete, and a server without any entry would regard itself as outdated
             getFollower().setAttemptedToInstallSnapshot();
         } else if (firstAvailable != null) {
             askForSnapshot(firstToSend(firstAvailable));

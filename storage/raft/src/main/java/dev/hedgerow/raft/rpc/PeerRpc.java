@@ -34,7 +34,7 @@ import org.apache.ratis.thirdparty.com.google.protobuf.MessageLite;
  * Sends and answers the four requests of Raft.
  *
  * <p>Ratis 3.3.0 checks the term of entries under its lock, and appends them after it has released
- * the lock. A vote in between would elect a candidate without entries that this node then
+ * the lock. A vote in between would elect a candidate without entries that this server then
  * acknowledges. A repeated request would find its entries in memory and acknowledge them before
  * their sync. Therefore this class answers one request at a time, except for heartbeats of the
  * current term.
@@ -168,7 +168,7 @@ final class PeerRpc implements RaftServerRpc {
             return context.transport().request(node, service, request.toByteArray(), timeout);
         } catch (HedgerowException e) {
             if (e.failure() == Failure.WRONG_STATE) {
-                // the other node refuses this one, because it was removed
+                // the other server refuses this one, because it was removed
                 context.failed().accept(e);
             }
             throw new IOException(e.getMessage(), e);

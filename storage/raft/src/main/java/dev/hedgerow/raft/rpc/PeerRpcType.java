@@ -24,13 +24,13 @@ public final class PeerRpcType implements RpcType {
     private static final String CONTEXT = "hedgerow.rpc";
 
     /**
-     * What the messages of one node need.
+     * What the messages of one server need.
      *
      * @param port on which the transport listens
      * @param learned gets each member with its address, also one that is not yet in the log
-     * @param hasFailed whether a write to the log of this node has failed
-     * @param failed called if the log of this node has refused entries that it should accept
-     * @param verify checks a request of the leader, and throws if this node must not follow it
+     * @param hasFailed whether a write to the log of this server has failed
+     * @param failed called if the log of this server has refused entries that it should accept
+     * @param verify checks a request of the leader, and throws if this server must not follow it
      */
     public record Context(
             PeerTransport transport,

@@ -56,9 +56,9 @@ final class RatisInternals {
      * Ends the bootstrap of a learner when it becomes a member. Has to be called when Ratis appends
      * a configuration, so that no other addition is in progress.
      *
-     * <p>Ratis ends it only for a node that is added as a voter. Any other node stays in its
+     * <p>Ratis ends it only for a server that is added as a voter. Any other server stays in its
      * bootstrap for the rest of the term, also after its promotion. The next addition then waits
-     * for all of these nodes, and fails if one is down. After this failure, the leader sends
+     * for all of these servers, and fails if one is down. After this failure, the leader sends
      * entries to none of them.
      */
     static void endBootstrap(
@@ -75,7 +75,7 @@ final class RatisInternals {
     }
 
     /**
-     * Lets a node vote that has started in the middle of its promotion. Ratis waits for a leader
+     * Lets a server vote that has started in the middle of its promotion. Ratis waits for a leader
      * then, although no leader can be elected without this vote. Has to be called after the start
      * of the group, and before its first request.
      */

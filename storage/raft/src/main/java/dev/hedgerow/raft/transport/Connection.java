@@ -18,10 +18,10 @@ import javax.net.ssl.SSLSocket;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A TLS connection to another node. One thread at a time uses it; any thread can close it.
+ * A TLS connection to another server. One thread at a time uses it; any thread can close it.
  *
  * <p>Calls block until they succeed, the thread is interrupted, or the connection is closed. {@link
- * Connections} closes it at its deadline, which also ends a write that the other node does not
+ * Connections} closes it at its deadline, which also ends a write that the other server does not
  * read.
  */
 final class Connection implements AutoCloseable {
@@ -39,7 +39,7 @@ final class Connection implements AutoCloseable {
     private record Peer(InstanceId node, long generation) {}
 
     /**
-     * @param isClient whether this node has opened the channel
+     * @param isClient whether this server has opened the channel
      */
     Connection(
             SocketChannel channel,
@@ -64,7 +64,7 @@ final class Connection implements AutoCloseable {
         socket.setSSLParameters(parameters);
     }
 
-    /** Completes the handshake. Returns the node that the other side's certificate names. */
+    /** Completes the handshake. Returns the server that the other side's certificate names. */
     InstanceId handshake() throws IOException {
         socket.startHandshake();
         String subject = socket.getSession().getPeerPrincipal().getName();

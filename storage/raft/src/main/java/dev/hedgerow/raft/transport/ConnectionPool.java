@@ -18,12 +18,12 @@ import java.util.concurrent.locks.Condition;
 import java.util.concurrent.locks.ReentrantLock;
 
 /**
- * The connections to one node.
+ * The connections to one server.
  *
  * <p>One thread at a time opens a connection, independently of the deadlines of requests. So a slow
- * node does not get a handshake for each request that has timed out. Each service has its own limit
- * of requests, and taking the last idle connection opens the next one. So slow requests do not
- * delay the log or the lease.
+ * server does not get a handshake for each request that has timed out. Each service has its own
+ * limit of requests, and taking the last idle connection opens the next one. So slow requests do
+ * not delay the log or the lease.
  */
 final class ConnectionPool {
     static final int REQUESTS_MAX = 16;
@@ -61,7 +61,7 @@ final class ConnectionPool {
         clock = environment.clock();
     }
 
-    /** Sends a request and returns its answer. The other node can receive the request twice. */
+    /** Sends a request and returns its answer. The other server can receive the request twice. */
     byte[] request(String service, byte[] request, Deadline deadline) throws IOException {
         for (boolean isFirst = true; ; isFirst = false) {
             Connection connection = acquire(service, deadline);
@@ -73,7 +73,7 @@ final class ConnectionPool {
                 if (!isFirst || deadline.passed(clock) || Thread.currentThread().isInterrupted()) {
                     throw e;
                 }
-                // the node may have started again, and then knows none of these connections
+                // the server may have started again, and then knows none of these connections
                 closeIdle();
             } catch (RuntimeException | Error e) {
                 // the next request would read this answer
@@ -89,7 +89,7 @@ final class ConnectionPool {
         lock.lock();
         try {
             // an attempt that began before this request can have met the previous process of the
-            // node
+            // server
             Future<Boolean> earlier = attempt;
             while (!deadline.passed(clock)) {
                 boolean isAllowed = requests.getOrDefault(service, 0) < REQUESTS_MAX;

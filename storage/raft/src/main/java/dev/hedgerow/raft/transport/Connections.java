@@ -15,7 +15,7 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import javax.net.ssl.SSLContext;
 
-/** All open connections of this node, in both directions. It enforces their deadlines. */
+/** All open connections of this server, in both directions. It enforces their deadlines. */
 final class Connections implements AutoCloseable {
     /** How long a connection stays open without a request. */
     static final Duration IDLE_MAX = Duration.ofSeconds(30);
@@ -62,7 +62,7 @@ final class Connections implements AutoCloseable {
                 Integer.parseInt(address.substring(colon + 1)));
     }
 
-    /** Waits for a connection of another node, without its handshake. */
+    /** Waits for a connection of another server, without its handshake. */
     Connection accept(ServerSocketChannel port) throws IOException {
         SocketChannel channel = port.accept();
         try {

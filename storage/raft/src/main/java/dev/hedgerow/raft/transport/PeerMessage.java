@@ -60,7 +60,7 @@ final class PeerMessage {
     /**
      * The body of an answer.
      *
-     * @throws HedgerowException the failure of the other node
+     * @throws HedgerowException the failure of the other server
      */
     static byte[] result(byte[] message) {
         ByteBuffer in = ByteBuffer.wrap(message);

@@ -16,7 +16,7 @@ import java.util.concurrent.ArrayBlockingQueue;
 import java.util.concurrent.Semaphore;
 
 /**
- * The port for the requests of other nodes.
+ * The port for the requests of other servers.
  *
  * <p>Each connection has a platform thread, so queries that occupy all carriers of virtual threads
  * delay no heartbeat. Connections without a certificate cannot exclude a member: if there are too
@@ -106,7 +106,7 @@ final class PeerServer implements AutoCloseable {
                 connection.write(answer);
             }
         } catch (IOException _) {
-            // the other node does not wait any more
+            // the other server does not wait any more
         } finally {
             slots.release();
         }

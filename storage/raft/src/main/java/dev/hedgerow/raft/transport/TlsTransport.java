@@ -22,7 +22,7 @@ import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLHandshakeException;
 import org.jspecify.annotations.Nullable;
 
-/** Requests between the nodes over TLS. A request can end up to 100 ms after its timeout. */
+/** Requests between the servers over TLS. A request can end up to 100 ms after its timeout. */
 public final class TlsTransport implements PeerTransport, AutoCloseable {
     private static final System.Logger LOG = System.getLogger(TlsTransport.class.getName());
     private static final Duration TICK = Duration.ofMillis(100);
@@ -41,8 +41,8 @@ public final class TlsTransport implements PeerTransport, AutoCloseable {
     private record Target(InstanceId node, String address) {}
 
     /**
-     * @param tls has the certificate of this node, and trusts only the authority of its cluster
-     * @param addresses where each node listens, as {@code HOST:PORT}, if that is known
+     * @param tls has the certificate of this server, and trusts only the authority of its cluster
+     * @param addresses where each server listens, as {@code HOST:PORT}, if that is known
      */
     public TlsTransport(
             InstanceId self,
@@ -88,14 +88,14 @@ public final class TlsTransport implements PeerTransport, AutoCloseable {
     }
 
     /**
-     * Rejects all requests of these nodes from now on with WRONG_STATE, also on open connections.
+     * Rejects all requests of these servers from now on with WRONG_STATE, also on open connections.
      */
     public void refuse(Predicate<InstanceId> removed) {
         isRemoved = removed;
     }
 
     /**
-     * Checks that a node answers at an address.
+     * Checks that a server answers at an address.
      *
      * @throws HedgerowException INVALID_CONFIGURATION if it does not
      */
@@ -114,7 +114,7 @@ public final class TlsTransport implements PeerTransport, AutoCloseable {
         }
     }
 
-    /** Keeps connections to these nodes open from now on, also without requests. */
+    /** Keeps connections to these servers open from now on, also without requests. */
     public void keepAlive(Supplier<List<InstanceId>> nodes) {
         repeat("peer-keep-alive", KEEP_ALIVE, () -> nodes.get().forEach(this::startKeepAlive));
     }
@@ -187,12 +187,12 @@ public final class TlsTransport implements PeerTransport, AutoCloseable {
         }
     }
 
-    /** The number of requests of this node that have ended without an answer. */
+    /** The number of requests of this server that have ended without an answer. */
     public long unansweredRequests() {
         return unanswered.sum();
     }
 
-    /** The number of connections to and from other nodes. */
+    /** The number of connections to and from other servers. */
     public int openConnections() {
         return connections.count();
     }
@@ -222,7 +222,7 @@ public final class TlsTransport implements PeerTransport, AutoCloseable {
         connections.present(tls);
     }
 
-    /** Refuses the older certificates of a node, and closes their connections. */
+    /** Refuses the older certificates of a server, and closes their connections. */
     public void refuseBefore(InstanceId node, long generation) {
         connections.refuseBefore(node, generation);
     }

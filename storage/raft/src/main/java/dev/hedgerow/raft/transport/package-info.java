@@ -1,5 +1,5 @@
 /**
- * RPC between the nodes of a cluster, over TCP with mutual TLS 1.3 (RFC 8446).
+ * RPC between the servers of a cluster, over TCP with mutual TLS 1.3 (RFC 8446).
  *
  * <p>Connections are pooled and not multiplexed. The caller's thread writes the request and reads
  * the response, and the peer has a thread per connection. So there is no handoff between threads

@@ -32,14 +32,14 @@ import java.util.Set;
 import java.util.stream.IntStream;
 
 /**
- * Transactions on a node of a cluster. The function of a transaction runs on this node, at a
+ * Transactions on a server of a cluster. The function of a transaction runs on this server, at a
  * timestamp from the leader, and the leaders of its groups decide about it.
  */
 public final class ClusterCoordinator implements TransactionCoordinator {
     /** How long some rows of a bulk load wait for a leader. */
     private static final Duration LOAD_MAX = Duration.ofSeconds(30);
 
-    /** A node that has sent no request for this time counts as stopped. */
+    /** A server that has sent no request for this time counts as stopped. */
     private static final Duration SILENCE_MAX = Duration.ofSeconds(15);
 
     private static final String OWNER_PARTS = " ";
@@ -98,7 +98,9 @@ public final class ClusterCoordinator implements TransactionCoordinator {
         }
     }
 
-    /** Sends the rows of a bulk load through the log instead of writing them to this node only. */
+    /**
+     * Sends the rows of a bulk load through the log instead of writing them to this server only.
+     */
     public BulkIngest replicated(BulkIngest files) {
         return new LogIngest(files, this::load);
     }
@@ -125,8 +127,8 @@ public final class ClusterCoordinator implements TransactionCoordinator {
     }
 
     /**
-     * Whether the process that owns a bulk load has ended: an earlier process of this node, or one
-     * on a node that does not answer any more. Only the leader knows the latter.
+     * Whether the process that owns a bulk load has ended: an earlier process of this server, or
+     * one on a server that does not answer any more. Only the leader knows the latter.
      */
     public boolean isAbandoned(LoadRecord load) {
         String node = load.owner().split(OWNER_PARTS, -1)[0];
@@ -140,7 +142,7 @@ public final class ClusterCoordinator implements TransactionCoordinator {
                 .isPresent();
     }
 
-    /** What this node does as the leader. */
+    /** What this server does as the leader. */
     public Store.Leadership leadership() {
         ReplicaState state = replica.state();
         int intents =
@@ -154,7 +156,7 @@ public final class ClusterCoordinator implements TransactionCoordinator {
                 .orElse(new Store.Leadership(false, false, 0, intents));
     }
 
-    /** Whether this node leads the cluster. */
+    /** Whether this server leads the cluster. */
     public boolean isLeading() {
         return system.isLeading();
     }
@@ -189,7 +191,7 @@ public final class ClusterCoordinator implements TransactionCoordinator {
     }
 
     /**
-     * With several groups, what all of them have applied is older than the commits of this node.
+     * With several groups, what all of them have applied is older than the commits of this server.
      */
     private boolean usesApplied() {
         return !isLeading() && replica.state().hasOneGroup();

@@ -16,14 +16,14 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import org.jspecify.annotations.Nullable;
 
-/** The state of one group on a node of a cluster, and its leadership while it is elected. */
+/** The state of one group on a server of a cluster, and its leadership while it is elected. */
 final class ClusterReplica implements StateMachine {
     private final Storage storage;
     private final GroupContext group;
     private final LeaderLease lease;
     private final Runnable afterEntry;
 
-    /** The transactions of this node whose outcome is not known yet; the log adds commits. */
+    /** The transactions of this server whose outcome is not known yet; the log adds commits. */
     private final Map<TransactionId, CompletableFuture<CommitTimestamp>> outcomes =
             new ConcurrentHashMap<>();
 
@@ -39,13 +39,13 @@ final class ClusterReplica implements StateMachine {
         this.afterEntry = afterEntry;
     }
 
-    /** What this node says when it is asked as the leader. */
+    /** What this server says when it is asked as the leader. */
     Leader leader() {
         Leadership current = leadership;
         return current == null ? Leader.NONE : current;
     }
 
-    /** Whether a leader is this node, in the present term. */
+    /** Whether a leader is this server, in the present term. */
     boolean isLeading(Leader leader) {
         return leader instanceof Leadership asked && leadership == asked;
     }
@@ -123,12 +123,12 @@ final class ClusterReplica implements StateMachine {
                 .map(CompletableFuture::join);
     }
 
-    /** Waits until this node has applied an entry; false if that takes too long. */
+    /** Waits until this server has applied an entry; false if that takes too long. */
     boolean awaitApplied(long index, Deadline deadline) {
         return group.replica().progress().await(_ -> group.applied().index() >= index, deadline);
     }
 
-    /** Waits until this node sees a commit. */
+    /** Waits until this server sees a commit. */
     boolean awaitVisible(CommitTimestamp stamp, Deadline deadline) {
         return group.replica()
                 .progress()

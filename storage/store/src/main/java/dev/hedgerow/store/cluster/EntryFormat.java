@@ -70,7 +70,7 @@ final class EntryFormat {
     }
 
     /**
-     * The commits of one entry. An empty name stands for the node and the session of the commit
+     * The commits of one entry. An empty name stands for the server and the session of the commit
      * before.
      */
     private static final class Commits {

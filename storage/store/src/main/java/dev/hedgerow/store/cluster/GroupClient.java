@@ -22,14 +22,14 @@ import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
 
 /**
- * The requests of this node to the leader of one group, which can be this node.
+ * The requests of this server to the leader of one group, which can be this server.
  *
- * <p>If the leader is lost before it has answered, this node begins a session with the next one.
+ * <p>If the leader is lost before it has answered, this server begins a session with the next one.
  * Then no transaction of the earlier session can be committed any more, so the log up to the begin
  * of the new session tells which of them were. Those that were not run again.
  */
 public final class GroupClient {
-    /** Between two questions to a leader that has applied less than this node. */
+    /** Between two questions to a leader that has applied less than this server. */
     private static final Duration LEADER_PAUSE = Duration.ofMillis(1);
 
     private final GroupContext group;
@@ -82,7 +82,7 @@ public final class GroupClient {
                                 : new LeaderRequests.Remote(transport, node));
     }
 
-    /** Present while this node leads the group. */
+    /** Present while this server leads the group. */
     Optional<Leadership> leadership() {
         return state.leader() instanceof Leadership here ? Optional.of(here) : Optional.empty();
     }
@@ -96,12 +96,12 @@ public final class GroupClient {
         return sessions.newest().isPresent();
     }
 
-    /** Whether the newest session is with this node, which still leads. */
+    /** Whether the newest session is with this server, which still leads. */
     boolean hasLocalSession() {
         return sessions.newest().filter(session -> state.isLeading(session.leader())).isPresent();
     }
 
-    /** Asks the leader for a new read timestamp, and waits until this node can read at it. */
+    /** Asks the leader for a new read timestamp, and waits until this server can read at it. */
     ReadTimestamp read(Deadline deadline) {
         // a watch can fire here for an entry that the leader has not applied yet
         long seen = group.applied().index();
@@ -202,7 +202,7 @@ public final class GroupClient {
                         return;
                     }
                     if (verdict.get() instanceof Verdict.Accepted(var stamp)) {
-                        // the layers above read their own commits from this node's state
+                        // the layers above read their own commits from this server's state
                         var _ = state.awaitVisible(stamp, deadline);
                     }
                     finish(proposal, id, verdict.get());

@@ -18,7 +18,9 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.locks.ReentrantLock;
 
-/** The groups that this node takes part in. It opens a new one when it has applied its creation. */
+/**
+ * The groups that this server takes part in. It opens a new one when it has applied its creation.
+ */
 public final class GroupClients {
     private static final Duration PAUSE = Duration.ofMillis(5);
 

@@ -11,9 +11,9 @@ import java.util.Optional;
 import java.util.function.Supplier;
 
 /**
- * What the parts of one group share on this node.
+ * What the parts of one group share on this server.
  *
- * @param oracle the leader of the system group, as far as this node knows
+ * @param oracle the leader of the system group, as far as this server knows
  * @param machine with the wall clock of this machine
  */
 record GroupContext(

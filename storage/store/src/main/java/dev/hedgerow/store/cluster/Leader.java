@@ -6,14 +6,14 @@ import dev.hedgerow.store.commit.Proposal;
 import java.util.List;
 import java.util.Optional;
 
-/** What a node asks the leader, which can be this node or another one. */
+/** What a server asks the leader, which can be this server or another one. */
 interface Leader {
-    /** Notes that a node runs, because it has sent a request. */
+    /** Notes that a server runs, because it has sent a request. */
     default void heardOf(InstanceId node) {
-        // a node that does not lead has no use for it
+        // a server that does not lead has no use for it
     }
 
-    /** A timestamp for reads; empty if the node does not lead, or its lease is not valid. */
+    /** A timestamp for reads; empty if the server does not lead, or its lease is not valid. */
     Optional<ReadTimestamp> read();
 
     /**
@@ -32,8 +32,8 @@ interface Leader {
     }
 
     /**
-     * Begins a session of a node. From then on, no transaction of an earlier session of the node
-     * can be committed.
+     * Begins a session of a server. From then on, no transaction of an earlier session of the
+     * server can be committed.
      */
     SessionStart begin(InstanceId node, long session);
 
@@ -45,7 +45,7 @@ interface Leader {
      */
     List<Optional<Proposal.Verdict>> propose(List<ProposedTransaction> transactions);
 
-    /** The answers of a node that does not lead. */
+    /** The answers of a server that does not lead. */
     Leader NONE =
             new Leader() {
                 @Override
@@ -76,10 +76,10 @@ interface Leader {
          */
         record Begun(long index) implements SessionStart {}
 
-        /** The leader knows a later session of the node. */
+        /** The leader knows a later session of the server. */
         record Outdated(long newest) implements SessionStart {}
 
-        /** The node does not lead, or cannot serve yet. */
+        /** The server does not lead, or cannot serve yet. */
         record NoLeader() implements SessionStart {}
     }
 }

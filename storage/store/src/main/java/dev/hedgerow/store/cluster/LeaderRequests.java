@@ -16,14 +16,14 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Supplier;
 
-/** The requests to a {@link Leader} on another node, and their answers. */
+/** The requests to a {@link Leader} on another server, and their answers. */
 final class LeaderRequests {
     static final String SERVICE = "store";
 
     /** Shorter than the wait of a new leader, so that a request to a lost one delays nothing. */
     private static final Duration READ_TIMEOUT = Duration.ofMillis(500);
 
-    /** After this time, the node learns the outcomes from the log. */
+    /** After this time, the server learns the outcomes from the log. */
     private static final Duration PROPOSE_TIMEOUT = Duration.ofSeconds(1);
 
     /** A session begins after all entries before it, which can be large or wait for a slow disk. */
@@ -52,7 +52,7 @@ final class LeaderRequests {
         return new MessageWriter().number(kind);
     }
 
-    /** Answers requests with what the leader on this node says. */
+    /** Answers requests with what the leader on this server says. */
     static PeerTransport.Handler answers(Supplier<Leader> leader) {
         return (from, request) -> {
             Leader asked = leader.get();
@@ -126,7 +126,7 @@ final class LeaderRequests {
         }
     }
 
-    /** The leader on another node. A request without an answer has an empty result. */
+    /** The leader on another server. A request without an answer has an empty result. */
     record Remote(PeerTransport transport, InstanceId node) implements Leader {
         private Optional<MessageReader> ask(MessageWriter request, Duration timeout) {
             try {

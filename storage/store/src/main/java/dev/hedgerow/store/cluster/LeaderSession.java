@@ -5,10 +5,10 @@ import java.util.HashSet;
 import java.util.Set;
 
 /**
- * The newest session of a node at its leader. The network can repeat a request, so the session
+ * The newest session of a server at its leader. The network can repeat a request, so the session
  * accepts each transaction once.
  *
- * <p>A node begins another session after a lost request. Therefore few numbers are ahead of a
+ * <p>A server begins another session after a lost request. Therefore few numbers are ahead of a
  * missing one.
  */
 final class LeaderSession {

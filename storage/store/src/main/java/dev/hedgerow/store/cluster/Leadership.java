@@ -30,7 +30,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.locks.ReentrantLock;
 import org.jspecify.annotations.Nullable;
 
-/** The leadership of this node in one term: its sequencer, and the sessions of the nodes. */
+/** The leadership of this server in one term: its sequencer, and the sessions of the servers. */
 final class Leadership implements Leader {
     /** How long a transaction can commit after its read. */
     private static final Duration READ_AGE_MAX = Duration.ofSeconds(10);
@@ -56,7 +56,7 @@ final class Leadership implements Leader {
     private final Clock clock;
     private final long begun;
 
-    /** When each node has sent its newest request. */
+    /** When each server has sent its newest request. */
     private final Map<InstanceId, Long> heard = new ConcurrentHashMap<>();
 
     private final ReentrantLock lock = new ReentrantLock();
@@ -134,12 +134,12 @@ final class Leadership implements Leader {
         return sequencer.failure();
     }
 
-    /** Whether a node has sent nothing for this time. */
+    /** Whether a server has sent nothing for this time. */
     boolean isSilent(InstanceId node, Duration time) {
         return clock.nanos() - heard.getOrDefault(node, begun) > time.toNanos();
     }
 
-    /** The timestamp of {@link #read}, for a transaction of this node. */
+    /** The timestamp of {@link #read}, for a transaction of this server. */
     Optional<CommitTimestamp> stamp() {
         return confirmed(newest()).map(EntryLog.Position::stamp);
     }
@@ -202,7 +202,7 @@ final class Leadership implements Leader {
                     .<SessionStart>map(applied -> new SessionStart.Begun(applied.index()))
                     .orElseGet(SessionStart.NoLeader::new);
         }
-        // earlier transactions of the node are before this one in the queue
+        // earlier transactions of the server are before this one in the queue
         var verdict = new CompletableFuture<Verdict>();
         sequencer.submit(Proposal.barrier(verdict::complete));
         return verdict.join() instanceof Verdict.Accepted
@@ -238,7 +238,7 @@ final class Leadership implements Leader {
                 : Optional.of(verdict);
     }
 
-    /** Submits a transaction once, if its session is the newest of its node. */
+    /** Submits a transaction once, if its session is the newest of its server. */
     boolean submit(Proposal proposal) {
         if (!lease.isReady(term)) {
             return false;

@@ -12,7 +12,8 @@ import java.util.List;
 import java.util.function.Consumer;
 
 /**
- * Sorts the rows of a bulk load in files of this node, and sends them to all nodes through the log.
+ * Sorts the rows of a bulk load in files of this server, and sends them to all servers through the
+ * log.
  */
 final class LogIngest implements BulkIngest {
     /** Small, because other transactions wait for each entry. */

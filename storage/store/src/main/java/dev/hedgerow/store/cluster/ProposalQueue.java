@@ -13,7 +13,7 @@ import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Consumer;
 
 /**
- * Sends the transactions of a session to a leader on another node. Transactions that wait travel
+ * Sends the transactions of a session to a leader on another server. Transactions that wait travel
  * together, because each request costs more than its content. No caller blocks.
  *
  * <p>The first missing verdict ends the session. Later transactions are not sent any more, so they

@@ -9,8 +9,8 @@ import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Supplier;
 
 /**
- * Batches the requests for read timestamps of all transactions on this node, like batched ReadIndex
- * in Raft (Ongaro's dissertation, section 6.4). One request is in flight at a time. For
+ * Batches the requests for read timestamps of all transactions on this server, like batched
+ * ReadIndex in Raft (Ongaro's dissertation, section 6.4). One request is in flight at a time. For
  * linearizability, it serves only transactions that began before it was sent.
  */
 final class ReadTimestamps {

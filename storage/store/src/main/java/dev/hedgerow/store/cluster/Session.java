@@ -6,7 +6,7 @@ import dev.hedgerow.store.commit.Proposal;
 import dev.hedgerow.store.log.TransactionId;
 import java.util.concurrent.atomic.AtomicLong;
 
-/** The transactions of this node that one leader decides about. */
+/** The transactions of this server that one leader decides about. */
 final class Session {
     private final InstanceId node;
     private final long number;
@@ -29,7 +29,7 @@ final class Session {
     }
 
     /**
-     * The queue for a leader on another node. Resolutions have a separate one, because other
+     * The queue for a leader on another server. Resolutions have a separate one, because other
      * proposals wait for them.
      */
     ProposalQueue queue(Proposal proposal) {

@@ -14,8 +14,8 @@ import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Begins sessions of this node, one after the other. Their numbers grow from a random one, because
- * the log can still have transactions of an earlier process of this node.
+ * Begins sessions of this server, one after the other. Their numbers grow from a random one,
+ * because the log can still have transactions of an earlier process of this server.
  */
 final class Sessions {
     private static final Duration PAUSE = Duration.ofMillis(5);
@@ -38,7 +38,7 @@ final class Sessions {
     private long number;
 
     /**
-     * @param leader the node that leads, as far as this node knows
+     * @param leader the server that leads, as far as this server knows
      */
     Sessions(InstanceId node, Environment environment, Supplier<Optional<Leader>> leader) {
         this.node = node;
@@ -111,7 +111,7 @@ final class Sessions {
             case SessionStart.Begun(long index) ->
                     new Session(node, number, asked, index, environment);
             case SessionStart.Outdated(long later) -> {
-                // an earlier process of this node had it
+                // an earlier process of this server had it
                 number = later + random.nextLong(STEP_MAX);
                 yield null;
             }

@@ -12,15 +12,15 @@ import java.util.concurrent.locks.Condition;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.IntFunction;
 
-/** The replicated log while this node leads in one term. */
+/** The replicated log while this server leads in one term. */
 final class TermLog implements EntryLog {
     /**
-     * An entry costs all nodes together as much as ten transactions, so a wait for more of them
+     * An entry costs all servers together as much as ten transactions, so a wait for more of them
      * raises the throughput.
      */
     private static final Duration LINGER = Duration.ofMillis(5);
 
-    /** Shorter than the time for which a node waits for a read timestamp. */
+    /** Shorter than the time for which a server waits for a read timestamp. */
     private static final Duration ENTRY_MAX = Duration.ofMillis(400);
 
     private final GroupContext group;

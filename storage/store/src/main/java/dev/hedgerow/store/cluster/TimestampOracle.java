@@ -22,7 +22,7 @@ import java.util.concurrent.locks.ReentrantLock;
 
 /**
  * The timestamp oracle (Peng and Dabek, "Percolator", OSDI 2010, section 2.3). It issues the
- * timestamps of all groups while this node leads the system group, so a write that begins after
+ * timestamps of all groups while this server leads the system group, so a write that begins after
  * another was acknowledged has a later timestamp, regardless of clock skew (K16).
  *
  * <p>Other groups get timestamps only up to a high-water mark that is in the log, and the next

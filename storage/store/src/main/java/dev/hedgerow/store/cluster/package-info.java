@@ -1,7 +1,7 @@
 /**
- * Transactions in a cluster. The gateway node executes the function on its own replica, the leader
- * validates and sequences it, and every node applies the log: deferred update replication (Pedone
- * et al., "The Database State Machine Approach", 2003), with validation on the leader only.
+ * Transactions in a cluster. The gateway server executes the function on its own replica, the
+ * leader validates and sequences it, and every server applies the log: deferred update replication
+ * (Pedone et al., "The Database State Machine Approach", 2003), with validation on the leader only.
  */
 @NullMarked
 package dev.hedgerow.store.cluster;

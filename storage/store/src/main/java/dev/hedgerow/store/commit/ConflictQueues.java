@@ -17,7 +17,7 @@ import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Prevents starvation within a node: FIFO queues for transactions that contend for a hot key.
+ * Prevents starvation within a server: FIFO queues for transactions that contend for a hot key.
  * Without them, the last winner's next transaction commits while the losers back off.
  *
  * <p>A transaction joins a queue after several conflicts, or if its commit would overtake the

@@ -12,20 +12,20 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Prevents starvation between nodes at hot keys. Without it, a writer on the leader always commits
- * while the transaction of another node is still in transit.
+ * Prevents starvation between servers at hot keys. Without it, a writer on the leader always
+ * commits while the transaction of another server is still in transit.
  *
- * <p>A node that has lost several conflicts on a key reserves it until its next commit. The oldest
- * reservation wins, as in wait-die (Rosenkrantz et al., TODS 1978), so two cannot block each other.
- * A reservation only causes conflicts, and never for blind writes. Confined to the sequencer's
- * thread.
+ * <p>A server that has lost several conflicts on a key reserves it until its next commit. The
+ * oldest reservation wins, as in wait-die (Rosenkrantz et al., TODS 1978), so two cannot block each
+ * other. A reservation only causes conflicts, and never for blind writes. Confined to the
+ * sequencer's thread.
  */
 final class ContendedKeys {
     private static final int KEYS_MAX = 1_024;
     private static final int CONFLICTS_MIN = 3;
 
     /**
-     * A node that still wants the key tries again within this time: a back-off and two requests.
+     * A server that still wants the key tries again within this time: a back-off and two requests.
      */
     private static final Duration RESERVED = Duration.ofMillis(100);
 
@@ -37,12 +37,12 @@ final class ContendedKeys {
     private long tickets;
 
     /**
-     * The conflicts of one node on one key since its last commit.
+     * The conflicts of one server on one key since its last commit.
      *
-     * @param ticket lower for a node that has waited longer
+     * @param ticket lower for a server that has waited longer
      */
     private record Conflicts(long ticket, int count, Deadline end) {
-        /** A reservation is not extended: its node can lose to blind writes each time. */
+        /** A reservation is not extended: its server can lose to blind writes each time. */
         Conflicts plus(Conflicts next) {
             return new Conflicts(ticket, count + 1, count < CONFLICTS_MIN ? next.end : end);
         }
@@ -52,7 +52,7 @@ final class ContendedKeys {
         this.clock = clock;
     }
 
-    /** A conflict, if the transaction changes a key for which another node has waited longer. */
+    /** A conflict, if the transaction changes a key for which another server has waited longer. */
     Optional<Proposal.Verdict.Conflicted> check(Proposal proposal) {
         TransactionId id = proposal.transaction;
         if (id == null || keys.isEmpty()) {
@@ -105,7 +105,7 @@ final class ContendedKeys {
         }
     }
 
-    /** Ends the turn of the transaction's node. */
+    /** Ends the turn of the transaction's server. */
     void recordCommit(Proposal proposal) {
         TransactionId id = proposal.transaction;
         if (id == null || keys.isEmpty()) {

@@ -126,7 +126,7 @@ public final class EntryBuilder {
                                 proposed.bytes())));
     }
 
-    /** Several nodes can resolve the same intent. */
+    /** Several servers can resolve the same intent. */
     private void resolve(Key record, Optional<CommitTimestamp> commit) {
         Intent intent = replica.state().group(group).intents().get(record);
         if (intent != null && resolved.add(record) && commit.isPresent()) {

@@ -7,7 +7,7 @@ import dev.hedgerow.store.version.StoreReaders;
 import dev.hedgerow.store.version.VersionedReader;
 import java.util.Optional;
 
-/** Transactions of a store of one node. */
+/** Transactions of a store of one server. */
 public record LocalCoordinator(StoreReaders readers, Sequencer sequencer, EntryLog log)
         implements TransactionCoordinator {
     @Override

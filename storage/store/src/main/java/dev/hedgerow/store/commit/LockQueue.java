@@ -20,7 +20,8 @@ import java.util.Optional;
  */
 final class LockQueue {
     /**
-     * Shorter than the time for which a node waits for a verdict. The transaction then runs again.
+     * Shorter than the time for which a server waits for a verdict. The transaction then runs
+     * again.
      */
     private static final Duration WAIT_MAX = Duration.ofMillis(400);
 

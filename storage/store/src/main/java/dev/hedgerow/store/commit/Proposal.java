@@ -137,7 +137,7 @@ public final class Proposal {
     }
 
     /**
-     * @param transaction if the function ran on another node
+     * @param transaction if the function ran on another server
      */
     public Proposal(
             Reads reads,

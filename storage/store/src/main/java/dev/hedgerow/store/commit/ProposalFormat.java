@@ -11,7 +11,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 
-/** The form in which a node sends what a transaction has read and writes. */
+/** The form in which a server sends what a transaction has read and writes. */
 public final class ProposalFormat {
     private static final int PUT = 0;
     private static final int DELETE = 1;

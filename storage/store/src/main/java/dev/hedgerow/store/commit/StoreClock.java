@@ -25,8 +25,8 @@ import org.jspecify.annotations.Nullable;
  *   <li>If it is behind, the time slews, running 10 % slower, until both agree.
  * </ul>
  *
- * <p>A single node uses its own wall clock. The leader of a cluster uses the {@link ClockRange} of
- * a majority, and runs uncorrected while its time is inside it. Followers use the leader's time.
+ * <p>A single server uses its own wall clock. The leader of a cluster uses the {@link ClockRange}
+ * of a majority, and runs uncorrected while its time is inside it. Followers use the leader's time.
  * The first reading sets the time at once; see {@link #expiryTime} for what protects data then.
  */
 public final class StoreClock implements InstantSource {
@@ -45,7 +45,7 @@ public final class StoreClock implements InstantSource {
     /** The monotonic time since which the wall clock is ahead by more than a step. */
     private long aheadSince = NOT_AHEAD;
 
-    /** Null while this node uses its own wall clock. */
+    /** Null while this server uses its own wall clock. */
     private @Nullable Reference reference;
 
     /** Until then the time is provisional, and can go back once. */
@@ -57,7 +57,7 @@ public final class StoreClock implements InstantSource {
     private Deadline heldUntil;
     private boolean hasWarned;
 
-    /** The clocks of other nodes, as of a monotonic time of this one. */
+    /** The clocks of other servers, as of a monotonic time of this one. */
     private record Reference(ClockRange clocks, Instant expiry, long nanos) {
 
         ClockRange clocksAt(long now) {
@@ -89,7 +89,7 @@ public final class StoreClock implements InstantSource {
         return Duration.between(a, b).abs().compareTo(STEP_MAX) <= 0;
     }
 
-    /** Sets the time of a single node from its wall clock. */
+    /** Sets the time of a single server from its wall clock. */
     public void startAlone(Instant newest) {
         lock.lock();
         try {
@@ -118,7 +118,7 @@ public final class StoreClock implements InstantSource {
     }
 
     /**
-     * Follows the clocks of a majority, because this node leads.
+     * Follows the clocks of a majority, because this server leads.
      *
      * @param newest the time of the newest commit
      */
@@ -140,7 +140,7 @@ public final class StoreClock implements InstantSource {
      *
      * @param time of the leader when it answered
      * @param expiry the leader's {@link #expiryTime} then
-     * @param asked the monotonic time of this node before its request
+     * @param asked the monotonic time of this server before its request
      */
     public void follow(Instant time, Instant expiry, long asked) {
         long nanos = clock.nanos();

@@ -5,14 +5,14 @@ import dev.hedgerow.kernel.HedgerowException;
 import dev.hedgerow.store.version.VersionedReader;
 import java.util.Optional;
 
-/** Where the transactions of this node begin and get their verdict. */
+/** Where the transactions of this server begin and get their verdict. */
 public interface TransactionCoordinator extends AutoCloseable {
     /** A reader with everything that was acknowledged before the call. */
     VersionedReader read(Deadline deadline);
 
     /**
-     * A reader with what this node has applied, if {@link #read} would have to ask another one. It
-     * can lack acknowledged commits of other nodes.
+     * A reader with what this server has applied, if {@link #read} would have to ask another one.
+     * It can lack acknowledged commits of other servers.
      */
     Optional<VersionedReader> readApplied();
 
@@ -22,7 +22,7 @@ public interface TransactionCoordinator extends AutoCloseable {
     /**
      * {@link #read} for a thread that must not block.
      *
-     * @throws dev.hedgerow.store.WouldBlockException if another node has to be asked
+     * @throws dev.hedgerow.store.WouldBlockException if another server has to be asked
      */
     VersionedReader readInMemory();
 
@@ -32,10 +32,10 @@ public interface TransactionCoordinator extends AutoCloseable {
      */
     void submit(Proposal proposal, Deadline deadline);
 
-    /** Why a sequencer of this node rejects all transactions now. */
+    /** Why a sequencer of this server rejects all transactions now. */
     Optional<HedgerowException> writeFailure();
 
-    /** Ends the transactions of this node, and closes its log and storage. */
+    /** Ends the transactions of this server, and closes its log and storage. */
     @Override
     void close();
 }

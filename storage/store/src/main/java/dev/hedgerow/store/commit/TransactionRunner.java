@@ -170,7 +170,7 @@ public final class TransactionRunner {
     }
 
     /**
-     * Runs the function on what this node has applied. The data can be old, so only a commit
+     * Runs the function on what this server has applied. The data can be old, so only a commit
      * counts, for which the leader has checked the reads.
      */
     private <T extends @Nullable Object> Optional<Outcome<T>> attemptOnApplied(

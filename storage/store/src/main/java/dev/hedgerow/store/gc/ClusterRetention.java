@@ -11,8 +11,8 @@ import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The retention on a node of a cluster. The leader measures the time and moves the horizon, by the
- * {@link SharedRetention}. Every node deletes what is before it from its own replica.
+ * The retention on a server of a cluster. The leader measures the time and moves the horizon, by
+ * the {@link SharedRetention}. Every server deletes what is before it from its own replica.
  */
 public final class ClusterRetention implements Retention {
     private final Store store;

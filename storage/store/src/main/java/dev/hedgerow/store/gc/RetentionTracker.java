@@ -83,7 +83,7 @@ public final class RetentionTracker implements Retention {
         return ProtectedTimestamps.oldest(tx);
     }
 
-    /** What {@link #tokensBefore} was when the last record was written, on any node. */
+    /** What {@link #tokensBefore} was when the last record was written, on any server. */
     static CommitTimestamp tokensBefore(Reader reader) {
         return new RetentionMarks("tokens", TOKENS_KEPT, Duration.ofHours(1)).passed(reader);
     }

@@ -21,8 +21,8 @@ import java.util.function.Function;
 import java.util.function.Predicate;
 
 /**
- * Follower reads: serves all groups from this node's replica. A reader confirms a group lazily, at
- * the timestamp that it already has (K19). Up to the group's closed timestamp this needs no RPC
+ * Follower reads: serves all groups from this server's replica. A reader confirms a group lazily,
+ * at the timestamp that it already has (K19). Up to the group's closed timestamp this needs no RPC
  * (Taft et al., "CockroachDB", SIGMOD 2020, section 3.5).
  */
 public final class GroupReads {
@@ -45,7 +45,7 @@ public final class GroupReads {
         return new Barrier(at);
     }
 
-    /** Waits until this node has all commits up to a timestamp that the oracle has issued. */
+    /** Waits until this server has all commits up to a timestamp that the oracle has issued. */
     public void awaitResolved(CommitTimestamp at, Deadline deadline) {
         for (int group = 0; group < replica.state().groups(); group++) {
             clients.get(group, deadline).awaitClosed(at, deadline);

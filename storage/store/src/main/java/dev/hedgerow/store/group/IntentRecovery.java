@@ -27,8 +27,9 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Function;
 
 /**
- * Resolves the intents of failed coordinators, advances this node's resolved timestamp, and deletes
- * transaction records that no intent refers to. Every node runs it, and an idle one sends nothing.
+ * Resolves the intents of failed coordinators, advances this server's resolved timestamp, and
+ * deletes transaction records that no intent refers to. Every server runs it, and an idle one sends
+ * nothing.
  *
  * <p>As in Percolator (Peng and Dabek, OSDI 2010, section 2.2), one key decides: a transaction has
  * committed if its record exists. Otherwise a write conflict on the record's key aborts it, because
@@ -42,7 +43,7 @@ public final class IntentRecovery {
     /** The age of an intent from which the leader of its group recovers it. */
     private static final Duration LEADER_AGE = Duration.ofMillis(750);
 
-    /** The age from which every node does, because the leader may not reach the other group. */
+    /** The age from which every server does, because the leader may not reach the other group. */
     private static final Duration FOLLOWER_AGE = Duration.ofSeconds(2);
 
     private static final int RECOVERIES_MAX = 256;
@@ -56,10 +57,10 @@ public final class IntentRecovery {
     private final Clock clock;
     private final Set<Intent> inProgress = ConcurrentHashMap.newKeySet();
 
-    /** When this node first saw each intent. One thread owns it. */
+    /** When this server first saw each intent. One thread owns it. */
     private Map<Intent, Long> seen = Map.of();
 
-    /** The last deletion of records by this node. A scan before it would find them again. */
+    /** The last deletion of records by this server. A scan before it would find them again. */
     private CommitTimestamp deleted = CommitTimestamp.ZERO;
 
     /**

@@ -21,7 +21,7 @@ import java.util.Optional;
 /**
  * Two-phase commit across the Raft groups that own a transaction's keys, with presumed abort (Mohan
  * et al., "Transaction Management in the R* Distributed Database Management System", TODS 1986).
- * The node that ran the function is the coordinator.
+ * The server that ran the function is the coordinator.
  *
  * <ol>
  *   <li>Prepare: each group but the lowest validates its part, and writes an intent.

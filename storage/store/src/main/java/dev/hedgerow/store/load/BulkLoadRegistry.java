@@ -51,7 +51,7 @@ public final class BulkLoadRegistry {
         return underWay.contains(begun);
     }
 
-    /** Whether any load is in progress, on any node. */
+    /** Whether any load is in progress, on any server. */
     public boolean hasUnderWay() {
         return !underWay.isEmpty();
     }

@@ -23,8 +23,8 @@ import org.jspecify.annotations.Nullable;
  * @param begun identifies the load: the timestamp in the keys of its rows
  * @param published the timestamp from which its rows are visible, if they are
  * @param ranges empty when the row was deleted, because the load was given up
- * @param owner the process that loads, on a node of a cluster; empty on a single node, and after
- *     the publication
+ * @param owner the process that loads, on a server of a cluster; empty on a single server, and
+ *     after the publication
  */
 public record LoadRecord(
         CommitTimestamp begun,

@@ -7,8 +7,8 @@ import java.time.Duration;
 import java.util.List;
 
 /**
- * The log of commits: entries in one order, each durable before it is visible. A store of one node
- * has a {@link LocalLog}.
+ * The log of commits: entries in one order, each durable before it is visible. A store of one
+ * server has a {@link LocalLog}.
  */
 public interface EntryLog extends AutoCloseable {
     /**
@@ -60,11 +60,11 @@ public interface EntryLog extends AutoCloseable {
     record Position(long index, CommitTimestamp stamp) {}
 
     /**
-     * Validated writes, which every node applies in the same way, without a clock or cache.
+     * Validated writes, which every server applies in the same way, without a clock or cache.
      *
      * @param previous the index of the previous entry
      * @param stamp the newest stamp in it
-     * @param transactions those of other nodes, which learn their outcome from the entry
+     * @param transactions those of other servers, which learn their outcome from the entry
      * @param prepared new intents
      * @param resolved the records of intents that end. Their writes have earlier timestamps than
      *     the entry.
@@ -83,6 +83,6 @@ public interface EntryLog extends AutoCloseable {
      */
     record Versioned(Key key, CommitTimestamp stamp, byte[] value) {}
 
-    /** The commit of a transaction whose function ran on another node. */
+    /** The commit of a transaction whose function ran on another server. */
     record RemoteCommit(TransactionId transaction, CommitTimestamp stamp) {}
 }

@@ -9,7 +9,7 @@ import dev.hedgerow.kernel.HedgerowException;
 import dev.hedgerow.store.replica.Replica;
 import java.time.Duration;
 
-/** The log of a single node: one synced batch of the storage has the entry and its position. */
+/** The log of a single server: one synced batch of the storage has the entry and its position. */
 public final class LocalLog implements EntryLog {
     private final Replica replica;
     private final TimestampCounter timestamps;

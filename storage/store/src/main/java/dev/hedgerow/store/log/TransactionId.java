@@ -3,10 +3,10 @@ package dev.hedgerow.store.log;
 import dev.hedgerow.kernel.InstanceId;
 
 /**
- * Identifies a transaction in the log, so that the node that ran it learns its outcome.
+ * Identifies a transaction in the log, so that the server that ran it learns its outcome.
  *
  * @param node that ran the function
- * @param session the connection from this node to the leader; a later one has a higher number
+ * @param session the connection from this server to the leader; a later one has a higher number
  * @param number of the transaction in the session
  */
 public record TransactionId(InstanceId node, long session, long number) {}

@@ -8,10 +8,10 @@ import java.util.function.UnaryOperator;
 
 /** The other members and the Raft logs, as a purge needs them. */
 public interface Members {
-    /** This node; empty if it runs alone. */
+    /** This server; empty if it runs alone. */
     Optional<InstanceId> self();
 
-    /** The other nodes that have a replica now. */
+    /** The other servers that have a replica now. */
     List<InstanceId> others();
 
     /** Answers their requests from now on. */
@@ -29,7 +29,7 @@ public interface Members {
     /** See {@code RaftGroups.hasCopies}. */
     boolean hasCopies();
 
-    /** For a node that runs alone. */
+    /** For a server that runs alone. */
     static Members alone() {
         return new Members() {
             @Override

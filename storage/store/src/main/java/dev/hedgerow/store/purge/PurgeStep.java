@@ -8,7 +8,7 @@ enum PurgeStep {
     COMPACT,
     /** The same without leaving a trace. */
     CLEAN,
-    /** Waits until no copy of the store is held for another node, and rolls the Raft logs. */
+    /** Waits until no copy of the store is held for another server, and rolls the Raft logs. */
     ROLL,
     /** Deletes the Raft logs up to where the same purge has rolled them. */
     TRUNCATE

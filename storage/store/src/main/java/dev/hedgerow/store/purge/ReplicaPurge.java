@@ -24,7 +24,7 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Runs the steps of purges on this node. A step can take longer than a request may, so it has its
+ * Runs the steps of purges on this server. A step can take longer than a request may, so it has its
  * own thread, and requests poll it. One step runs at a time.
  */
 final class ReplicaPurge {

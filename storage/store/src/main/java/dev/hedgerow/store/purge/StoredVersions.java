@@ -112,7 +112,7 @@ public final class StoredVersions implements Store.Versions {
     }
 
     /**
-     * A log is truncated only when all members have applied it, so none falls behind. A node that
+     * A log is truncated only when all members have applied it, so none falls behind. A server that
      * joins later with an older copy cannot continue from the logs, and copies the store again.
      */
     @Override

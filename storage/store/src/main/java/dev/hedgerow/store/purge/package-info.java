@@ -1,6 +1,6 @@
 /**
- * Removes unreadable versions from the files of all members (decision 0060). The node that is asked
- * drives the {@code PurgeStep}s, and each member runs them on its own replica. No step stores
+ * Removes unreadable versions from the files of all members (decision 0060). The server that is
+ * asked drives the {@code PurgeStep}s, and each member runs them on its own replica. No step stores
  * progress: after a failure, the caller repeats all of them.
  */
 @NullMarked

@@ -64,7 +64,7 @@ public final class Participants {
     }
 
     /**
-     * Divides a transaction on the node that has run it.
+     * Divides a transaction on the server that has run it.
      *
      * @param groups the number of groups, each of which gets the changes of global rows
      */
@@ -145,7 +145,7 @@ public final class Participants {
     }
 
     /**
-     * Makes the part of the home group write the record, unless another node has aborted the
+     * Makes the part of the home group write the record, unless another server has aborted the
      * transaction.
      */
     public void addRecord(Key record) {

@@ -13,7 +13,7 @@ import java.util.Optional;
 import java.util.function.Supplier;
 
 /**
- * Gives keys to a group. Every node has the rows of all groups in one storage, so a move copies
+ * Gives keys to a group. Every server has the rows of all groups in one storage, so a move copies
  * nothing. It is one transaction that changes the catalog in all groups.
  */
 public record RangeMove(List<KeyRange> keys, int group) {

@@ -11,7 +11,7 @@ import java.util.NavigableMap;
 import java.util.TreeMap;
 
 /**
- * What this node has applied of one group. Immutable.
+ * What this server has applied of one group. Immutable.
  *
  * @param closed the closed timestamp: every write up to it is applied here, or belongs to one of
  *     the intents

@@ -34,7 +34,7 @@ import java.util.Optional;
 import java.util.concurrent.locks.ReentrantLock;
 
 /**
- * The replicated state machine on this node. It applies the entries of each Raft group in log
+ * The replicated state machine on this server. It applies the entries of each Raft group in log
  * order: it writes an entry's rows atomically with the applied index, updates the caches, and then
  * makes the entry visible. One thread at a time applies entries; any thread reads.
  */

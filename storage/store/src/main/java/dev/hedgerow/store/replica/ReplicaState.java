@@ -11,7 +11,7 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * What this node has applied of all groups. The groups share one storage and apply their logs
+ * What this server has applied of all groups. The groups share one storage and apply their logs
  * independently. Immutable.
  */
 public final class ReplicaState {
@@ -75,7 +75,7 @@ public final class ReplicaState {
         return resolved;
     }
 
-    /** The newest timestamp that this node knows. No new read timestamp is before it. */
+    /** The newest timestamp that this server knows. No new read timestamp is before it. */
     public CommitTimestamp newest() {
         return newest;
     }

@@ -13,7 +13,7 @@ import java.util.function.Function;
 
 /**
  * The position of the newest stored entry, in the form {@code [8 B number of the entry][8 B newest
- * timestamp][8 B term][8 B index in the replicated log]}. A store of one node has only the first
+ * timestamp][8 B term][8 B index in the replicated log]}. A store of one server has only the first
  * half.
  */
 public record StoredPosition(Position entry, LogPosition log) {

@@ -1,5 +1,5 @@
 /**
- * The replicated state machine: one node's copy of the store, to which log entries are applied in
+ * The replicated state machine: one server's copy of the store, to which log entries are applied in
  * order.
  */
 @NullMarked

@@ -32,7 +32,7 @@ import java.util.function.Consumer;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 
-/** Exports from this node's replica, and imports and drops with edits of versions. */
+/** Exports from this server's replica, and imports and drops with edits of versions. */
 public final class ReplicaTransfers implements Transfers {
     private static final int DROPPED_KEYS_MAX = 1_024;
 

@@ -12,8 +12,8 @@ import java.util.List;
 import java.util.stream.Stream;
 
 /**
- * Takes the rows that can become deltas out of a bulk load on a single node. Their base must not be
- * collected before they are stored, which only the {@link DeltaWriter} can ensure. In a cluster,
+ * Takes the rows that can become deltas out of a bulk load on a single server. Their base must not
+ * be collected before they are stored, which only the {@link DeltaWriter} can ensure. In a cluster,
  * all rows reach it through the log.
  */
 record DeltaIngest(BulkIngest files, Storage storage, DeltaWriter writer) implements BulkIngest {

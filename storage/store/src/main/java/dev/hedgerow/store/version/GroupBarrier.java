@@ -4,8 +4,8 @@ import dev.hedgerow.store.Key;
 import dev.hedgerow.store.KeyRange;
 
 /**
- * Delays the reads of one reader until this node has their groups up to its timestamp. The methods
- * throw NOT_READY if that takes too long.
+ * Delays the reads of one reader until this server has their groups up to its timestamp. The
+ * methods throw NOT_READY if that takes too long.
  *
  * <p>They return a number that grows when the reader needs entries that its cursor may not have.
  */

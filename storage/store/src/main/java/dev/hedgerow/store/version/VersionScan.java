@@ -19,7 +19,7 @@ import java.util.Objects;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/** Reads the stored versions of a range on this node, whether a snapshot can see them or not. */
+/** Reads the stored versions of a range on this server, whether a snapshot can see them or not. */
 public final class VersionScan {
     private static final byte[] NO_ROOM = {};
     private static final int PAGE_VERSIONS = 4_096;

@@ -37,7 +37,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Checked and converting schema changes on packaged nodes, next to writers. */
+/** Checked and converting schema changes on packaged servers, next to writers. */
 @Timeout(600)
 @LongTier
 class ConversionTest {
@@ -125,7 +125,7 @@ class ConversionTest {
         try (var cluster =
                 new PackagedCluster(PackagedServer.distribution(), folder, ENVIRONMENT)) {
             cluster.start();
-            // the worker can be on any node, so each one is killed once
+            // the worker can be on any server, so each one is killed once
             survives(
                     () -> cluster.client(0, PATIENCE),
                     round -> {

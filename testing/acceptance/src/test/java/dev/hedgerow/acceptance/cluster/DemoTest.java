@@ -27,7 +27,7 @@ class DemoTest {
 
         assertThat(demo.code()).as(demo.out() + demo.err()).isZero();
         assertThat(demo.out())
-                .contains("killed the leader", "the killed node")
+                .contains("killed the leader", "the killed server")
                 .containsPattern("acknowledged after \\d+ ms");
     }
 

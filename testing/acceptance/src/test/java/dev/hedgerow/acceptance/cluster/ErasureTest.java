@@ -25,7 +25,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Hard drops and erasures on packaged nodes that are killed in every step. */
+/** Hard drops and erasures on packaged servers that are killed in every step. */
 @Timeout(900)
 @LongTier
 class ErasureTest {
@@ -125,7 +125,9 @@ class ErasureTest {
         return commit;
     }
 
-    /** Kills all nodes once in each step that it sees running, after a write. Returns how often. */
+    /**
+     * Kills all servers once in each step that it sees running, after a write. Returns how often.
+     */
     private static int killInSteps(
             List<PackagedServer> nodes, Supplier<HedgerowClient> clients, String id) {
         var interrupted = new TreeSet<String>();

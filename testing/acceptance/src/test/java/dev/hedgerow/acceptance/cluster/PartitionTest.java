@@ -43,7 +43,7 @@ import software.amazon.awssdk.services.dynamodb.model.AttributeValue;
 import software.amazon.awssdk.services.dynamodb.model.DynamoDbException;
 import software.amazon.awssdk.services.dynamodb.model.GetItemRequest;
 
-/** Packaged nodes that lose the packets of each other. Clients reach all of them. */
+/** Packaged servers that lose the packets of each other. Clients reach all of them. */
 @Timeout(400)
 @Execution(ExecutionMode.SAME_THREAD)
 @SystemTier
@@ -66,7 +66,7 @@ final class PartitionTest {
     @SuppressWarnings("NullAway.Init")
     private static PackagedCluster cluster;
 
-    /** The node whose disk can be filled. */
+    /** The server whose disk can be filled. */
     private static final int SMALL = 0;
 
     @SuppressWarnings("NullAway.Init")
@@ -102,7 +102,7 @@ final class PartitionTest {
         }
     }
 
-    /** Sends each request once, to one node. */
+    /** Sends each request once, to one server. */
     private static HedgerowClient only(int node) {
         return cluster.nodes().get(node).client(Duration.ZERO);
     }
@@ -114,7 +114,7 @@ final class PartitionTest {
     /**
      * Creates a graph with the value 1.
      *
-     * @param first the node that is asked first
+     * @param first the server that is asked first
      */
     private static void create(int first, String name) {
         var _ = any(first).graphs().create(name, "node Register { id: I64 @key  value: I64 }");
@@ -247,7 +247,7 @@ final class PartitionTest {
         assertThat(there.getItem(item("old", "amount")).hasItem()).isFalse();
         network.isolate(cut);
         int other = (cut + 1) % PackagedCluster.size();
-        // the other nodes have a leader now
+        // the other servers have a leader now
         create(other, "successors");
         TableItems.createTable(clients.connect(cluster.nodes().get(other)), "new", ENVIRONMENT);
         assertThat(statusOfRead(there, item("old", "amount"))).isGreaterThanOrEqualTo(SERVER_ERROR);

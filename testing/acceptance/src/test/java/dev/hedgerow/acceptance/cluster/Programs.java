@@ -88,7 +88,7 @@ final class Programs implements AutoCloseable {
         started.forEach(process -> process.destroyForcibly().onExit().join());
     }
 
-    /** Returns the words that start a node with a changed build in place of its own. */
+    /** Returns the words that start a server with a changed build in place of its own. */
     static List<String> changedRelease(Path folder, Mutant change) throws Exception {
         Path next = folder.resolve("next");
         try (var programs = new Programs(folder)) {

@@ -24,7 +24,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The runbook for a cluster that has lost its majority, on packaged nodes. */
+/** The runbook for a cluster that has lost its majority, on packaged servers. */
 @Timeout(400)
 @LongTier
 class RecoveryTest {

@@ -33,7 +33,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Three packaged nodes that form a cluster with the commands of the documentation. */
+/** Three packaged servers that form a cluster with the commands of the documentation. */
 @Timeout(400)
 @LongTier
 class ReplicationTest {
@@ -112,7 +112,7 @@ class ReplicationTest {
         int killed = cluster.leader(0);
         String removed = cluster.id(killed);
         node(killed).kill();
-        // each write goes to the killed node first
+        // each write goes to the killed server first
         GraphClient towns = client(killed).graph("towns0");
         for (int i = 0; i < 20; i++) {
             write(towns, "after" + i);
@@ -137,7 +137,7 @@ class ReplicationTest {
             Operation deleted = client(other).graphs().delete("towns" + i);
             assertThat(client(last).operations().watch(deleted.id(), _ -> {}).succeeded()).isTrue();
         }
-        // a removed node does not come back
+        // a removed server does not come back
         assertThatThrownBy(node(killed)::start)
                 .hasMessageContaining("was removed from the cluster");
 

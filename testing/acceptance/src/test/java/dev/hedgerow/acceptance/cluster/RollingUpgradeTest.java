@@ -22,7 +22,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/** A cluster changes to a build with a higher format, node by node, while a client writes. */
+/** A cluster changes to a build with a higher format, server by server, while a client writes. */
 @LongTier
 @Timeout(900)
 final class RollingUpgradeTest {

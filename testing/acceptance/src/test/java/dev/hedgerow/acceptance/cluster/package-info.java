@@ -1,4 +1,4 @@
-/** Tests of clusters whose nodes are packaged. Their processes, networks and disks fail. */
+/** Tests of clusters whose servers are packaged. Their processes, networks and disks fail. */
 @NullMarked
 package dev.hedgerow.acceptance.cluster;
 

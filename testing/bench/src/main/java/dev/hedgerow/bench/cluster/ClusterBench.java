@@ -26,7 +26,7 @@ import java.util.Optional;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.IntStream;
 
-/** Measures three packaged nodes that form a cluster. */
+/** Measures three packaged servers that form a cluster. */
 public final class ClusterBench implements Benchmark {
     private static final Environment ENVIRONMENT = Environment.system();
     private static final Duration PATIENCE = Duration.ofMinutes(1);
@@ -42,7 +42,7 @@ public final class ClusterBench implements Benchmark {
 
     private static final Duration WARMING_MAX = Duration.ofMinutes(6);
 
-    /** The compilers of warm nodes together use less of a core. */
+    /** The compilers of warm servers together use less of a core. */
     private static final double COMPILER_SHARE_MAX = 0.04;
 
     private static final Duration MEASURED = Duration.ofSeconds(8);
@@ -74,7 +74,7 @@ public final class ClusterBench implements Benchmark {
                                 ENVIRONMENT,
                                 Optional.empty(),
                                 DYNAMODB)) {
-            report.doing("starting a cluster and a single node");
+            report.doing("starting a cluster and a single server");
             node.start();
             cluster.start();
             idle("in the first minute of the processes", cluster, report);
@@ -139,7 +139,7 @@ public final class ClusterBench implements Benchmark {
             most = Math.max(most, Memory.residentMebibytes(node.pid()));
         }
         report.line(
-                "idle %s: %.2f %% of a core a node, at most %.2f %%; at most %d MiB resident, %.0f log entries a minute",
+                "idle %s: %.2f %% of a core a server, at most %.2f %%; at most %d MiB resident, %.0f log entries a minute",
                 when,
                 shares.getAverage(),
                 shares.getMax(),
@@ -159,7 +159,7 @@ public final class ClusterBench implements Benchmark {
 
     private static void puts(PutLoad load, List<PackagedServer> nodes, Report report)
             throws InterruptedException {
-        report.doing("PutItem at all nodes");
+        report.doing("PutItem at all servers");
         int warming = warmUp(load, nodes, report);
         var rates = new double[ROUNDS];
         var micros = new double[ROUNDS];
@@ -172,7 +172,7 @@ public final class ClusterBench implements Benchmark {
         Arrays.sort(rates);
         Arrays.sort(micros);
         report.line(
-                "PutItem, %d clients at %d nodes: %.0f/s, %.0f µs of processors of all nodes (%.0f to %.0f), after %d s of load",
+                "PutItem, %d clients at %d servers: %.0f/s, %.0f µs of processors of all servers (%.0f to %.0f), after %d s of load",
                 CONNECTIONS,
                 nodes.size(),
                 rates[ROUNDS / 2],
@@ -182,7 +182,7 @@ public final class ClusterBench implements Benchmark {
                 warming);
     }
 
-    /** Sends requests until the nodes have compiled what these need. Returns the seconds. */
+    /** Sends requests until the servers have compiled what these need. Returns the seconds. */
     private static int warmUp(PutLoad load, List<PackagedServer> nodes, Report report)
             throws InterruptedException {
         int seconds = 0;
@@ -208,7 +208,7 @@ public final class ClusterBench implements Benchmark {
             HttpLoad one = commits(alone, writers, MEASURED);
             HttpLoad three = commits(together, writers, MEASURED);
             report.line(
-                    "graph commits, %d writers: cluster %s; one node %s; %.2fx",
+                    "graph commits, %d writers: cluster %s; one server %s; %.2fx",
                     writers, three, one, three.perSecond() / one.perSecond());
         }
     }

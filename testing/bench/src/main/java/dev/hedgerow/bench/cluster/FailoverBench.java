@@ -25,7 +25,7 @@ import java.util.concurrent.atomic.AtomicLong;
 
 /**
  * Measures how long a cluster acknowledges no write after its leader was killed, stopped, or
- * replaced as planned. Clients write all the time, and each asks the next node if one does not
+ * replaced as planned. Clients write all the time, and each asks the next server if one does not
  * answer.
  */
 public final class FailoverBench implements Benchmark {
@@ -35,7 +35,7 @@ public final class FailoverBench implements Benchmark {
     private static final Duration PATIENCE = Duration.ofMinutes(1);
     private static final Duration CALM = Duration.ofSeconds(3);
 
-    /** Longer than a full garbage collection of a node. */
+    /** Longer than a full garbage collection of a server. */
     private static final Duration PAUSE = Duration.ofMillis(400);
 
     /** Of each round. The compilers of three new processes take most of two processors. */
@@ -54,7 +54,7 @@ public final class FailoverBench implements Benchmark {
     private volatile boolean stopped;
 
     private interface Fault {
-        /** Takes the leadership from a node, and returns when the node runs again. */
+        /** Takes the leadership from a server, and returns when the server runs again. */
         void cause(PackagedCluster cluster, int leader) throws IOException, InterruptedException;
     }
 
@@ -71,7 +71,7 @@ public final class FailoverBench implements Benchmark {
             report.line(
                     "without a write after a planned transfer, in new processes: %s",
                     rounds(cluster, this::transfer));
-            report.doing("writing until the nodes have compiled their code");
+            report.doing("writing until the servers have compiled their code");
             var _ =
                     rounds(
                             cluster,

@@ -12,7 +12,7 @@ import java.util.List;
 import java.util.Locale;
 
 /**
- * Measures the replicated store without the layers above it: commits next to one node and next to
+ * Measures the replicated store without the layers above it: commits next to one server and next to
  * Apache Ratis with an entry for each write, on gRPC and on Hedgerow's transport, and linearizable
  * reads. The targets take turns.
  */
@@ -76,7 +76,7 @@ public final class GroupBench implements Benchmark {
         }
         Result replicated = median(ofCluster);
 
-        report.line("%d clients, one node: %s", clients, median(ofOne));
+        report.line("%d clients, one server: %s", clients, median(ofOne));
         report.line("%d clients, cluster: %s", clients, replicated);
         report.line("%d clients, plain Ratis: %s", clients, compare(median(ofRatis), replicated));
         report.line(
@@ -111,12 +111,12 @@ public final class GroupBench implements Benchmark {
         Arrays.sort(embedded);
         Arrays.sort(leader);
         report.line(
-                "linearizable read: one node %.2f µs, leader %.2f µs",
+                "linearizable read: one server %.2f µs, leader %.2f µs",
                 embedded[ROUNDS / 2] * 1e3, leader[ROUNDS / 2] * 1e3);
         Result busy = cluster.read(false, IDLE_READS * 10, 0);
         Result idle = cluster.read(false, IDLE_READS, IDLE_PAUSE);
         report.line(
-                "through another node: p50 %.2f ms, p99 %.1f ms; on an idle cluster p50 %.2f ms, p99 %.1f ms",
+                "through another server: p50 %.2f ms, p99 %.1f ms; on an idle cluster p50 %.2f ms, p99 %.1f ms",
                 busy.median(), busy.worst(), idle.median(), idle.worst());
     }
 }

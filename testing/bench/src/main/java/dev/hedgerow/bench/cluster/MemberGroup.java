@@ -24,11 +24,11 @@ final class MemberGroup implements AutoCloseable {
 
     /** What a group runs. */
     enum Kind {
-        /** The store on one node, with its own log and group commit. */
+        /** The store on one server, with its own log and group commit. */
         ONE_NODE(1),
-        /** The store on three nodes. */
+        /** The store on three servers. */
         CLUSTER(3),
-        /** Apache Ratis on three nodes, with an entry for each write. */
+        /** Apache Ratis on three servers, with an entry for each write. */
         RATIS(3),
 
         /** The same with Hedgerow's transport instead of gRPC. */

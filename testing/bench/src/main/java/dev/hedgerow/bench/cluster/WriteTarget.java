@@ -31,7 +31,7 @@ interface WriteTarget extends AutoCloseable {
     @Override
     void close();
 
-    /** Hedgerow's store, on one node or as a member of a group. */
+    /** Hedgerow's store, on one server or as a member of a group. */
     record OfStore(Store store, BooleanSupplier leader) implements WriteTarget {
         private static final Subspace SPACE = new Subspace(100, "bench");
 

@@ -12,7 +12,7 @@ import java.util.Optional;
 import java.util.stream.DoubleStream;
 import java.util.stream.IntStream;
 
-/** One node of this build against one of another distribution. */
+/** One server of this build against one of another distribution. */
 public record BuildsBench(Optional<Path> before) implements Benchmark {
     private static final int STARTS = 20;
     private static final int WARM_UP_STARTS = 2;
@@ -41,7 +41,7 @@ public record BuildsBench(Optional<Path> before) implements Benchmark {
         report.line("%s", starts(folder, before.get()));
     }
 
-    /** Restarts both nodes in turns. The first rounds write their class archives. */
+    /** Restarts both servers in turns. The first rounds write their class archives. */
     private static String starts(Path folder, Path baseline) {
         double[] own = new double[STARTS];
         double[] other = new double[STARTS];

@@ -83,7 +83,7 @@ public record ManyGraphsBench(String only) implements Benchmark {
         long used = fleet.cpuNanos();
         Environment.system().clock().sleep(IDLE);
         report.line(
-                "idle: %.3f cores for all nodes",
+                "idle: %.3f cores for all servers",
                 (fleet.cpuNanos() - used) / (double) IDLE.toNanos());
         List<Cell> cells = operator.call(FleetEndpoints.LIST_CELLS).cells();
         for (int i = 0; i < cells.size(); i++) {

@@ -11,7 +11,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
-/** Cells of one packaged node each, with the highest quotas. */
+/** Cells of one packaged server each, with the highest quotas. */
 final class MeasuredFleet implements AutoCloseable {
     static final int TENANT_GRAPHS = 50_000;
 
@@ -53,7 +53,7 @@ final class MeasuredFleet implements AutoCloseable {
         return List.copyOf(nodes);
     }
 
-    /** The operator, at the node of a cell. */
+    /** The operator, at the server of a cell. */
     Side through(int cell) {
         return new Side(
                 new Address(nodes.get(cell).address().url(), control().address().token()),

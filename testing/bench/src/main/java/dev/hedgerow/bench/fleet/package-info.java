@@ -1,4 +1,4 @@
-/** What cells cost: a forwarded request, many graphs, and one node beside an earlier build. */
+/** What cells cost: a forwarded request, many graphs, and one server beside an earlier build. */
 @NullMarked
 package dev.hedgerow.bench.fleet;
 

@@ -15,7 +15,7 @@ import java.util.Objects;
 import java.util.Optional;
 
 /**
- * Runs {@code compare.py} against a packaged node, and writes figures and charts to {@code
+ * Runs {@code compare.py} against a packaged server, and writes figures and charts to {@code
  * target/bench}.
  */
 public final class LadybugBench implements Benchmark {

@@ -13,14 +13,14 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.stream.IntStream;
 
-/** PutItem requests to all nodes of a cluster at once. */
+/** PutItem requests to all servers of a cluster at once. */
 public final class PutLoad {
     /** The table that gets the items. */
     public static final String TABLE = "single";
 
     private static final Environment ENVIRONMENT = Environment.system();
 
-    /** How long a new table needs until every node accepts writes to it. */
+    /** How long a new table needs until every server accepts writes to it. */
     private static final Duration SETTLING = Duration.ofSeconds(2);
 
     private final List<TableTarget> nodes;
@@ -58,7 +58,7 @@ public final class PutLoad {
     /**
      * Sends requests for this time.
      *
-     * @param connections spread evenly over the nodes
+     * @param connections spread evenly over the servers
      * @return the number of successful requests a second
      */
     public double run(int connections, Duration time) throws InterruptedException {

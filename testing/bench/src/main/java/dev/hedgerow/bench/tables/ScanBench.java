@@ -11,9 +11,9 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * Measures reads of a table of 1 GB by a node with a heap of a quarter of that: as one scan, in
+ * Measures reads of a table of 1 GB by a server with a heap of a quarter of that: as one scan, in
  * segments, as one large partition, and with the command line. It also reports the memory of the
- * node. {@code -Dscan.items=N} sets another size.
+ * server. {@code -Dscan.items=N} sets another size.
  */
 public final class ScanBench implements Benchmark {
     private static final String HEAP = System.getProperty("scan.heap", "256m");

@@ -18,7 +18,7 @@ import java.util.Optional;
 import java.util.function.ToDoubleFunction;
 
 /**
- * Measures the DynamoDB API of the packaged node, and of other servers alternately, with prepared
+ * Measures the DynamoDB API of the packaged server, and of other servers alternately, with prepared
  * requests over persistent connections. The main result is the processor time of the server for
  * each request.
  */
@@ -39,7 +39,7 @@ public final class TablesBench implements Benchmark {
     private static final Duration SETTLING = Duration.ofSeconds(30);
     private static final Duration IDLE = Duration.ofSeconds(10);
 
-    /** The budget of a small node: its heap, and the memory of the store in MiB. */
+    /** The budget of a small server: its heap, and the memory of the store in MiB. */
     private static final String SMALL_HEAP = "64m";
 
     private static final String SMALL_STORE = "24MiB";
@@ -77,13 +77,13 @@ public final class TablesBench implements Benchmark {
                     measure(targets, kind, clients, report);
                 }
             }
-            report.line("resident memory of the node: %d MiB", node.residentMebibytes());
+            report.line("resident memory of the server: %d MiB", node.residentMebibytes());
             idle(node, report);
         }
         small(folder.resolve("small"), report);
     }
 
-    /** The node as a target, with an access key that has all permissions. */
+    /** The server as a target, with an access key that has all permissions. */
     private static TableTarget target(MeasuredServer node) {
         var requested =
                 new AccessKey.CreateKey(
@@ -97,7 +97,7 @@ public final class TablesBench implements Benchmark {
                 key.secret().orElseThrow());
     }
 
-    /** Measures the peak memory of a node with a small budget under each kind of load. */
+    /** Measures the peak memory of a server with a small budget under each kind of load. */
     private static void small(Path data, Report report) throws IOException {
         var environment = Map.of("HEDGEROW_HEAP", SMALL_HEAP);
         report.line("with HEDGEROW_HEAP=%s and --store-memory=%s:", SMALL_HEAP, SMALL_STORE);

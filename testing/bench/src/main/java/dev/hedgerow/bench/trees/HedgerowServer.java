@@ -14,7 +14,7 @@ import java.util.Objects;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/** A node with default settings, over REST. An open graph needs no change to add a property. */
+/** A server with default settings, over REST. An open graph needs no change to add a property. */
 final class HedgerowServer implements Contender {
     private static final String GRAPH = "shop";
     private static final String SCHEMA =

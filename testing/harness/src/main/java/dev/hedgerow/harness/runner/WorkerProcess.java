@@ -43,7 +43,7 @@ final class WorkerProcess implements AutoCloseable {
         command.addAll(options);
         command.addAll(List.of(Worker.class.getName(), tags));
         var builder = new ProcessBuilder(command).directory(directory.toFile());
-        // the nodes of a test exit before C2 has paid for its CPU time
+        // the servers of a test exit before C2 has paid for its CPU time
         builder.environment().putIfAbsent("HEDGEROW_JAVA_OPTS", "-XX:TieredStopAtLevel=1");
         this.suite = suite;
         this.timeout = tags.equals(Tier.ALL.tags()) ? LONG_CLASS_TIMEOUT : CLASS_TIMEOUT;

@@ -23,7 +23,7 @@ import java.util.stream.IntStream;
  * moves, and {@link WorkloadStatistics#refused} the aborted ones.
  *
  * @param nodes of cell 0
- * @param crashes is told each step after which a node crashes
+ * @param crashes is told each step after which a server crashes
  */
 public record CellsScenario(int nodes, Consumer<Moves.Step> crashes) implements Scenario {
     private static final int MOVES = 8;

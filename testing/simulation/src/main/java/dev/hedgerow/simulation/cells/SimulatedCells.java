@@ -29,7 +29,7 @@ import java.util.random.RandomGenerator;
 final class SimulatedCells {
     static final int CELLS = 3;
 
-    /** One run of a node. */
+    /** One run of a server. */
     record Run(Store store, Moves moves, Environment environment) {}
 
     private final SimulatedWorld world;
@@ -168,7 +168,7 @@ final class SimulatedCells {
         return answer;
     }
 
-    /** Runs work on a node of the cell. */
+    /** Runs work on a server of the cell. */
     <T> T call(int cell, Function<Run, T> work) {
         var answer = new CompletableFuture<Supplier<T>>();
         List<Run> nodes = runs.get(cell).values().stream().filter(SimulatedCells::isAlive).toList();

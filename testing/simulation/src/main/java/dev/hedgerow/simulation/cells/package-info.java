@@ -1,5 +1,5 @@
 /**
- * Moves a graph between cells while clients use it, nodes crash at every step, and messages are
+ * Moves a graph between cells while clients use it, servers crash at every step, and messages are
  * lost or late.
  */
 @NullMarked

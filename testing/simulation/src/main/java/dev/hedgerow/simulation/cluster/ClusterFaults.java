@@ -94,7 +94,7 @@ public final class ClusterFaults {
         }
     }
 
-    /** Starts an election at one of the nodes, as a late message of an earlier leader can. */
+    /** Starts an election at one of the servers, as a late message of an earlier leader can. */
     private <P> void elect(SimulatedCluster<P> cluster, List<ClusterServer<P>> nodes) {
         if (!nodes.isEmpty()) {
             cluster.run(nodes.get(random.nextInt(nodes.size())), group, SimulatedLog::campaign);
@@ -121,7 +121,7 @@ public final class ClusterFaults {
         cluster.cut(shuffled.subList(0, middle), shuffled.subList(middle, shuffled.size()));
     }
 
-    /** Two sides that only the node without a side reaches. */
+    /** Two sides that only the server without a side reaches. */
     private <P> void bridge(SimulatedCluster<P> cluster, List<ClusterServer<P>> others) {
         int middle = others.size() / 2;
         cluster.cut(others.subList(0, middle), others.subList(middle, others.size()));

@@ -55,7 +55,7 @@ public final class ClusterServer<P> {
         program = null;
     }
 
-    /** The term in which this node leads; 0 if it does not. */
+    /** The term in which this server leads; 0 if it does not. */
     public long leads(int group) {
         return log(group).map(SimulatedLog::leads).orElse(0L);
     }
@@ -64,7 +64,7 @@ public final class ClusterServer<P> {
         return process().flatMap(running -> running.log(group));
     }
 
-    /** Every voter that this node knows of; empty if it is down. */
+    /** Every voter that this server knows of; empty if it is down. */
     Set<InstanceId> voters(int group) {
         return log(group).map(SimulatedLog::voters).orElse(Set.of());
     }

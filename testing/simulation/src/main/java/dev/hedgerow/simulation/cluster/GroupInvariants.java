@@ -8,7 +8,7 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * Checks what Raft guarantees: a term has one leader, and every node applies the same entries in
+ * Checks what Raft guarantees: a term has one leader, and every server applies the same entries in
  * the same order.
  */
 final class GroupInvariants {
@@ -27,7 +27,7 @@ final class GroupInvariants {
         }
         InvariantViolation.unless(
                 index <= entries.size() && entries.get((int) index - 1).equals(entry),
-                "%s applied another entry %d than other nodes",
+                "%s applied another entry %d than other servers",
                 node,
                 index);
     }

@@ -22,8 +22,8 @@ import java.util.Set;
 import java.util.function.Predicate;
 
 /**
- * One node of a Raft group, with joint configurations as in Ongaro's dissertation. Every node of
- * the cluster gets the log, also if it is not a voter.
+ * One server of a Raft group, with joint configurations as in Ongaro's dissertation. Every server
+ * of the cluster gets the log, also if it is not a voter.
  *
  * <p>The caller holds a lock. No message leaves before the term, the vote and the entries that it
  * depends on are synced.
@@ -41,7 +41,7 @@ final class Raft {
         LEADER
     }
 
-    /** What a leader knows about another node: the same part of the log, and its last answer. */
+    /** What a leader knows about another server: the same part of the log, and its last answer. */
     private record Progress(long match, long next, long heard) {}
 
     private final InstanceId self;
@@ -95,12 +95,12 @@ final class Raft {
                 .formatted(role, term, commit, log.size(), voters());
     }
 
-    /** The term in which this node leads; 0 if it does not. */
+    /** The term in which this server leads; 0 if it does not. */
     long leads() {
         return role == Role.LEADER ? term : 0;
     }
 
-    /** The number of committed entries that this node knows of. */
+    /** The number of committed entries that this server knows of. */
     long commit() {
         return commit;
     }
@@ -191,7 +191,7 @@ final class Raft {
         postponeElection();
     }
 
-    /** Starts an election, unless this node leads or cannot be elected. */
+    /** Starts an election, unless this server leads or cannot be elected. */
     void campaign() {
         postponeElection();
         if (role == Role.LEADER || !mayCampaign()) {
@@ -208,7 +208,7 @@ final class Raft {
     }
 
     /**
-     * Until its removal is committed, only a removed node may have the newest log (dissertation,
+     * Until its removal is committed, only a removed server may have the newest log (dissertation,
      * section 4.2.2).
      */
     private boolean mayCampaign() {
@@ -245,7 +245,7 @@ final class Raft {
         log.add(entry);
         isSynced = false;
         long index = log.size();
-        // a majority can store the entry before this node does
+        // a majority can store the entry before this server does
         others.forEach(this::sendEntries);
         sync();
         commitMore();
@@ -274,7 +274,7 @@ final class Raft {
         return isMajority(node -> (node.equals(self) ? synced : progress(node).match()) >= index);
     }
 
-    /** Replaces the voters, unless this node does not lead or another change has not ended. */
+    /** Replaces the voters, unless this server does not lead or another change has not ended. */
     void change(Set<InstanceId> next) {
         var voters = voters();
         boolean isIdle = commit >= configurationIndex() && termAt(commit) == term;
@@ -295,7 +295,7 @@ final class Raft {
         }
     }
 
-    /** Asks a node to become the leader, if it has the whole log. */
+    /** Asks a server to become the leader, if it has the whole log. */
     void transfer(InstanceId node) {
         if (role == Role.LEADER && progress(node).match() == log.size()) {
             send(node, new Transfer(term));

@@ -7,7 +7,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.random.RandomGenerator;
 
-/** The term, the vote and the log that a node has stored. A crash loses what was not synced. */
+/** The term, the vote and the log that a server has stored. A crash loses what was not synced. */
 final class RaftDisk {
     private static final long LATENCY = Duration.ofMillis(1).toNanos();
     private static final long LONG_LATENCY = Duration.ofMillis(40).toNanos();

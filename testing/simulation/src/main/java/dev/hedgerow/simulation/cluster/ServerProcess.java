@@ -13,7 +13,7 @@ import java.util.Set;
 import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 
-/** One process of a node with its logs. A program gets it when it starts. */
+/** One process of a server with its logs. A program gets it when it starts. */
 public final class ServerProcess {
     private final InstanceId id;
     private final Environment environment;

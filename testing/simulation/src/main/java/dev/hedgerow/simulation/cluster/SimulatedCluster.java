@@ -15,10 +15,10 @@ import java.util.function.Consumer;
 import java.util.function.Function;
 
 /**
- * Nodes that replicate a log, and run the same program. Requests and the log have separate
+ * Servers that replicate a log, and run the same program. Requests and the log have separate
  * connections, so one can fail without the other.
  *
- * @param <P> the program that runs on each node
+ * @param <P> the program that runs on each server
  */
 public final class SimulatedCluster<P> {
     /**
@@ -38,7 +38,7 @@ public final class SimulatedCluster<P> {
     private final List<ClusterServer<P>> nodes = new ArrayList<>();
 
     /**
-     * @param boot starts the program in a thread of the node, and with it the log
+     * @param boot starts the program in a thread of the server, and with it the log
      */
     public SimulatedCluster(
             SimulatedWorld world, Options options, Function<ServerProcess, P> boot) {
@@ -71,14 +71,14 @@ public final class SimulatedCluster<P> {
         return (int) groups.stream().filter(SimulatedGroup::exists).count();
     }
 
-    /** The node that leads a group in the newest term; empty if none does. */
+    /** The server that leads a group in the newest term; empty if none does. */
     public Optional<ClusterServer<P>> leader(int group) {
         return nodes.stream()
                 .filter(node -> node.leads(group) > 0)
                 .max(Comparator.comparingLong(node -> node.leads(group)));
     }
 
-    /** The transport of a client outside of all nodes. */
+    /** The transport of a client outside of all servers. */
     public PeerTransport client() {
         return new SimulatedTransport(ids.instance(), world.outside(), requestNetwork);
     }
@@ -103,7 +103,7 @@ public final class SimulatedCluster<P> {
         node.machine().crash();
     }
 
-    /** Runs an action on a node, unless it is down. */
+    /** Runs an action on a server, unless it is down. */
     public void run(ClusterServer<P> node, int group, Consumer<SimulatedLog> action) {
         node.log(group)
                 .ifPresent(log ->
@@ -127,7 +127,7 @@ public final class SimulatedCluster<P> {
         networks.forEach(network -> network.unreliable(unreliable));
     }
 
-    /** Cuts one log of a node from all other nodes. Requests still arrive. */
+    /** Cuts one log of a server from all other servers. Requests still arrive. */
     public void cutLog(ClusterServer<P> node, int group) {
         var logNetwork = groups.get(group).network();
         for (ClusterServer<P> other : nodes) {
@@ -136,17 +136,17 @@ public final class SimulatedCluster<P> {
         }
     }
 
-    /** Delays the requests and answers of other nodes to this one. */
+    /** Delays the requests and answers of other servers to this one. */
     public void slowDown(ClusterServer<P> node) {
         nodes.forEach(other -> requestNetwork.slowDown(other.id(), node.id()));
     }
 
-    /** Cuts one direction between two nodes. */
+    /** Cuts one direction between two servers. */
     public void cut(ClusterServer<P> from, ClusterServer<P> to) {
         networks.forEach(network -> network.cut(from.id(), to.id()));
     }
 
-    /** Cuts these nodes from those, in both directions. Clients reach all of them. */
+    /** Cuts these servers from those, in both directions. Clients reach all of them. */
     public void cut(Collection<ClusterServer<P>> these, Collection<ClusterServer<P>> those) {
         for (ClusterServer<P> one : these) {
             for (ClusterServer<P> other : those) {
@@ -156,12 +156,12 @@ public final class SimulatedCluster<P> {
         }
     }
 
-    /** Continues the paused nodes. */
+    /** Continues the paused servers. */
     void resume() {
         nodes.forEach(node -> node.machine().resume());
     }
 
-    /** Repairs the networks, continues the paused nodes, and starts those that are down. */
+    /** Repairs the networks, continues the paused servers, and starts those that are down. */
     public void repair() {
         networks.forEach(SimulatedNetwork::heal);
         resume();

@@ -14,7 +14,7 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A log that simulated nodes replicate with {@link Raft}. It applies entries and reports the
+ * A log that simulated servers replicate with {@link Raft}. It applies entries and reports the
  * leadership late: a deposed leader can go on for a while, and a leader can be deposed before it
  * learns that it leads.
  */
@@ -199,8 +199,8 @@ public final class SimulatedLog implements ReplicatedLog {
     }
 
     /**
-     * The term in which this node leads; 0 if it does not. It needs no lock, so that threads
-     * outside of the node can call it.
+     * The term in which this server leads; 0 if it does not. It needs no lock, so that threads
+     * outside of the server can call it.
      */
     long leads() {
         return raft.leads();
@@ -211,7 +211,7 @@ public final class SimulatedLog implements ReplicatedLog {
         return "%s, %d applied, reported term %d".formatted(raft, applied, reportedTerm);
     }
 
-    /** Every voter that this node knows of. It needs no lock. */
+    /** Every voter that this server knows of. It needs no lock. */
     Set<InstanceId> voters() {
         return raft.voters().stream().flatMap(Set::stream).collect(Collectors.toSet());
     }
@@ -221,13 +221,14 @@ public final class SimulatedLog implements ReplicatedLog {
         change(raft::campaign);
     }
 
-    /** Replaces the voters, if this node leads and no other change is in progress. */
+    /** Replaces the voters, if this server leads and no other change is in progress. */
     void changeVoters(Set<InstanceId> voters) {
         change(() -> raft.change(voters));
     }
 
     /**
-     * Asks another node to become the leader, if this node leads. The message can be lost or late.
+     * Asks another server to become the leader, if this server leads. The message can be lost or
+     * late.
      */
     public void transfer(InstanceId node) {
         long term = raft.leads();

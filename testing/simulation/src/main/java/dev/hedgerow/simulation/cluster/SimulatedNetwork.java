@@ -12,8 +12,8 @@ import java.util.function.BiConsumer;
 import java.util.random.RandomGenerator;
 
 /**
- * A network between simulated nodes. It can lose, repeat, delay and reorder messages. Each
- * direction between two nodes can be cut; messages that were sent before still arrive.
+ * A network between simulated servers. It can lose, repeat, delay and reorder messages. Each
+ * direction between two servers can be cut; messages that were sent before still arrive.
  *
  * @param <M> the immutable messages
  */
@@ -39,14 +39,14 @@ final class SimulatedNetwork<M> {
     }
 
     /**
-     * Delivers the messages to a node from now on, each in a thread of this environment. Replaces
+     * Delivers the messages to a server from now on, each in a thread of this environment. Replaces
      * the handler of an earlier process.
      */
     void connect(InstanceId node, Environment environment, BiConsumer<InstanceId, M> handler) {
         receivers.put(node, new Receiver<>(environment, handler));
     }
 
-    /** Loses the messages to a node whose process has ended. */
+    /** Loses the messages to a server whose process has ended. */
     void disconnect(InstanceId node) {
         receivers.remove(node);
     }

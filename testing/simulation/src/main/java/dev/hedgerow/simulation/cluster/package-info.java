@@ -1,8 +1,8 @@
 /**
- * A simulated cluster: nodes with clock skew and drift, a lossy network, and a log that they
+ * A simulated cluster: servers with clock skew and drift, a lossy network, and a log that they
  * replicate with Raft.
  *
- * <p>{@link dev.hedgerow.simulation.cluster.SimulatedCluster} starts a program on every node. The
+ * <p>{@link dev.hedgerow.simulation.cluster.SimulatedCluster} starts a program on every server. The
  * program gets a {@link dev.hedgerow.simulation.cluster.SimulatedLog} and a {@link
  * dev.hedgerow.simulation.cluster.SimulatedTransport}, which are the simulated forms of the
  * interfaces in {@code consensus}. {@link dev.hedgerow.simulation.cluster.ClusterFaults} partitions

@@ -17,7 +17,8 @@ import java.util.random.RandomGenerator;
 import java.util.stream.Stream;
 
 /**
- * One workload on a cluster with faults. Afterwards every node must serve, and have the same data.
+ * One workload on a cluster with faults. Afterwards every server must serve, and have the same
+ * data.
  *
  * @param groups the number of Raft groups between which the rows move
  */
@@ -114,7 +115,7 @@ public record ConsistencyScenario(int groups) implements Scenario {
             while (!workload.read(store)) {
                 InvariantViolation.unless(
                         !deadline.passed(clock),
-                        "node %d refuses reads %s after the last fault: %s",
+                        "server %d refuses reads %s after the last fault: %s",
                         stores.indexOf(store),
                         RECOVERY_MAX,
                         machine);

@@ -21,7 +21,7 @@ final class Requests {
     private final WorkloadStatistics.Counts counts;
     private long events;
 
-    /** A write. Its outcome is unknown until it returns, and stays so if its node crashes. */
+    /** A write. Its outcome is unknown until it returns, and stays so if its server crashes. */
     static final class Write {
         private final long begin;
         private long end = RegisterOperation.NEVER;

@@ -1,5 +1,5 @@
 /**
- * Black-box consistency checks in the style of Jepsen, on three or five nodes. The checkers use
+ * Black-box consistency checks in the style of Jepsen, on three or five servers. The checkers use
  * only the history that clients observed, and no timestamp of the store. Each seed runs one
  * workload: registers, bank, list-append, long fork, write skew or set.
  *

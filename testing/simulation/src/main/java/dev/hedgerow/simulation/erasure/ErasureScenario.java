@@ -17,7 +17,7 @@ import java.util.List;
 import java.util.function.BooleanSupplier;
 
 /**
- * A hard drop and the erasure of a node, while the nodes crash and garbage collection runs.
+ * A hard drop and the erasure of a node, while the servers crash and garbage collection runs.
  *
  * @param nodes 1, or the size of a cluster
  */

@@ -1,4 +1,4 @@
-/** Erasures and long histories next to a writer, on one node and in a cluster, under faults. */
+/** Erasures and long histories next to a writer, on one server and in a cluster, under faults. */
 @NullMarked
 package dev.hedgerow.simulation.erasure;
 

@@ -25,7 +25,7 @@ final class FleetClient {
                     Failure.TRANSACTION_CONFLICT,
                     Failure.OVERLOADED);
 
-    /** Errors for requests to volumes and nodes in the wrong state. */
+    /** Errors for requests to volumes and servers in the wrong state. */
     private static final Set<Failure> POLITE =
             EnumSet.of(
                     Failure.LOCKED,

@@ -15,7 +15,7 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.random.RandomGenerator;
 
-/** The requests, responses and reads of all clients. It is outside of the simulated node. */
+/** The requests, responses and reads of all clients. It is outside of the simulated server. */
 final class ClientHistory {
     /** A view of a branch, as text with versions. */
     record ObservedView(String branch, CommitTimestamp commit, String text) {}

@@ -8,7 +8,7 @@ import dev.hedgerow.store.Store;
 import java.util.function.UnaryOperator;
 
 /**
- * Writers and readers of one graph on a node that crashes.
+ * Writers and readers of one graph on a server that crashes.
  *
  * @param syncLies whether the disk reports syncs that did not happen, which the checks must detect
  * @param around replaces the store by one that lacks a protection

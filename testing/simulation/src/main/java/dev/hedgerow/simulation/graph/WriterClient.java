@@ -33,7 +33,7 @@ import org.jspecify.annotations.Nullable;
  * repeats requests without a response.
  */
 final class WriterClient {
-    /** The graph in the current run of the node. */
+    /** The graph in the current run of the server. */
     record Session(Store store, Graph graph, Environment environment) {}
 
     private final int number;

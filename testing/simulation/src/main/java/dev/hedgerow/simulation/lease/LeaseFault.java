@@ -21,7 +21,7 @@ public enum LeaseFault {
         }
     },
 
-    /** An answer counts, whatever term the other node has. */
+    /** An answer counts, whatever term the other server has. */
     IGNORES_TERMS {
         @Override
         byte[] answer(byte[] ping, byte[] answer, long nanos) {

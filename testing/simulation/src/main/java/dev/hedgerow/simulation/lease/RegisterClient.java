@@ -11,7 +11,7 @@ import java.util.List;
 import java.util.random.RandomGenerator;
 
 /**
- * Reads and writes random registers. It often stays with a node, also if it refuses, so that a
+ * Reads and writes random registers. It often stays with a server, also if it refuses, so that a
  * deposed leader gets requests too.
  */
 final class RegisterClient {

@@ -50,7 +50,7 @@ final class RegisterHistory {
         }
     }
 
-    /** The node that acknowledged the newest write. */
+    /** The server that acknowledged the newest write. */
     Optional<InstanceId> writer() {
         return writer;
     }

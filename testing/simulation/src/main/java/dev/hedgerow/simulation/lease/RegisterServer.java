@@ -17,7 +17,7 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.random.RandomGenerator;
 
-/** The registers on one node. Only the leader answers requests. */
+/** The registers on one server. Only the leader answers requests. */
 final class RegisterServer implements StateMachine {
     static final String SERVICE = "registers";
 
@@ -137,7 +137,7 @@ final class RegisterServer implements StateMachine {
             clock.sleep(Duration.ofNanos(random.nextLong(5_000_000)));
         }
         if (!lease.isValid(term)) {
-            throw HedgerowException.of(Failure.UNAVAILABLE, "This node has no valid lease");
+            throw HedgerowException.of(Failure.UNAVAILABLE, "This server has no valid lease");
         }
         return value;
     }

@@ -5,7 +5,7 @@ import dev.hedgerow.simulation.SimulationRun;
 import dev.hedgerow.simulation.WorkloadStatistics;
 import dev.hedgerow.simulationruntime.SimulatedWorld;
 
-/** Conversions, new keys and drops of one graph with writers, on a node that crashes. */
+/** Conversions, new keys and drops of one graph with writers, on a server that crashes. */
 public record MigrationScenario() implements Scenario {
     @Override
     public String name() {

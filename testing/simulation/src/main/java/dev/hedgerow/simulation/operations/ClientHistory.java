@@ -12,7 +12,7 @@ import java.util.Set;
 
 /**
  * The requests, the responses, and which worker runs which operation. It is outside of the
- * simulated node.
+ * simulated server.
  */
 final class ClientHistory {
     private final Map<String, Order> orders = new LinkedHashMap<>();
@@ -94,7 +94,7 @@ final class ClientHistory {
         order.acknowledged = Optional.of(id);
     }
 
-    /** Forgets all running work, because the node has crashed. */
+    /** Forgets all running work, because the server has crashed. */
     void empty() {
         atWork.clear();
     }

@@ -29,7 +29,7 @@ final class OperationsClient {
         this.random = random;
     }
 
-    /** The components of the current run of the node. */
+    /** The components of the current run of the server. */
     record Session(
             Store store, Operations operations, Environment environment, TestOperation craft) {}
 

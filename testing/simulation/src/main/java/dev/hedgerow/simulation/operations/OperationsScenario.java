@@ -8,7 +8,7 @@ import dev.hedgerow.store.Store;
 import java.util.function.UnaryOperator;
 
 /**
- * Clients and workers of durable operations on a node that crashes.
+ * Clients and workers of durable operations on a server that crashes.
  *
  * @param syncLies whether the disk reports syncs that did not happen, which the checks must detect
  * @param around replaces the store by one that lacks a protection

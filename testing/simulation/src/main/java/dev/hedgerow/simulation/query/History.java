@@ -7,7 +7,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.random.RandomGenerator;
 
-/** The acknowledged commits and releases. It is outside of the simulated node. */
+/** The acknowledged commits and releases. It is outside of the simulated server. */
 final class History {
     private static final int RECENT = 8;
 

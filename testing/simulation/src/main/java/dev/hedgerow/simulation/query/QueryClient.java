@@ -35,7 +35,7 @@ final class QueryClient {
     private static final QueryRequest REQUEST =
             new QueryRequest(BALANCES, Map.of(), Optional.empty(), QueryRequest.Limits.INTERACTIVE);
 
-    /** The expected failures of a node with a full disk, or during its shutdown. */
+    /** The expected failures of a server with a full disk, or during its shutdown. */
     private static final Set<Failure> ALLOWED =
             Set.of(Failure.SHUTTING_DOWN, Failure.DEADLINE_EXCEEDED, Failure.OVERLOADED);
 

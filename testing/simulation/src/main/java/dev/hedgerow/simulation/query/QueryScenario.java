@@ -8,7 +8,7 @@ import dev.hedgerow.store.Store;
 import java.util.function.UnaryOperator;
 
 /**
- * Queries, payments and releases on a node that crashes.
+ * Queries, payments and releases on a server that crashes.
  *
  * @param syncLies whether the disk reports a sync that it did not do, which the checks must detect
  * @param around replaces the store by one that lacks a protection

@@ -1,5 +1,5 @@
 /**
- * Simulates queries on a node that crashes, under concurrent transfers and release changes.
+ * Simulates queries on a server that crashes, under concurrent transfers and release changes.
  *
  * <p>Transfers preserve the sum of all accounts, which exposes read skew. Each result is also
  * compared with the stored rows of its commit. Retention is short, which exposes a release that is

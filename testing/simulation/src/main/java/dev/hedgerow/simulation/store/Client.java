@@ -18,8 +18,8 @@ import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Runs one transaction after another, and repeats those without a response. It outlives the node:
- * each run of the node has a thread for the client.
+ * Runs one transaction after another, and repeats those without a response. It outlives the server:
+ * each run of the server has a thread for the client.
  */
 final class Client {
     private static final Duration PATIENCE = Duration.ofMillis(100);

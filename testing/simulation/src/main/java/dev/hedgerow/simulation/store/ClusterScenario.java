@@ -10,9 +10,9 @@ import java.util.function.BiFunction;
 import java.util.function.UnaryOperator;
 
 /**
- * The transactions of {@link StoreScenario} on three nodes that replicate the store.
+ * The transactions of {@link StoreScenario} on three servers that replicate the store.
  *
- * @param around replaces the store of each node by one that lacks a protection
+ * @param around replaces the store of each server by one that lacks a protection
  * @param logs replaces the log of each process likewise
  * @param groups the number of Raft groups between which the rows move
  */

@@ -18,8 +18,8 @@ import java.util.function.BooleanSupplier;
 import java.util.function.UnaryOperator;
 
 /**
- * Writers, readers and a watcher on the nodes of a cluster. Each client stays with its node. At the
- * end, every node must have the same history.
+ * Writers, readers and a watcher on the servers of a cluster. Each client stays with its server. At
+ * the end, every server must have the same history.
  */
 final class ClusterWorkload {
     private static final int NODES = 3;
@@ -59,7 +59,7 @@ final class ClusterWorkload {
         for (int client = 0; client < CLIENTS; client++) {
             clients.add(new Client(client, history, world.random(), true));
         }
-        // a node that is behind has an old horizon, so the age of its rows says nothing
+        // a server that is behind has an old horizon, so the age of its rows says nothing
         var horizon = new HorizonCheck(clock, Duration.ZERO);
         for (int node = 0; node < NODES; node++) {
             observers.add(new SnapshotClient(history, horizon, world.random()));

@@ -13,7 +13,7 @@ import java.util.Optional;
 import java.util.random.RandomGenerator;
 
 /**
- * The requests and responses of clients. It is outside of the node, so a crash does not lose it.
+ * The requests and responses of clients. It is outside of the server, so a crash does not lose it.
  */
 final class History {
     /** The result of a read at a timestamp, for the comparison with the model. */

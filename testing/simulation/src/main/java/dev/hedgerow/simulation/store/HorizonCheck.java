@@ -10,10 +10,10 @@ import java.util.TreeMap;
 
 /**
  * Checks that the horizon never passes a timestamp that was visible within the retention, measured
- * with the time of the simulation and not with the clocks of the node.
+ * with the time of the simulation and not with the clocks of the server.
  */
 final class HorizonCheck {
-    /** The maximum ratio between the speed of a node's clock and the real time. */
+    /** The maximum ratio between the speed of a server's clock and the real time. */
     private static final double FASTEST = 1.26;
 
     private final Clock outside;

@@ -49,7 +49,7 @@ final class SnapshotClient {
         try (var snapshot = store.snapshot()) {
             InvariantViolation.unless(
                     !visible.isAfter(snapshot.stamp()),
-                    "a read at %s is older than %s, for which watches have fired on its node",
+                    "a read at %s is older than %s, for which watches have fired on its server",
                     snapshot.stamp(),
                     visible);
             checkInvariants(snapshot);

@@ -11,8 +11,8 @@
  * Garbage collection runs all the time: protected timestamps must stay unchanged, and nothing
  * younger than the retention may be missing.
  *
- * <p>{@link dev.hedgerow.simulation.store.ClusterScenario} runs the same transactions on the nodes
- * of a cluster. At the end, the history of every node is compared with the model.
+ * <p>{@link dev.hedgerow.simulation.store.ClusterScenario} runs the same transactions on the
+ * servers of a cluster. At the end, the history of every server is compared with the model.
  */
 @NullMarked
 package dev.hedgerow.simulation.store;

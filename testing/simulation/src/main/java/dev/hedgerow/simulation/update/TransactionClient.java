@@ -57,7 +57,7 @@ final class TransactionClient {
         COMMITTED
     }
 
-    /** One transaction. It is outside of the simulated node. */
+    /** One transaction. It is outside of the simulated server. */
     static final class Run {
         final String author;
         final boolean isSerializable;

@@ -6,8 +6,8 @@ import dev.hedgerow.simulation.WorkloadStatistics;
 import dev.hedgerow.simulationruntime.SimulatedWorld;
 
 /**
- * Transactions of several statements on a node that crashes. They go through two lock tables, as if
- * through two members of a cluster, so some conflicts are only found by validation.
+ * Transactions of several statements on a server that crashes. They go through two lock tables, as
+ * if through two members of a cluster, so some conflicts are only found by validation.
  */
 public record TransactionScenario() implements Scenario {
     @Override

@@ -24,7 +24,7 @@ import org.jspecify.annotations.Nullable;
 
 /** A client that sends one statement after the other, and repeats those without a response. */
 final class UpdateClient {
-    /** The expected failures of other writers, of a node with a full disk, or of a shutdown. */
+    /** The expected failures of other writers, of a server with a full disk, or of a shutdown. */
     private static final Set<Failure> ALLOWED =
             Set.of(Failure.TRANSACTION_CONFLICT, Failure.LOCKED);
 
@@ -33,7 +33,7 @@ final class UpdateClient {
     private @Nullable Open open;
     private String complaint = "";
 
-    /** The components of the current run of the node. */
+    /** The components of the current run of the server. */
     record Session(Store store, Graph graph, Queries queries, Environment environment) {}
 
     /** A statement without a final response, with its idempotency key. */

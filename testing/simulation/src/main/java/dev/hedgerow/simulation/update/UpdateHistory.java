@@ -10,14 +10,14 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/** The acknowledged statements. It is outside of the simulated node. */
+/** The acknowledged statements. It is outside of the simulated server. */
 final class UpdateHistory {
     private final WorkloadStatistics.Counts counts = new WorkloadStatistics.Counts();
     private final Map<Long, Acknowledged> acknowledged = new LinkedHashMap<>();
     private long statements;
 
     /**
-     * A statement with the response of the node.
+     * A statement with the response of the server.
      *
      * @param changed whether it has its own commit; otherwise the commit is the one that it read
      * @param result unknown when only a repeated request was answered

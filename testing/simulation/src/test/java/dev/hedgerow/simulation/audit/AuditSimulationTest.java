@@ -113,7 +113,7 @@ final class AuditSimulationTest implements Scenario {
                 var _ = serve(store);
             } catch (HedgerowException e) {
                 InvariantViolation.unless(
-                        e.failure().kind().ours(), "the node does not start: %s", e);
+                        e.failure().kind().ours(), "the server does not start: %s", e);
             }
         }
 
@@ -160,7 +160,7 @@ final class AuditSimulationTest implements Scenario {
         }
     }
 
-    /** An administrator, and a user who approves its reviews. Its memory outlives the node. */
+    /** An administrator, and a user who approves its reviews. Its memory outlives the server. */
     private static final class Client {
         private final String number;
         private final String token;

@@ -101,7 +101,7 @@ final class DeposedLeader {
         }
     }
 
-    /** Writes at the node that accepts it. */
+    /** Writes at the server that accepts it. */
     private void write(List<ClusterServer<RegisterServer>> nodes, long value) {
         while (true) {
             for (ClusterServer<RegisterServer> node : nodes) {
@@ -117,7 +117,7 @@ final class DeposedLeader {
         return ask(node, RegisterServer.READ);
     }
 
-    /** The answer of a node; -1 if it refuses. */
+    /** The answer of a server; -1 if it refuses. */
     private long ask(InstanceId node, long value) {
         byte[] request = RegisterServer.request(0, value);
         try {
@@ -132,7 +132,7 @@ final class DeposedLeader {
 
     /**
      * The leader releases its lease, and the next one never hears of it. After a second, the leader
-     * gives up, and the nodes elect one.
+     * gives up, and the servers elect one.
      */
     private void transferInVain() {
         var leader = cluster.leader(RaftGroups.SYSTEM).orElseThrow();

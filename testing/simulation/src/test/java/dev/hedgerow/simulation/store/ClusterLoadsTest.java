@@ -18,7 +18,7 @@ import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** Bulk loads of nodes that stop. */
+/** Bulk loads of servers that stop. */
 class ClusterLoadsTest {
     private static final Subspace ROWS = new Subspace(100, "rows");
     private static final Duration TAKEN_OVER = Duration.ofSeconds(30);

@@ -22,7 +22,7 @@ import org.neo4j.driver.exceptions.TransientException;
 /**
  * Accounts in an open graph. A transfer is a transaction at read committed that locks an account,
  * reads its balance, and writes the new one in a further statement. Half of the transfers are
- * routed by the driver. The others go to any node, which forwards them.
+ * routed by the driver. The others go to any server, which forwards them.
  */
 public final class BoltAccounts implements TransferWorkload.Accounts {
     public static final String GRAPH = "ledger";
@@ -105,7 +105,7 @@ public final class BoltAccounts implements TransferWorkload.Accounts {
                         .consume();
     }
 
-    /** Empty if the node does not answer, or its driver was closed because it has restarted. */
+    /** Empty if the server does not answer, or its driver was closed because it has restarted. */
     private static <T> Optional<T> read(Driver driver, Function<Transaction, T> work) {
         try (Session session = driver.session(READ);
                 Transaction transaction = session.beginTransaction(SNAPSHOT)) {

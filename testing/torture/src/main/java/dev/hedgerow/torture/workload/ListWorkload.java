@@ -38,7 +38,9 @@ public final class ListWorkload implements Workload {
         /** Appends to all these lists in one transaction. */
         Outcome append(Endpoint node, List<String> ids, long value);
 
-        /** One snapshot of the lists, in the order of the ids; empty if the node did not answer. */
+        /**
+         * One snapshot of the lists, in the order of the ids; empty if the server did not answer.
+         */
         Optional<List<List<Long>>> read(Endpoint node, List<String> ids);
     }
 

@@ -21,6 +21,6 @@ public interface Registers {
      */
     Outcome write(Endpoint node, int register, long value, long expected);
 
-    /** 0 if nothing was written yet; empty if the node refused the read. */
+    /** 0 if nothing was written yet; empty if the server refused the read. */
     OptionalLong read(Endpoint node, int register, RandomGenerator random);
 }

@@ -30,7 +30,7 @@ public final class SetWorkload implements Workload {
 
         Outcome add(Endpoint node, long set, long value);
 
-        /** Empty if the node does not answer. */
+        /** Empty if the server does not answer. */
         Optional<List<Member>> read(Endpoint node, long set);
     }
 

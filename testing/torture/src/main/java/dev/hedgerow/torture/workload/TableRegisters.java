@@ -95,7 +95,7 @@ public final class TableRegisters implements Registers {
                                                             content)));
             return LARGE_BYTES;
         } catch (SdkException _) {
-            // a disk is full or a node is down, as intended
+            // a disk is full or a server is down, as intended
             return 0;
         }
     }

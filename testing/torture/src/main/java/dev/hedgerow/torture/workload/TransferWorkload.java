@@ -22,7 +22,7 @@ public final class TransferWorkload implements Workload {
     private static final int ACCOUNTS = 12;
     private static final long EACH = 1_000;
 
-    /** The accounts behind one API. Reads are empty if the node does not answer. */
+    /** The accounts behind one API. Reads are empty if the server does not answer. */
     public interface Accounts {
         void create(Endpoint node, int count, long balance);
 

@@ -13,10 +13,10 @@ public interface Workload {
     /** Sends a write, and notes its outcome. */
     void write(Endpoint node, RandomGenerator random);
 
-    /** Sends a read. Returns false if the node did not answer it. */
+    /** Sends a read. Returns false if the server did not answer it. */
     boolean read(Endpoint node, RandomGenerator random);
 
-    /** Reads everything. Returns false if the node refused it. */
+    /** Reads everything. Returns false if the server refused it. */
     boolean readAll(Endpoint node);
 
     /**
