@@ -572,8 +572,7 @@ final class MergeResource {
         }
         throw HedgerowException.of(
                 Failure.TRANSACTION_CONFLICT,
-                ("'%s' or '%s' received new commits while the checks ran, in each of %d attempts; nothing"
-                                + " was merged, try again")
+                "'%s' or '%s' changed while the checks ran, in all %d attempts; nothing was merged, try again"
                         .formatted(review.from(), review.into(), ATTEMPTS));
     }
 
