@@ -75,7 +75,7 @@ final class ServerTlsTest {
                 .hasMessageContaining("--tls-certificate")
                 .hasMessageContaining("cluster init");
         assertThatThrownBy(() -> configuration("--tls-certificate", "a.pem"))
-                .hasMessageContaining("needs --tls-key too");
+                .hasMessageContaining("requires --tls-key");
     }
 
     @Test

@@ -143,7 +143,8 @@ class StatusRoutesTest {
             // a request counts as running before it is charged to the quota
             arrived.acquire(64);
 
-            assertThat(get("/metrics").body()).contains("64 requests of clients without a token");
+            assertThat(get("/metrics").body())
+                    .contains("64 concurrent requests for clients without a token");
             assertThat(get("/healthz").statusCode()).isEqualTo(200);
             assertThat(get("/readyz").statusCode()).isEqualTo(200);
             answering.countDown();
