@@ -27,7 +27,7 @@ final class ChangeBatches {
 
     /**
      * @param base is called once, and only if the changes are applied
-     * @param edgeBytes what a changed edge brings into memory, apart from its values
+     * @param edgeBytes what a changed relationship brings into memory, apart from its values
      */
     ChangeBatches(Supplier<Tables> base, ChunkTarget target, long batchBytesMax, int edgeBytes) {
         this.base = base;

@@ -147,7 +147,7 @@ final class Checkpoints {
                 write(graph, version);
             }
         } catch (RuntimeException e) {
-            LOG.log(Level.WARNING, "A graph was not written to a file for the next start", e);
+            LOG.log(Level.WARNING, "Cannot write a graph's snapshot file for the next start", e);
         } finally {
             pending.remove(graph.id());
             writer.unlock();

@@ -87,7 +87,7 @@ public final class CypherExpressions implements Schemas.Expressions {
                     new Violation(
                             input.name() + "." + result.name(),
                             sentence(e),
-                            "its variables are the properties before the change");
+                            "use the property names from before the change as variables");
             throw HedgerowException.refused(
                     Failure.SCHEMA_INVALID,
                     "The expression of @convert is invalid: " + text,
@@ -132,7 +132,7 @@ public final class CypherExpressions implements Schemas.Expressions {
             if (left < 0) {
                 throw HedgerowException.of(
                         Failure.DEADLINE_EXCEEDED,
-                        "it did not end before its deadline of %d s for one row"
+                        "the expression timed out after %d s on one row"
                                 .formatted(ROW_TIME_MAX.toSeconds()));
             }
             caller.checkpoint();

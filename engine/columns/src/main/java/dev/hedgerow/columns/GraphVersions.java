@@ -475,7 +475,7 @@ public final class GraphVersions {
      * @param end asks it to release the version soon. It runs under a lock, and must not block.
      */
     public record Holder(String account, Optional<Runnable> end) {
-        /** Work of the node, of which there is little, and which is not ended. */
+        /** Work of the server, of which there is little, and which is not ended. */
         public static final Holder NODE = new Holder("", Optional.empty());
     }
 
@@ -497,7 +497,7 @@ public final class GraphVersions {
         if (cache.isEnding(FairShare.tenant(account))) {
             throw HedgerowException.of(
                     Failure.OVERLOADED,
-                    "Open transactions and unread results of this tenant hold too many old versions of graphs, and the oldest are being ended: try again");
+                    "This tenant's open transactions and unread results hold too many old versions of graphs, so the oldest are being aborted: try again");
         }
     }
 
@@ -549,7 +549,7 @@ public final class GraphVersions {
                 if (deadline.passed(clock)) {
                     throw HedgerowException.of(
                             Failure.DEADLINE_EXCEEDED,
-                            "The graph was not read into memory before the deadline. Try again.");
+                            "Timed out loading the graph into memory. Try again.");
                 }
                 var _ = clock.await(lock, taskEnded, deadline.left(clock));
             }

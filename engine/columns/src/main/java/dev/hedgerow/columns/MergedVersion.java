@@ -70,8 +70,8 @@ public record MergedVersion(
     }
 
     /**
-     * The changes without new edges whose ends do not exist. A choice for a conflict can lead to
-     * them, and the merge would be refused.
+     * The changes without new relationships whose ends do not exist. A choice for a conflict can
+     * lead to them, and the merge would be refused.
      */
     private static List<Change> attached(Tables tables, List<Change> changes) {
         Map<EntityKey, Boolean> nodes = new HashMap<>();
@@ -111,8 +111,7 @@ public record MergedVersion(
     private static void check(Clock clock, Deadline deadline) {
         if (deadline.passed(clock)) {
             throw HedgerowException.of(
-                    Failure.DEADLINE_EXCEEDED,
-                    "The merge was not computed before the deadline. Try again.");
+                    Failure.DEADLINE_EXCEEDED, "Timed out computing the merge. Try again.");
         }
     }
 }

@@ -146,7 +146,7 @@ public final class SchemaRules {
                     Optional.ofNullable(names.get(each))
                             .orElseThrow(() ->
                                     CypherError.UNSUPPORTED.of(
-                                            "A constraint cannot demand the type %s. There are %s, and their lists without null."
+                                            "A type constraint cannot require %s. Supported types are %s, and lists of them without nulls."
                                                     .formatted(each, String.join(", ", TYPES)))));
         }
         return String.join(" | ", translated);

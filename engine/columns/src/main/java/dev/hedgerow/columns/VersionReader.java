@@ -323,7 +323,10 @@ final class VersionReader {
             nearest.file().verify();
             return Optional.of(version(graph, nearest.lineage(), stored, nearest.file()));
         } catch (HedgerowException e) {
-            LOG.log(Level.WARNING, "A graph is read from the store, since its file is damaged", e);
+            LOG.log(
+                    Level.WARNING,
+                    "A snapshot file is damaged; reading the graph from the store instead",
+                    e);
             files.folder().delete(nearest.file());
             return Optional.empty();
         }

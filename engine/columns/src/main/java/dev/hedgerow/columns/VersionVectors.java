@@ -25,10 +25,10 @@ public final class VersionVectors {
     }
 
     /**
-     * Sets the models of the node, before the first version is read. Without them, versions have no
-     * computed vectors.
+     * Sets the models of the server, before the first version is read. Without them, versions have
+     * no computed vectors.
      *
-     * @param ids gives the id of the model with a name, or of the default one; empty if the node
+     * @param ids gives the id of the model with a name, or of the default one; empty if the server
      *     does not have it
      * @param onMissing is told about each new version that lacks vectors; it must not block
      */
@@ -39,7 +39,7 @@ public final class VersionVectors {
         listener = onMissing;
     }
 
-    /** Whether a schema has a vector that the node computes. */
+    /** Whether a schema has a vector that the server computes. */
     public static boolean isNeeded(Schema schema) {
         return !schema.embedded().isEmpty();
     }

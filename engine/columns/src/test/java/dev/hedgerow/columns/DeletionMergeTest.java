@@ -276,7 +276,7 @@ final class DeletionMergeTest {
         OpenStore test = create(Schemas.OPEN);
         MergeRequest merge = prepare(test, route, new Case(REMOVE, REVOKE), LINK, LINK);
         boolean isReversed = route == Route.MERGE_INTO_DELETION;
-        // an edge of the target branch also gives its deleted node a conflict
+        // a relationship of the target branch also gives its deleted node a conflict
         assertThat(test.graph().merge(merge))
                 .isInstanceOfSatisfying(
                         MergeOutcome.Conflicts.class,

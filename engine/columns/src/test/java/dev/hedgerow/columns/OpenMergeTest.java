@@ -605,9 +605,9 @@ class OpenMergeTest {
     @CsvSource(
             delimiter = '|',
             value = {
-                "zip: String?  | zip: I64? | excludes",
-                "k: Any? @index | k: Any? @unique | excludes",
-                "k: Any? @merge(min) | k: Any? @merge(max) | excludes",
+                "zip: String?  | zip: I64? | conflicts with",
+                "k: Any? @index | k: Any? @unique | conflicts with",
+                "k: Any? @merge(min) | k: Any? @merge(max) | conflicts with",
                 "a: Any? @index(name: \"lookup\") | b: Any? @index(name: \"lookup\") | lookup' on P(b)"
             })
     void rulesThatExcludeEachOtherAreNeitherMergedNorDeclared(

@@ -122,15 +122,15 @@ class SearchTest {
             quoteCharacter = '`',
             textBlock =
                     """
-                    CALL db.index.vector.queryNodes('near', 1, [1, 2, 3]) => have 2 dimensions, but that of the search has 3
-                    CALL db.index.vector.queryNodes('any', 1, [1, 2]) => have 3 dimensions, but that of the search has 2
+                    CALL db.index.vector.queryNodes('near', 1, [1, 2, 3]) => have 2 dimensions, but the query vector has 3
+                    CALL db.index.vector.queryNodes('any', 1, [1, 2]) => have 3 dimensions, but the query vector has 2
                     CALL db.index.vector.queryNodes('near', 1, [0.0 / 0.0, 1]) => must be finite
                     CALL db.index.vector.queryNodes('near', 1, [1e39, 1]) => must be finite
                     CALL db.index.vector.queryNodes('near', 1, [0, 0]) => not all zero
                     CALL db.index.vector.queryNodes('near', 1, ['a', 1]) => list of numbers
-                    CALL db.index.vector.queryNodes('near', -1, [1, 1]) => integer from 0
+                    CALL db.index.vector.queryNodes('near', -1, [1, 1]) => non-negative integer
                     CALL db.index.vector.queryNodes('titles', 1, [1, 1]) => no such vector schema index
-                    CALL db.index.vector.queryNodes('links', 1, [1, 1]) => has no nodes
+                    CALL db.index.vector.queryNodes('links', 1, [1, 1]) => does not cover nodes
                     CALL db.index.fulltext.queryNodes('titles', 'kite AND (') => The search text 'kite AND (' is invalid
                     CALL db.index.fulltext.queryNodes('titles', '(kite^99999999999999999999999999999999999)^99999999999999') => boosts are too large
                     CALL db.index.vector.queryNodes('near', 1, 'kite') => hedgerow.embed
@@ -141,9 +141,9 @@ class SearchTest {
                     CALL db.index.fulltext.queryNodes('titles', reduce(s = '(', i IN range(1, 15) | s + s)) => is invalid
                     CALL db.index.fulltext.queryNodes('titles', 'a', {analyzer: 'elvish'}) => unknown analyzer 'elvish'
                     CALL db.index.fulltext.queryNodes('titles', 'a', {top: 1}) => is not supported
-                    CALL hedgerow.search.text('titles', 'a', {syntax: 'lucene', maxEdits: 1}) => Only words
+                    CALL hedgerow.search.text('titles', 'a', {syntax: 'lucene', maxEdits: 1}) => allowed only with 'words'
                     CALL hedgerow.search.text({labels: ['Note']}, 'a') => needs a list
-                    MATCH (n) SEARCH m IN (VECTOR INDEX near FOR [1, 0] LIMIT 1) RETURN n => 'm' is none
+                    MATCH (n) SEARCH m IN (VECTOR INDEX near FOR [1, 0] LIMIT 1) RETURN n => of its pattern, got 'm'
                     """)
     void wrongSearchSaysWhy(String query, String message) {
         open.run("main", NOTES);

@@ -294,7 +294,7 @@ class SnapshotTest {
     @Test
     void fullDiskIsReported() throws IOException {
         Files.write(folder.resolve("graphs"), new byte[1]);
-        assertThatThrownBy(this::head).hasMessageContaining("could not be used");
+        assertThatThrownBy(this::head).hasMessageContaining("Cannot access the snapshot");
     }
 
     @Test

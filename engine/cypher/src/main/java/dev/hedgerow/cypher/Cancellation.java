@@ -12,7 +12,9 @@ public final class Cancellation {
         requested = true;
     }
 
-    /** Cancels for the node's own sake. The caller is to get this failure in place of CANCELLED. */
+    /**
+     * Cancels for the server's own sake. The caller is to get this failure in place of CANCELLED.
+     */
     public void request(HedgerowException failure) {
         reason = Optional.of(failure);
         requested = true;

@@ -155,13 +155,13 @@ public final class Cypher {
                 || only.items().size() != 1
                 || only.all()
                 || only.distinct()) {
-            throw CypherError.UNSUPPORTED.at(Position.START, "This is not one expression.");
+            throw CypherError.UNSUPPORTED.at(Position.START, "Expected a single expression.");
         }
         Expression parsed = only.items().getFirst().expression();
         if (ExpressionTree.contains(parsed, Cypher::isImpure)) {
             throw CypherError.UNSUPPORTED.at(
                     Position.START,
-                    "The value must not depend on other rows, parameters, the present time or chance.");
+                    "The value must not depend on other rows, parameters, the current time or random numbers.");
         }
         return ExpressionTree.outerVariables(parsed);
     }

@@ -68,7 +68,7 @@ public interface Dbms {
     default ProjectionCatalog projections() {
         throw HedgerowException.of(
                 Failure.FORBIDDEN,
-                "A stored query, check or comparison has no projections. Use the procedures of hedgerow.algo.");
+                "A stored query, check or comparison cannot use graph projections. Use the hedgerow.algo procedures.");
     }
 
     /** Marks the beginning of a statement that can run again. Its caller closes the result. */

@@ -12,7 +12,7 @@ public interface Embedder {
     Embedder NONE =
             (_, _, _) -> {
                 throw HedgerowException.of(
-                        Failure.INVALID_REQUEST, "There is no embedding model here.");
+                        Failure.INVALID_REQUEST, "No embedding model is available to this query.");
             };
 
     /**

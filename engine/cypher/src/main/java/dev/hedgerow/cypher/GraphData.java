@@ -47,7 +47,7 @@ public interface GraphData extends EntityReader {
      * join the read set, since each affects the ranking.
      */
     default Searcher searcher(IndexDefinition index, ResourceAccount account) {
-        throw CypherError.UNSUPPORTED.of("This graph cannot be searched.");
+        throw CypherError.UNSUPPORTED.of("This graph does not support full-text or vector search.");
     }
 
     /** Changes this version; empty when it is read-only. */

@@ -70,7 +70,8 @@ public interface GraphHistory {
     }
 
     private static HedgerowException absent() {
-        return HedgerowException.of(Failure.INVALID_REQUEST, "This graph has no versions.");
+        return HedgerowException.of(
+                Failure.INVALID_REQUEST, "Version history is not available for this graph.");
     }
 
     /** Elements that are read on demand. */

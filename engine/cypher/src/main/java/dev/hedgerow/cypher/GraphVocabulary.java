@@ -57,10 +57,10 @@ public interface GraphVocabulary {
     }
 
     /**
-     * A node or edge type of a schema.
+     * A node or relationship type of a schema.
      *
-     * @param ends the names of an edge's source and target types; empty for a node type
-     * @param isMulti whether parallel edges have generated ids
+     * @param ends the names of a relationship's source and target types; empty for a node type
+     * @param isMulti whether parallel relationships have generated ids
      */
     record DeclaredType(
             String name,

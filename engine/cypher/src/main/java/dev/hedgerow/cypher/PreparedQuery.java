@@ -189,7 +189,7 @@ public final class PreparedQuery {
             if (!dbms.isCurrent(name)) {
                 throw CypherError.UNSUPPORTED.at(
                         Position.START,
-                        "USE cannot go to '%.100s' here: a transaction has one database, which its request or its first statement over Bolt names."
+                        "Cannot switch to '%.100s' with USE: a transaction is bound to one database, chosen by its request or its first Bolt statement."
                                 .formatted(name));
             }
         }

@@ -37,10 +37,11 @@ public record QueryLimits(
     public QueryLimits {
         if (timeout.compareTo(Duration.ofMillis(1)) < 0
                 || timeout.compareTo(Duration.ofDays(1)) > 0) {
-            throw new IllegalArgumentException("timeout is not 1 ms to 1 day: " + timeout);
+            throw new IllegalArgumentException(
+                    "timeout must be between 1 ms and 1 day, got " + timeout);
         }
         if (maxBytes < 1) {
-            throw new IllegalArgumentException("maxBytes starts at 1: " + maxBytes);
+            throw new IllegalArgumentException("maxBytes must be at least 1, got " + maxBytes);
         }
     }
 }

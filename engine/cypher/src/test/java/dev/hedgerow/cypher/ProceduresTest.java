@@ -123,9 +123,9 @@ final class ProceduresTest {
             textBlock =
                     """
                     CALL apoc.meta.data({includeLabels: ['A']}) # is not supported
-                    CALL apoc.meta.graph() YIELD nodes UNWIND nodes AS n SET n.x = 1 # can be changed
+                    CALL apoc.meta.graph() YIELD nodes UNWIND nodes AS n SET n.x = 1 # Cannot change the properties
                     CALL apoc.meta.graph() YIELD nodes CALL apoc.create.addLabels(nodes, ['C']) YIELD node RETURN node # has no node
-                    CALL `attach row`([]) # space in its name
+                    CALL `attach row`([]) # must not contain a space
                     LOAD CSV FROM 'a' AS row WITH row RETURN linenumber() # not defined
                     LOAD CSV FROM 'a/b' AS row RETURN 1 / 0 # Division by zero
                     """)

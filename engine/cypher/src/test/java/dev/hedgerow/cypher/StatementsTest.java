@@ -69,16 +69,16 @@ final class StatementsTest {
             delimiterString = " # ",
             textBlock =
                     """
-                    CREATE FULLTEXT INDEX FOR (n:A) ON EACH [n.x, n.x] # once
+                    CREATE FULLTEXT INDEX FOR (n:A) ON EACH [n.x, n.x] # a property twice
                     CREATE VECTOR INDEX FOR (n:A) ON (n.x, n.y) # one property
                     CREATE LOOKUP INDEX FOR (n) ON EACH labels(n) # always indexed
                     CREATE INDEX FOR (n:A) ON n.x OPTIONS {a: 1} # no options
                     CREATE INDEX FOR (n:A) ON m.x # not defined
-                    CREATE INDEX FOR (n:A) ON (n.x, n.x) # once
+                    CREATE INDEX FOR (n:A) ON (n.x, n.x) # a property twice
                     CREATE TEXT INDEX FOR (n:A) ON (n.x, n.y) # one property
                     CREATE OR REPLACE INDEX a FOR (n:A) ON n.x # IF NOT EXISTS
                     CREATE CONSTRAINT FOR (n:A) REQUIRE n.x IS REL KEY # relationship pattern
-                    CREATE CONSTRAINT FOR (n:A) REQUIRE n.x IS :: MAP # not a type of properties
+                    CREATE CONSTRAINT FOR (n:A) REQUIRE n.x IS :: MAP # not a valid property type
                     CREATE DATABASE a TOPOLOGY 1 PRIMARY # only a name
                     DROP INDEX $other # has no value
                     STOP DATABASE a # administration command

@@ -72,7 +72,7 @@ final class SchemaWarningsTest {
                     r.start >= %s ; date('2020-01-01') ; is a DATE, so >= is never true ; datetime({date: date('2020-01-01')})
                     r.start >= %s ; $naive ; $naive is a LOCAL DATETIME ; datetime({datetime: $naive})
                     r.day >= %s ; $naive ; $naive is a LOCAL DATETIME ; date($naive)
-                    r.start = %s ; $zoned ; another time zone ; datetime({datetime: $zoned, timezone: 'Z'})
+                    r.start = %s ; $zoned ; a time zone other than Z ; datetime({datetime: $zoned, timezone: 'Z'})
                     r.year IN %s ; $years ; an element of $years is a STRING ; [x IN $years | toInteger(x)]
                     r.year IN [1, %s] ; '2024' ; r.year is an INTEGER ; toInteger('2024')
                     r.day.year = %s ; '2024' ; r.day.year is an INTEGER ; toInteger('2024')
@@ -108,7 +108,7 @@ final class SchemaWarningsTest {
             textBlock =
                     """
                             MATCH (r:Race) WHERE NOT r.year <> '1' ; <> is never false
-                            MATCH (:Race {state: 'ran'}) ; Race.state has the type enum(planned, run), and 'ran' is another STRING
+                            MATCH (:Race {state: 'ran'}) ; Race.state has the type enum(planned, run), and 'ran' is not a value of that type
                             MATCH (r:Race {uuid: 'A'}) ; Write a UUID in lower case
                             MATCH (r:Race) WHERE r.year IN split('2024', ',') ; is a STRING, so they never match
                     MATCH (r:Race) WHERE r.day > '2020' + '-01-01' ; is a STRING

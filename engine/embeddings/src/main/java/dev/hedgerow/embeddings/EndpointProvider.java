@@ -63,7 +63,7 @@ final class EndpointProvider implements Provider {
                 .ifPresent(refusal -> {
                     throw new ProviderFailure(
                             Failure.OVERLOADED,
-                            "Too many of the %d requests of %s to its endpoint are running. Try again."
+                            "too many concurrent requests to its endpoint (the limit is %d for %s). Try again."
                                     .formatted(refusal.limit(), refusal.whose()));
                 });
         try {
@@ -88,7 +88,7 @@ final class EndpointProvider implements Provider {
             if (response.statusCode() == 500) {
                 throw new ProviderFailure(
                         Failure.INVALID_REQUEST,
-                        "its endpoint answers this text with the status 500, and others not");
+                        "its endpoint returns status 500 for this input, although other inputs succeed");
             }
         }
         if (response.statusCode() != 200) {
@@ -149,7 +149,7 @@ final class EndpointProvider implements Provider {
                     if (deadline.passed(clock)) {
                         throw new ProviderFailure(
                                 Failure.UNAVAILABLE,
-                                "its endpoint has not answered within %d ms".formatted(millis));
+                                "its endpoint did not respond within %d ms".formatted(millis));
                     }
                 });
     }
@@ -207,7 +207,7 @@ final class EndpointProvider implements Provider {
         if (data.size() != count || byIndex.subMap(0, count).size() != count) {
             throw new ProviderFailure(
                     Failure.UNAVAILABLE,
-                    "the answer of its endpoint is not JSON with one embedding for each text");
+                    "its endpoint's response is not JSON with one embedding for each input");
         }
         return List.copyOf(byIndex.values());
     }

@@ -80,7 +80,7 @@ public final class Futures {
                 switch (cause) {
                     case ConnectException _, HttpConnectTimeoutException _ -> "cannot be reached";
                     case SSLException _ -> "has no trusted certificate, or does not speak TLS";
-                    case null, default -> "sent an answer that is incomplete or too large";
+                    case null, default -> "sent a response that is incomplete or too large";
                 };
         throw new ProviderFailure(Failure.UNAVAILABLE, peer + " " + reason, cause);
     }

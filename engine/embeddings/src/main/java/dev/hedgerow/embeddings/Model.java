@@ -73,7 +73,7 @@ public final class Model {
      */
     public List<float[]> embed(List<String> input, Purpose purpose, ResourceAccount account) {
         if (input.size() > BATCH_MAX) {
-            throw new IllegalArgumentException("a batch of " + input.size());
+            throw new IllegalArgumentException("invalid batch size: " + input.size());
         }
         List<String> bounded = input.stream().map(this::bounded).toList();
         List<float[]> vectors = counted(() -> validated(provider.embed(bounded, purpose, account)));

@@ -79,7 +79,7 @@ public record ModelSettings(Source source, String location, Map<String, String> 
     }
 
     /**
-     * Parses the descriptions of all models of a node.
+     * Parses the descriptions of all models of a server.
      *
      * @throws IllegalArgumentException with what is wrong, such as a local model without the module
      *     {@code onnx}. It quotes no value, which could be a misplaced secret.
@@ -148,7 +148,7 @@ public record ModelSettings(Source source, String location, Map<String, String> 
         }
         require(
                 location.matches(SEGMENT + "/" + SEGMENT),
-                "a model is OWNER/NAME on the hub, a directory that begins with / or ./, or a URL");
+                "a model must be OWNER/NAME on the hub, a directory that begins with / or ./, or a URL");
         return Source.HUB;
     }
 

@@ -9,9 +9,9 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
 
-/** The embedding models of a node. The first one is the default. Thread-safe. */
+/** The embedding models of a server. The first one is the default. Thread-safe. */
 public final class Models implements AutoCloseable {
-    /** A node without models. */
+    /** A server without models. */
     public static final Models NONE = new Models(List.of());
 
     private final List<Model> all;
@@ -52,14 +52,14 @@ public final class Models implements AutoCloseable {
     /**
      * The same for a model that is needed.
      *
-     * @throws HedgerowException INVALID_REQUEST if the node does not have it
+     * @throws HedgerowException INVALID_REQUEST if the server does not have it
      */
     public Model require(Optional<String> name) {
         return find(name)
                 .orElseThrow(() ->
                         HedgerowException.of(
                                 Failure.INVALID_REQUEST,
-                                "This node has no embedding model%s%s. Its operator adds one with the setting 'embedding-models'."
+                                "This server has no embedding model%s%s. An operator can add one with the setting 'embedding-models'."
                                         .formatted(
                                                 name.map(each -> " '%.200s'".formatted(each))
                                                         .orElse(""),

@@ -1,5 +1,5 @@
 /**
- * Turns texts into vectors, with the models that the operator of a node has configured. It knows
+ * Turns texts into vectors, with the models that the operator of a server has configured. It knows
  * nothing of graphs.
  *
  * <p>{@code ModelSettings} describes a model, {@code Models} finds it by name, and {@code Model}

@@ -87,8 +87,8 @@ final class EndpointProviderTest {
                     200 | {"data":[{"embedding":[1,"NaN"]}]}       | UNAVAILABLE     | NaN
                     200 | {"data":[{"embedding":[1e99]}]}          | UNAVAILABLE     | infinity
                     200 | {"data":[{"embedding":[0,0]}]}           | UNAVAILABLE     | zero
-                    200 | {"data":[{"index":1,"embedding":[1]}]}   | UNAVAILABLE     | one embedding for each text
-                    200 | {"data":[]}                              | UNAVAILABLE     | one embedding for each text
+                    200 | {"data":[{"index":1,"embedding":[1]}]}   | UNAVAILABLE     | one embedding for each input
+                    200 | {"data":[]}                              | UNAVAILABLE     | one embedding for each input
                     200 | <html>                                   | UNAVAILABLE     | not JSON
                     400 | {"error":{"message":"too long, sk-abc"}} | INVALID_REQUEST | too long
                     400 | {"error":"too long"}                     | INVALID_REQUEST | too long
@@ -147,7 +147,7 @@ final class EndpointProviderTest {
                                         () ->
                                                 model.embed(
                                                         List.of("a"), Model.Purpose.QUERY, greedy)))
-                        .hasMessageContaining("of this token");
+                        .hasMessageContaining("for this token");
                 assertThat(failure(model)).isNull();
             } finally {
                 released.complete(true);
@@ -167,7 +167,7 @@ final class EndpointProviderTest {
         var end = new CompletableFuture<Answer>();
         server.answer(_ -> end.join());
         assertThat(failure(model(server.model("m") + ";timeout-ms=50")))
-                .hasMessageContaining("has not answered within 50 ms");
+                .hasMessageContaining("did not respond within 50 ms");
         end.complete(new Answer(500, "late"));
     }
 

@@ -77,7 +77,7 @@ final class LocalProvider implements Provider {
                     ? failure
                     : new ProviderFailure(
                             Failure.WRONG_STATE,
-                            "it cannot be loaded. The log of the node has the reason.",
+                            "it cannot be loaded. See the server log for the reason.",
                             attempt.exceptionNow());
         }
         return attempt.resultNow();
@@ -117,7 +117,7 @@ final class LocalProvider implements Provider {
         } catch (IOException | RuntimeException | Error e) {
             LOG.log(
                     Level.WARNING,
-                    "The embedding model %s was not loaded: %s"
+                    "Cannot load the embedding model %s: %s"
                             .formatted(
                                     settings.name(),
                                     e.getCause() == null ? e : e + ": " + e.getCause()));
@@ -132,7 +132,7 @@ final class LocalProvider implements Provider {
 
     private void requireOpen() {
         if (isClosed) {
-            throw new ProviderFailure(Failure.SHUTTING_DOWN, "the node is shutting down");
+            throw new ProviderFailure(Failure.SHUTTING_DOWN, "the server is shutting down");
         }
     }
 

@@ -11,7 +11,7 @@ import java.util.concurrent.locks.ReentrantLock;
 
 /**
  * Loads the native libraries of ONNX Runtime and of Hugging Face Tokenizers from their jars, once
- * for a process. They are copied to the node's own directory, because the temporary one is often
+ * for a process. They are copied to the server's own directory, because the temporary one is often
  * mounted {@code noexec}.
  */
 final class NativeLibraries {

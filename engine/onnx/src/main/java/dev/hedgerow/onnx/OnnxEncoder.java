@@ -61,7 +61,7 @@ final class OnnxEncoder {
             TOKENIZERS.deleteTokenizer(tokenizer);
             throw new ProviderFailure(
                     Failure.WRONG_STATE,
-                    "ONNX Runtime cannot load its network. The log of the node has the reason.",
+                    "ONNX Runtime cannot load it. See the server log for the reason.",
                     e);
         }
         output =
@@ -69,10 +69,10 @@ final class OnnxEncoder {
                         ? POOLED
                         : session.getOutputNames().iterator().next();
         if (!INPUTS.containsAll(session.getInputNames())) {
-            throw unsupported("its network has other inputs than those of a text encoder");
+            throw unsupported("its ONNX inputs are not those of a text encoder");
         }
         if (output.equals(POOLED) && settings.option("pooling").isPresent()) {
-            throw unsupported("its network has its own pooling: remove the option 'pooling'");
+            throw unsupported("it has its own pooling: remove the option 'pooling'");
         }
         if (!output.equals(POOLED) && !Set.of("mean", "cls").contains(files.pooling())) {
             throw unsupported(
@@ -91,7 +91,7 @@ final class OnnxEncoder {
         use.readLock().lock();
         try {
             if (isClosed) {
-                throw new ProviderFailure(Failure.SHUTTING_DOWN, "the node is shutting down");
+                throw new ProviderFailure(Failure.SHUTTING_DOWN, "the server is shutting down");
             }
             tokenize(
                     (purpose == Model.Purpose.QUERY ? files.queryPrefix() : files.textPrefix())
@@ -105,7 +105,7 @@ final class OnnxEncoder {
         } catch (OrtException e) {
             throw new ProviderFailure(
                     Failure.INVALID_REQUEST,
-                    "its network rejects a text. Is 'max-tokens' too large?",
+                    "ONNX Runtime rejected an input. Is 'max-tokens' too large?",
                     e);
         } finally {
             inputs.values().forEach(OnnxTensor::close);

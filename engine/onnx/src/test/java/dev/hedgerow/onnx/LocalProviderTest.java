@@ -130,7 +130,7 @@ final class LocalProviderTest {
                     folder.resolve("tokenizer.json"),
                     StandardCopyOption.REPLACE_EXISTING);
             assertThatThrownBy(() -> sample(models, SENTENCE, Model.Purpose.QUERY))
-                    .hasMessageContaining("cannot load its network");
+                    .hasMessageContaining("ONNX Runtime cannot load it");
         }
     }
 

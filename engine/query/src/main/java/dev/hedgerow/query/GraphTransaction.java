@@ -91,7 +91,7 @@ public final class GraphTransaction implements AutoCloseable {
          */
         LISTED_WHILE_RUNNING;
 
-        /** The behaviors of a request over HTTP, and of the node's own queries. */
+        /** The behaviors of a request over HTTP, and of the server's own queries. */
         public static final Set<Behavior> OF_REQUEST = Set.of(values());
     }
 

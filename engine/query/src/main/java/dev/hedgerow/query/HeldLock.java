@@ -49,8 +49,7 @@ public final class HeldLock implements AutoCloseable {
         try {
             if (lost) {
                 throw HedgerowException.of(
-                        Failure.STALE_EPOCH,
-                        "the %s was lost meanwhile; acquire it again".formatted(claim));
+                        Failure.STALE_EPOCH, "the %s was lost; acquire it again".formatted(claim));
             }
         } finally {
             mutex.unlock();

@@ -121,11 +121,11 @@ public final class MaterializationLocks {
         if (!mine) {
             throw lost(
                     claim.graph(),
-                    "fence %d was overtaken by %d, or given back"
+                    "fence %d was superseded by %d, or released"
                             .formatted(claim.fence(), row.fence()));
         }
         if (held(claim.graph(), row).isEmpty()) {
-            throw lost(claim.graph(), "its lease has run out");
+            throw lost(claim.graph(), "its lease has expired");
         }
     }
 
@@ -214,12 +214,13 @@ public final class MaterializationLocks {
     private static void checkWords(String holder, Duration lease) {
         if (holder.isBlank() || holder.length() > 255) {
             throw HedgerowException.of(
-                    Failure.INVALID_REQUEST, "a lock's holder has 1 to 255 characters");
+                    Failure.INVALID_REQUEST,
+                    "the lock holder must be a non-blank name of 1 to 255 characters");
         }
         if (!lease.isPositive() || lease.compareTo(LEASE_MAX) > 0) {
             throw HedgerowException.of(
                     Failure.INVALID_REQUEST,
-                    "a lock's lease is longer than 0 and at most %s, not %s"
+                    "the lock lease must be positive and at most %s, got %s"
                             .formatted(LEASE_MAX, lease));
         }
     }

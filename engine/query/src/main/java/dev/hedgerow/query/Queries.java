@@ -227,7 +227,7 @@ public final class Queries {
         var _ = models.require(name);
     }
 
-    /** Whether the node has the named embedding model, or any model if the name is empty. */
+    /** Whether the server has the named embedding model, or any model if the name is empty. */
     public boolean hasModel(Optional<String> name) {
         return models.find(name).isPresent();
     }
@@ -235,7 +235,7 @@ public final class Queries {
     /**
      * Waits until the state that readers of an address now see has all its computed vectors.
      *
-     * @param needsModels whether to fail if the node does not have a model that is needed
+     * @param needsModels whether to fail if the server does not have a model that is needed
      * @return the address of exactly that state
      * @throws HedgerowException the failure of the provider; DEADLINE_EXCEEDED
      */
@@ -261,7 +261,7 @@ public final class Queries {
         versions.endCheckpoints();
     }
 
-    /** The full-text and vector indexes. The node closes them. */
+    /** The full-text and vector indexes. The server closes them. */
     public SearchIndexes search() {
         return search;
     }
@@ -275,13 +275,13 @@ public final class Queries {
         return List.of(warm, embeddings.operationType());
     }
 
-    /** Deletes the snapshot files of graphs that were deleted while this node was down. */
+    /** Deletes the snapshot files of graphs that were deleted while this server was down. */
     public void dropDeletedGraphs() {
         versions.dropAllBut(id -> graphs.find(id).isPresent());
     }
 
     /**
-     * Runs a query of the node itself, which only reads. The queries of callers run in a
+     * Runs a query of the server itself, which only reads. The queries of callers run in a
      * {@linkplain #begin transaction}.
      *
      * @param at the branch, commit or time to read; a branch with a release is read at its commit
@@ -518,7 +518,7 @@ public final class Queries {
                     if (task.isPreview() && deadline.passed(clock)) {
                         throw HedgerowException.of(
                                 Failure.DEADLINE_EXCEEDED,
-                                "The %s did not end within %d minutes: preview fewer rows"
+                                "The %s timed out after %d minutes: try it on fewer rows"
                                         .formatted(task.title(), PREVIEW_MAX.toMinutes()));
                     }
                 };
@@ -641,7 +641,7 @@ public final class Queries {
         versions.drop(graph, branch);
     }
 
-    /** Frees the memory and the files of a graph on this node. Its releases stay. */
+    /** Frees the memory and the files of a graph on this server. Its releases stay. */
     public void unload(GraphId graph) {
         versions.drop(graph);
     }

@@ -307,7 +307,7 @@ final class QueryExecutor {
         }
         throw HedgerowException.of(
                 Failure.INVALID_REQUEST,
-                "A merge changes a branch, and '%s' is none.".formatted(call.at()));
+                "Cannot merge into '%s': it is not a branch.".formatted(call.at()));
     }
 
     static void requireCommit(GraphVersion version, Call call) {
@@ -317,7 +317,7 @@ final class QueryExecutor {
                 && wanted.get().isAfter(version.commit())) {
             throw HedgerowException.of(
                     Failure.BEHIND,
-                    "Readers see the commit %s, not yet %s. Is a release pinned?"
+                    "Readers see the commit %s, which is older than the requested %s. Try again, or check whether a release is pinned."
                             .formatted(version.commit(), wanted.get()));
         }
     }
@@ -368,7 +368,7 @@ final class QueryExecutor {
         if (query.isUpdate()) {
             throw HedgerowException.of(
                     Failure.INVALID_REQUEST,
-                    "The query changes the graph, and only queries that read are allowed here.");
+                    "The query changes the graph, but only read queries are allowed here.");
         }
         return query;
     }

@@ -149,7 +149,7 @@ record QueryHistory(Call call, GraphVersion version, Releases releases, WorkSche
     private static HedgerowException noBase(String reason) {
         return HedgerowException.of(
                 Failure.WRONG_STATE,
-                "hedgerow.changes() has no base, because %s. Name one with hedgerow.diff."
+                "hedgerow.changes() cannot find a base commit, because %s. Use hedgerow.diff with an explicit base."
                         .formatted(reason));
     }
 

@@ -122,7 +122,7 @@ public final class QueryParameters {
         String text = String.valueOf(value);
         if (text.length() > TEXT_MAX) {
             throw invalid(
-                    "A parameter of the type '%.40s' has at most %,d characters."
+                    "A parameter of type '%.40s' must have at most %,d characters."
                             .formatted(type, TEXT_MAX));
         }
         try {
@@ -137,7 +137,7 @@ public final class QueryParameters {
                 case "$float" -> Double.valueOf(text);
                 default ->
                         throw invalid(
-                                "'%s' is not the type of a parameter: expected $date, $localtime, $time,"
+                                "Unknown parameter type '%s': expected $date, $localtime, $time,"
                                                 .formatted(type)
                                         + " $localdatetime, $datetime, $duration, $decimal, $float, $point, $bytes, $rows or"
                                         + " $map");
@@ -153,7 +153,7 @@ public final class QueryParameters {
         try {
             return new Blob(Base64.getDecoder().decode(json instanceof String text ? text : "?"));
         } catch (IllegalArgumentException _) {
-            throw invalid("A parameter of the type '$bytes' is a string in base64.");
+            throw invalid("A parameter of type '$bytes' must be a base64 string.");
         }
     }
 
@@ -170,7 +170,7 @@ public final class QueryParameters {
                 || !(table.get("columns") instanceof Map<?, ?> given)
                 || given.isEmpty()) {
             throw invalid(
-                    "A $rows has the number 'rows', and at least one column in the map 'columns'.");
+                    "A $rows parameter must have a row count in 'rows', and at least one column in the map 'columns'.");
         }
         int size = rows.intValue();
         var columns = new LinkedHashMap<String, IntFunction<@Nullable Object>>();
@@ -179,7 +179,7 @@ public final class QueryParameters {
                 columns.put(String.valueOf(name), column(column, size));
             } catch (IllegalArgumentException e) {
                 throw invalid(
-                        "The column '%.100s' of a $rows is not valid: %s"
+                        "The column '%.100s' of a $rows parameter is not valid: %s"
                                 .formatted(name, e.getMessage()));
             }
         });
@@ -200,7 +200,7 @@ public final class QueryParameters {
     private static PointValue point(List<?> parts) {
         if (parts.size() < 3 || !parts.stream().allMatch(Number.class::isInstance)) {
             throw invalid(
-                    "A $point is a list of its SRID and its coordinates, such as [4326, 10.7, 59.9].");
+                    "A $point must be a list of its SRID and its coordinates, such as [4326, 10.7, 59.9].");
         }
         List<Double> numbers = parts.stream().map(each -> ((Number) each).doubleValue()).toList();
         return PointValue.checked(

@@ -18,7 +18,7 @@ import org.jspecify.annotations.Nullable;
  * @param minCommit a commit that the result has to contain
  * @param merged a branch; the query then sees the state after a merge of it, which is not stored
  * @param id names the query for {@link RunningQueries#cancel}; generated if empty
- * @param owner the token whose share of memory and CPU it uses; empty for the node itself
+ * @param owner the token whose share of memory and CPU it uses; empty for the server itself
  * @param dbms what the query can see and change beyond the rows of its graph
  */
 public record QueryRequest(
@@ -137,7 +137,10 @@ public record QueryRequest(
         public Limits {
             if (maxRows < 1 || maxBytes < 1) {
                 throw new IllegalArgumentException(
-                        "maxRows and maxBytes start at 1: " + maxRows + ", " + maxBytes);
+                        "maxRows and maxBytes must be at least 1, got "
+                                + maxRows
+                                + " and "
+                                + maxBytes);
             }
         }
 

@@ -67,7 +67,7 @@ public final class Releases {
                         QueryKeys::keptPrefix,
                         _ -> {
                             throw new IllegalArgumentException(
-                                    "a row among the names of protections");
+                                    "unexpected row in the key range reserved for protection names");
                         }));
     }
 
@@ -231,7 +231,7 @@ public final class Releases {
                 versions.drop(graph.id());
                 throw HedgerowException.of(
                         Failure.CORRUPT,
-                        "The commit %s has %,d nodes and edges in memory, but %,d in the store. It is not released."
+                        "Cannot release the commit %s: it has %,d nodes and relationships in memory, but %,d in the store."
                                 .formatted(version.commit(), version.count(), stored));
             }
         }
@@ -273,7 +273,7 @@ public final class Releases {
                         .orElseThrow(() ->
                                 HedgerowException.of(
                                         Failure.WRONG_STATE,
-                                        "The branch '%s' has no earlier release; to show its newest commit, follow it."
+                                        "The branch '%s' has no earlier release to roll back to. To serve its newest commit, follow the branch instead."
                                                 .formatted(branch)));
         return pin(
                 tx,

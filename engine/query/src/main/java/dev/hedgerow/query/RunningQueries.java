@@ -25,7 +25,7 @@ import java.util.function.Supplier;
 import java.util.stream.Collectors;
 
 /**
- * The open transactions of this node, so that they can be listed and cancelled. A query outside a
+ * The open transactions of this server, so that they can be listed and cancelled. A query outside a
  * session is a transaction of one statement. Thread-safe.
  */
 public final class RunningQueries {

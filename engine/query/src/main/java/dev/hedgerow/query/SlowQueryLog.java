@@ -25,7 +25,7 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Statistics of the queries that this node has run since its start, by their text without values.
+ * Statistics of the queries that this server has run since its start, by their text without values.
  * This class also writes the query log and the span of each query. Neither contains literals or
  * parameters, which can be sensitive.
  *

@@ -69,13 +69,13 @@ final class Update {
         if (!(call.at() instanceof ViewAddress.Head(String branch))) {
             throw HedgerowException.of(
                     Failure.INVALID_REQUEST,
-                    "The query changes the graph, but '%s' is not a branch. Only branches change."
+                    "The query changes the graph, but '%s' is not a branch. Run it on a branch."
                             .formatted(call.at()),
                     Map.of("readOnly", true));
         }
         if (call.request().merged().isPresent()) {
             throw HedgerowException.of(
-                    Failure.INVALID_REQUEST, "A query on the preview of a merge cannot change it.");
+                    Failure.INVALID_REQUEST, "Cannot write to a merge preview: it is read-only.");
         }
         return branch;
     }

@@ -268,7 +268,7 @@ class GqTest {
     private static final String ERRORS =
             """
             match { $p: ^Persn } return { $p } | did you mean
-            match { $p: ^Knows } return { $p } | is an edge type
+            match { $p: ^Knows } return { $p } | is a relationship type
             match { $p: Person } return { $p.^nme } | did you mean
             match { $p: Person } return { ^$q } | neither a parameter nor bound
             match { $p: Person not { $p knows $f } } return { ^$f } | neither a parameter nor bound
@@ -280,34 +280,34 @@ class GqTest {
             match { ^$p worksAt{1,2} $c } return { $p } | Several hops
             match { $p knows^{2,1} $f } return { $p } | min <= max
             match { $p knows{1,^} $f } return { $p } | maximum
-            match { $p ^$e:knows{1,2} $f } return { $p } | several edges
+            match { $p ^$e:knows{1,2} $f } return { $p } | to several hops
             match { $p: Person $p * ^$x } return { $p } | types of both ends
             match { $p $e:knows $f } return { ^$e } | as a whole
             match { $p: Person $p.age ^= 'x' } return { $p } | cannot compare I32 with String
             match { $p: Person $p.^age } return { $p } | Expected a condition
-            match { $p: Person 1 < $p.age ^< 3 } return { $p } | do not chain
+            match { $p: Person 1 < $p.age ^< 3 } return { $p } | cannot be chained
             match { $p: Person $p.age ^in ['a'] } return { $p } | cannot be an element
             match { $p: Person ^count($p) > 1 } return { $p } | needs a block
             match { $p: Person } return { $p.^photo } | Blob
             match { $p: Person } return { $p.age ^> 1 } | needs a name
             match { $p: Person } return { $p.age, $p.^age } | Two columns
             match { $p: Person } return { ^sum($p.name) } | does not accept
-            match { $p: Person } return { count(^count($p)) } | is an aggregate
+            match { $p: Person } return { count(^count($p)) } | is allowed only as an item
             match { $p: Person } return { count($p) > ^$p.age as x } | grouping key
             match { $p: Person } return { count($p) } order { $p.^age } | must be an item
-            match { $p: Person } return { $p } order { ^age } | has no meaning
-            match { $p: Person } return { $p } order { $p.^tags } | no order
+            match { $p: Person } return { $p } order { ^age } | Unknown name
+            match { $p: Person } return { $p } order { $p.^tags } | Cannot order by
             match { $p: Person } return { $p } order { ^nearest($p.face, [1, 2]) } | needs a 'limit'
             match { $p: Person } return { $p } order { $p.age, ^bm25($p.name, 'x') } | first key
             match { $p: Person search($p.^age, 'x') } return { $p } | String property
             match { $p: Person $p.seen > datetime(^'soon') } return { $p } | Expected a value such as
             match { $p: Person $p.name = ^'open } return { $p } | Unterminated
-            insert ^Person { age: 1 } | needs 'name'
-            insert Person { name: ^1 } | has the type String
+            insert ^Person { age: 1 } | the required property 'name'
+            insert Person { name: ^1 } | must be of type String
             insert ^Likes { from: 'ann' } | needs 'to'
             update Person set { ^name: 'x' } where age = 1 | part of the key
-            update ^Likes set { a: 1 } where from = 'ann' | only nodes
-            insert Note { text: 'x' } ^delete Note where text = 'x' | either deletes
+            update ^Likes set { a: 1 } where from = 'ann' | cannot change relationships
+            insert Note { text: 'x' } ^delete Note where text = 'x' | cannot combine
             match { $p: Person } ^where $p.age > 1 return { $p } | GQ 3
             match { $p: Person, ^optional { $p knows $f } } return { $p } | GQ 3
             match { ^let $x = 1 } return { $x } | GQ 3
@@ -388,7 +388,7 @@ class GqTest {
                         Schemas.parse(
                                 "s.pg",
                                 "node A { v: Vector(2, distance = \"dot\") @index(metric: l2) }"))
-                .hasMessageContaining("has the distance dot");
+                .hasMessageContaining("conflicts with the vector's distance dot");
     }
 
     private static GqFixture documents() {

@@ -556,7 +556,7 @@ class GraphTransactionTest extends TransactionFixture {
     }
 
     /**
-     * The commit does not read the relationships of a deleted node. Another node shares no locks.
+     * The commit does not read the relationships of a deleted node. Another server shares no locks.
      */
     @Test
     void detachDeleteAlsoDeletesARelationshipThatIsCreatedDuringItsCommit() {

@@ -140,7 +140,7 @@ final class LongValuesTest {
             }
             String branch = models.size() > 1 && random.nextInt(3) == 0 ? "agent" : "main";
             NavigableMap<Long, Doc> model = models.getOrDefault(branch, new TreeMap<>());
-            // the commits of another node are derived from the log, and own ones are adopted
+            // the commits of another server are derived from the log, and own ones are adopted
             change(random.nextBoolean() ? queries : other, branch, model, random);
             if (random.nextInt(8) == 0) {
                 queries = node("first");

@@ -26,7 +26,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
-/** Many graphs on one node, and queries that need too much. */
+/** Many graphs on one server, and queries that need too much. */
 @Timeout(120)
 final class ManyGraphsTest {
     private static final int GRAPHS = 1_000;

@@ -38,7 +38,7 @@ class QueryParametersTest {
                 .hasMessageContaining("'data' must be the base64 encoding of 17179869176 bytes");
         assertThatThrownBy(
                         () -> rows(1, Map.of("a", Map.of("type", "date", "data", "/////////38="))))
-                .hasMessageContaining("The column 'a' of a $rows is not valid");
+                .hasMessageContaining("The column 'a' of a $rows parameter is not valid");
     }
 
     @Test

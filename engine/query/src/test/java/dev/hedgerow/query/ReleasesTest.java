@@ -127,7 +127,8 @@ class ReleasesTest {
         HedgerowException corrupt =
                 refused(Failure.CORRUPT, () -> fixture.promote(MAIN, Optional.empty()));
 
-        assertThat(corrupt).hasMessageContaining("1 nodes and edges in memory, but 2 in the store");
+        assertThat(corrupt)
+                .hasMessageContaining("1 nodes and relationships in memory, but 2 in the store");
         assertThat(fixture.queries.releases().find(fixture.graph, MAIN)).isEmpty();
     }
 

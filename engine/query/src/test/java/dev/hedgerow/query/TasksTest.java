@@ -75,6 +75,6 @@ class TasksTest {
     @Test
     void previewEndsAtItsDeadline() {
         assertThatThrownBy(() -> preview(() -> node.clock.advance(Duration.ofMinutes(16))))
-                .hasMessageContaining("did not end within 15 minutes");
+                .hasMessageContaining("timed out after 15 minutes");
     }
 }

@@ -209,7 +209,7 @@ final class UpdateTest {
         assertThat(run(change).committed()).isPresent();
         assertThat(rows(query)).isEqualTo(result);
 
-        // that was the private version of the change; another node reads the store
+        // that was the private version of the change; another server reads the store
         assertThat(queries.versionStatistics().derived()).isZero();
         queries =
                 new Queries(
@@ -228,7 +228,7 @@ final class UpdateTest {
             textBlock =
                     """
                     ROWS_INVALID | CREATE (:Person {id: 1}) | Person[1]: exists already (use MERGE to find or create it)
-                    ROWS_INVALID | CREATE (:Person {name: 'x'}) | id is part of the key of Person and missing
+                    ROWS_INVALID | CREATE (:Person {name: 'x'}) | the key property id of Person is missing
                     ROWS_INVALID | CREATE (:Person {id: 5, age: 200}) | Person[5]: age: 200 is not in the range 0..150
                     ROWS_INVALID | CREATE (:Person {id: 5, age: 'old'}) | expected an integer
                     ROWS_INVALID | CREATE (:Person {id: 5, email: 'ada@x'}) | have the same `email`

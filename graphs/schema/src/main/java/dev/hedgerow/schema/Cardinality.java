@@ -1,7 +1,7 @@
 package dev.hedgerow.schema;
 
 /**
- * How many edges of a type one node may have in one direction.
+ * How many relationships of a type one node may have in one direction.
  *
  * @param max {@link #UNBOUNDED} for no upper bound
  */

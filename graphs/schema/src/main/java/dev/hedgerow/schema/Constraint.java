@@ -94,7 +94,7 @@ public sealed interface Constraint {
     }
 
     /**
-     * The columns of a rule: properties, and for edges their ends.
+     * The columns of a rule: properties, and for relationships their ends.
      *
      * @param rule in an open graph, selects the rows and the values within their map of properties
      */

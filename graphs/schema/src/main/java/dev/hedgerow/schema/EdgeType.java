@@ -3,12 +3,12 @@ package dev.hedgerow.schema;
 import java.util.List;
 
 /**
- * The edges of one relationship type between one pair of node types. A declaration with several
- * ends has one {@code EdgeType} for each pair, like a relationship table group of Kùzu. They have
- * the same {@linkplain #declaredName() declared name}, and are stored independently.
+ * The relationships of one type between one pair of node types. A declaration with several ends has
+ * one {@code EdgeType} for each pair, like a relationship table group of Kùzu. They have the same
+ * {@linkplain #declaredName() declared name}, and are stored independently.
  *
- * <p>An edge is identified by its type, its ends and its {@linkplain #key() key}. If {@code @multi}
- * allows parallel edges without a key, a generated id identifies them.
+ * <p>A relationship is identified by its type, its ends and its {@linkplain #key() key}. If
+ * {@code @multi} allows parallel relationships without a key, a generated id identifies them.
  *
  * @param name the declared name if no other type or interface of the schema has it, else the
  *     {@linkplain #qualifiedName() qualified name}. {@link Schema} assigns it.
@@ -52,11 +52,11 @@ public record EdgeType(
     }
 
     /**
-     * The allowed number of edges, counted over all pairs of a declaration.
+     * The allowed number of relationships, counted over all pairs of a declaration.
      *
-     * @param multi whether parallel edges have generated ids
-     * @param outgoing edges of one source node
-     * @param incoming edges of one target node
+     * @param multi whether parallel relationships have generated ids
+     * @param outgoing relationships of one source node
+     * @param incoming relationships of one target node
      */
     public record Rules(boolean multi, Cardinality outgoing, Cardinality incoming) {
         public static final Rules NONE = new Rules(false, Cardinality.ANY, Cardinality.ANY);
@@ -75,12 +75,12 @@ public record EdgeType(
         return from.name() + ":" + declaredName() + ":" + to.name();
     }
 
-    /** The node type that the edges leave ({@code outgoing}) or enter. */
+    /** The node type that the relationships leave ({@code outgoing}) or enter. */
     public NodeType end(boolean outgoing) {
         return outgoing ? from : to;
     }
 
-    /** The number of edges that may leave ({@code outgoing}) or enter one node. */
+    /** The number of relationships that may leave ({@code outgoing}) or enter one node. */
     public Cardinality cardinality(boolean outgoing) {
         return outgoing ? outgoing() : incoming();
     }

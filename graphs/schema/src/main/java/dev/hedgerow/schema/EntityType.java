@@ -3,7 +3,7 @@ package dev.hedgerow.schema;
 import java.util.List;
 import java.util.Optional;
 
-/** A node type or an edge type. */
+/** A node type or a relationship type. */
 public sealed interface EntityType permits NodeType, EdgeType {
     /**
      * The number of the type. It never changes, also if the type is renamed, and no other type of
@@ -14,7 +14,7 @@ public sealed interface EntityType permits NodeType, EdgeType {
     /** Unique among the types of a schema. Rows, changes and counts name a type by it. */
     String name();
 
-    /** The name in the schema's text and in Cypher, which edge types can share. */
+    /** The name in the schema's text and in Cypher, which relationship types can share. */
     default String declaredName() {
         return name();
     }

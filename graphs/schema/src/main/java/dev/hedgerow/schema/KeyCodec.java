@@ -9,7 +9,7 @@ import org.jspecify.annotations.Nullable;
 
 /** Converts typed values to elements of store keys and back. Elements sort like the values. */
 public final class KeyCodec {
-    /** The maximum size of an encoded node or edge key, and of one unique value. */
+    /** The maximum size of an encoded node or relationship key, and of one unique value. */
     public static final int BYTES_MAX = 1024;
 
     /**

@@ -181,7 +181,7 @@ public record LabelRule(
                 return Optional.of(
                         new Violation(
                                 place,
-                                "%s has no `%s`, which the %s demands"
+                                "%s has no `%s`, which the %s requires"
                                         .formatted(row.caption(), property, this),
                                 "set it"));
             }
@@ -189,7 +189,7 @@ public record LabelRule(
                 return Optional.of(
                         new Violation(
                                 place,
-                                "`%s` of %s is %s, against the %s"
+                                "`%s` of %s is %s, which violates the %s"
                                         .formatted(
                                                 property,
                                                 row.caption(),

@@ -395,7 +395,7 @@ public record OpenRow(
             violations.add(
                     new Violation(
                             place,
-                            "the identity is " + identity,
+                            "invalid identity " + identity,
                             "write its parts as :Label and .property"));
         }
         constraints.forEach(rule -> rule.violation(this, place).ifPresent(violations::add));
@@ -416,7 +416,8 @@ public record OpenRow(
             Collection<String> labels, Collection<String> properties) {
         if (labels.size() > LABELS_MAX
                 || (labels.size() > 1 && ValueMap.setOf(labels).size() < labels.size())) {
-            return Optional.of("a node has at most %d labels, each once".formatted(LABELS_MAX));
+            return Optional.of(
+                    "a node must have at most %d labels, without duplicates".formatted(LABELS_MAX));
         }
         for (Collection<String> names : List.of(labels, properties)) {
             for (String name : names) {

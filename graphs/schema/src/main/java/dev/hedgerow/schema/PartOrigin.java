@@ -12,7 +12,7 @@ import java.util.Map;
  * two branches are the same part only if their origins are equal (decision 0146).
  */
 public record PartOrigin(Tuple identity) {
-    /** The origin of a type. The ends of an edge type must have their final numbers. */
+    /** The origin of a type. The ends of a relationship type must have their final numbers. */
     public static PartOrigin ofType(EntityType type) {
         Tuple key =
                 Tuple.ofAll(type.key().stream().map(each -> ofProperty(each).identity()).toList());

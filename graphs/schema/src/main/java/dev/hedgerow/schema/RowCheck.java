@@ -315,7 +315,7 @@ public final class RowCheck {
             violations.add(
                     new Violation(
                             place,
-                            "the row has %,d bytes; %,d are allowed"
+                            "the row has %,d bytes; the limit is %,d"
                                     .formatted(bytes, ROW_BYTES_MAX)));
         }
     }
@@ -384,7 +384,7 @@ public final class RowCheck {
             violations.add(
                     new Violation(
                             place,
-                            "the key of the %s has %d bytes; %d are allowed"
+                            "the key of the %s has %d bytes; the limit is %d"
                                     .formatted(type.name(), bytes, KeyCodec.BYTES_MAX)));
         }
     }
@@ -407,7 +407,7 @@ public final class RowCheck {
     }
 
     /**
-     * Parses the values of the type's key, as an edge has them for its ends.
+     * Parses the values of the type's key, as a relationship has them for its ends.
      *
      * @param given one value for each property of the key, a generated id, or an id as OmniGraph
      *     writes it: for a composite key a JSON array in a string, and for a date or a time the
@@ -428,7 +428,7 @@ public final class RowCheck {
             violations.add(
                     new Violation(
                             place,
-                            "the key of %s is (%s); here are %d values"
+                            "the key of %s must have one value for each of (%s), got %d values"
                                     .formatted(type.name(), names, raw.size())));
             return new RefusedKey(violations);
         }
@@ -485,7 +485,7 @@ public final class RowCheck {
                 List.of(
                         new Violation(
                                 place,
-                                "%s has no key; name one by its id, a string of 1 to %d characters"
+                                "%s has no key, so it must be identified by its id, a string of 1 to %d characters"
                                         .formatted(type.name(), ID_MAX))));
     }
 }

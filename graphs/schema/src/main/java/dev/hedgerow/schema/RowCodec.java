@@ -93,7 +93,8 @@ public final class RowCodec {
     public Map<Integer, Object> decode(Tuple stored) {
         int pairs = stored.size() / 2;
         if (2 * pairs != stored.size()) {
-            throw HedgerowException.of(Failure.CORRUPT, "A stored row has a number without value");
+            throw HedgerowException.of(
+                    Failure.CORRUPT, "A stored row is corrupt: a property number has no value");
         }
         var numbers = new int[pairs + filled.size()];
         var values = new Object[numbers.length];
@@ -105,7 +106,8 @@ public final class RowCodec {
             long number = stored.number(2 * i);
             if (number <= last) {
                 throw HedgerowException.of(
-                        Failure.CORRUPT, "A stored row has its numbers out of order");
+                        Failure.CORRUPT,
+                        "A stored row is corrupt: its property numbers are out of order");
             }
             last = number;
             for (; filler < filled.size() && filled.get(filler).number() <= number; filler++) {

@@ -12,7 +12,7 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.IntStream;
 
-/** The properties and rules of a node or edge type. It is created once with its schema. */
+/** The properties and rules of a node or relationship type. It is created once with its schema. */
 public final class RowDefinition {
     /**
      * Among the conversions, the copy of all rows from a type with another key, which it replaces.

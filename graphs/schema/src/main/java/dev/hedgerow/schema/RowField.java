@@ -17,9 +17,9 @@ public sealed interface RowField {
     /** The single value of a key. */
     record OnlyKey() implements RowField {}
 
-    /** The key of the source or target node of an edge, as a list of values. */
+    /** The key of the source or target node of a relationship, as a list of values. */
     record End(boolean outgoing) implements RowField {}
 
-    /** The single value of the key of the source or target node of an edge. */
+    /** The single value of the key of the source or target node of a relationship. */
     record OnlyEnd(boolean outgoing) implements RowField {}
 }

@@ -141,7 +141,8 @@ public final class RowProjector {
             long number = cursor.number();
             if (number <= last) {
                 throw HedgerowException.of(
-                        Failure.CORRUPT, "A stored row has its numbers out of order");
+                        Failure.CORRUPT,
+                        "A stored row is corrupt: its property numbers are out of order");
             }
             last = number;
             for (; part < values.length && values[part].number < number; part++) {
@@ -240,7 +241,8 @@ public final class RowProjector {
 
         KeyPart(int column, List<Property> properties, boolean only) {
             if (only && properties.size() != 1) {
-                throw new IllegalArgumentException(properties + " is not one property");
+                throw new IllegalArgumentException(
+                        "expected exactly one property, got " + properties);
             }
             this.column = column;
             this.properties = properties;

@@ -191,7 +191,7 @@ public final class Schema implements HeapSize {
         declarations.computeIfAbsent(type.declaration().id(), _ -> new ArrayList<>()).add(type);
     }
 
-    /** Assigns the names of edge types and the ids of their declarations. */
+    /** Assigns the names of relationship types and the ids of their declarations. */
     private List<EdgeType> named(List<EdgeType> types) {
         var taken = new HashSet<String>(nodesByName.keySet());
         interfaces.forEach(type -> taken.add(type.name()));
@@ -303,25 +303,25 @@ public final class Schema implements HeapSize {
         return edges;
     }
 
-    /** The edge types with this declared or qualified name; empty if there is none. */
+    /** The relationship types with this declared or qualified name; empty if there is none. */
     public List<EdgeType> edges(String name) {
         return Collections.unmodifiableList(edgesByName.getOrDefault(name, List.of()));
     }
 
-    /** The edge types grouped by declaration, in the order of the schema's text. */
+    /** The relationship types grouped by declaration, in the order of the schema's text. */
     public List<List<EdgeType>> declarations() {
         return declarations.values().stream().map(List::copyOf).toList();
     }
 
-    /** All pairs of the declaration of an edge type of this schema, including that type. */
+    /** All pairs of the declaration of a relationship type of this schema, including that type. */
     public List<EdgeType> pairs(EdgeType type) {
         return Collections.unmodifiableList(
                 Objects.requireNonNull(declarations.get(type.declaration().id())));
     }
 
     /**
-     * The types whose edges count towards the same {@code @card} limit of a node: the {@linkplain
-     * #pairs pairs} with the same source ({@code outgoing}) or the same target.
+     * The types whose relationships count towards the same {@code @card} limit of a node: the
+     * {@linkplain #pairs pairs} with the same source ({@code outgoing}) or the same target.
      */
     public List<EdgeType> countedTogether(EdgeType type, boolean outgoing) {
         int end = type.end(outgoing).number();
@@ -349,8 +349,8 @@ public final class Schema implements HeapSize {
     }
 
     /**
-     * The edge type with this name; empty if there is none, or if {@linkplain #edges(String)
-     * several} have it.
+     * The relationship type with this name; empty if there is none, or if {@linkplain
+     * #edges(String) several} have it.
      */
     public Optional<EdgeType> edge(String name) {
         List<EdgeType> named = edgesByName.get(name);
@@ -381,7 +381,10 @@ public final class Schema implements HeapSize {
         throw unknown("node", number);
     }
 
-    /** The edge type with a number from a stored key. Fails with CORRUPT if it does not exist. */
+    /**
+     * The relationship type with a number from a stored key. Fails with CORRUPT if it does not
+     * exist.
+     */
     public EdgeType edge(int number) {
         if (byNumber.get(number) instanceof EdgeType type) {
             return type;

@@ -119,7 +119,7 @@ public sealed interface SchemaStep {
             case NarrowProperty _, RequireValue _, CheckRule _, TightenCardinality _ ->
                     "Existing rows are checked. Commits check it.";
             case AbandonChange _ -> "Commits no longer check its rules.";
-            case RemoveEnds _ -> "There must be no such edges.";
+            case RemoveEnds _ -> "There must be no such relationships.";
             case ConvertProperty _ -> "Every row gets a computed value.";
             case ChangeKey _ -> "Every row gets a new identity, and its history begins again.";
             case AddRule _ -> "Commits check it. No existing row has a value for it.";
@@ -142,7 +142,10 @@ public sealed interface SchemaStep {
         }
     }
 
-    /** Changes the {@linkplain EdgeType#name() name} of an edge type, but not its declared name. */
+    /**
+     * Changes the {@linkplain EdgeType#name() name} of a relationship type, but not its declared
+     * name.
+     */
     record ChangeRowName(EdgeType before, String name) implements SchemaStep {
         @Override
         public String toString() {
@@ -265,11 +268,11 @@ public sealed interface SchemaStep {
         }
     }
 
-    /** Limits the number of edges that leave ({@code outgoing}) or enter a node. */
+    /** Limits the number of relationships that leave ({@code outgoing}) or enter a node. */
     record TightenCardinality(EdgeType type, boolean outgoing) implements SchemaStep {
         @Override
         public String toString() {
-            return "allow %s %s edges of %s at each %s"
+            return "allow %s %s relationships of %s at each %s"
                     .formatted(
                             type.cardinality(outgoing),
                             outgoing ? "outgoing" : "incoming",
@@ -293,7 +296,7 @@ public sealed interface SchemaStep {
         public String toString() {
             List<String> key = after.key().stream().map(Property::name).toList();
             return after instanceof EdgeType
-                    ? "give the edges of %s new keys".formatted(after.name())
+                    ? "give the relationships of %s new keys".formatted(after.name())
                     : "change the key of %s to %s"
                             .formatted(
                                     after.name(),
@@ -375,7 +378,7 @@ public sealed interface SchemaStep {
         }
     }
 
-    /** Relaxes the limits for the number of edges. */
+    /** Relaxes the limits for the number of relationships. */
     record RelaxCardinality(EdgeType type) implements SchemaStep {
         @Override
         public String toString() {

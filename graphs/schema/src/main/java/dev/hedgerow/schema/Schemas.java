@@ -97,7 +97,7 @@ public final class Schemas {
         int bytes = SchemaCodec.encode(schema).encode().length;
         if (bytes > SchemaCodec.BYTES_MAX) {
             String problem =
-                    "the schema takes %,d bytes with all its properties; %,d are allowed"
+                    "the schema takes %,d bytes with all its properties; the limit is %,d"
                             .formatted(bytes, SchemaCodec.BYTES_MAX);
             throw HedgerowException.refused(
                     Failure.SCHEMA_INVALID,
@@ -184,7 +184,7 @@ public final class Schemas {
                     Failure.SCHEMA_INVALID,
                     current.isOpen()
                             ? "The graph is open, so its schema must begin with `open`. 'hedgerow graph convert' makes a typed copy"
-                            : "The graph has types, and cannot become open. Create another graph without a schema");
+                            : "A typed graph cannot become open. Create another graph without a schema");
         }
         return SchemaDiff.plan(current, requested.seeded(current.seed()), lineage);
     }
@@ -212,7 +212,7 @@ public final class Schemas {
                 (text, _, _) -> {
                     throw HedgerowException.of(
                             Failure.SCHEMA_INVALID,
-                            "There is no query engine for the expression " + text);
+                            "No query engine is available to evaluate the expression " + text);
                 };
 
         /**

@@ -2,7 +2,7 @@
  * The schema of a typed property graph, its language and its typed values.
  *
  * <p>{@code Schemas} compiles source text to a {@code Schema}, prints it, encodes it and plans the
- * migration to another version. A {@code Schema} has node and edge types. Each has a {@code
+ * migration to another version. A {@code Schema} has node and relationship types. Each has a {@code
  * RowDefinition}: properties with a {@code ValueType}, the primary key and the constraints.
  *
  * <p>{@code Values} parses single values, and {@code RowCheck} whole rows. {@code RowCodec} and

@@ -43,7 +43,7 @@ final class OpenSchemaTest {
         assertThatThrownBy(() -> Schemas.open(List.of(first, twice), schema))
                 .hasMessageContaining("different properties");
         assertThatThrownBy(() -> Schemas.open(List.of(first, first), schema))
-                .hasMessageContaining("has the name of");
+                .hasMessageContaining("has the same name as");
     }
 
     @ParameterizedTest

@@ -52,13 +52,13 @@ class SearchIndexesTest {
                     node A { t: String @index(text, analyzer: elvish) } => unknown analyzer 'elvish'
                     node A { t: I64 @index(text) } => requires strings
                     node A { t: String @index(kind: hash) } => fulltext
-                    node A { t: String @index(analyzer: english) } => no such option
-                    node A { t: String @index(text, metric: l2) } => no such option
+                    node A { t: String @index(analyzer: english) } => unknown or repeated index option
+                    node A { t: String @index(text, metric: l2) } => unknown or repeated index option
                     node A { v: Vector(3) @index(metric: taxi) } => unknown metric 'taxi'
                     node A { v: Vector(3) @index(m: 0) } => from 1 to 512
                     node A { t: String @index(text, name: "n") u: String @index(text, name: "n") } => two different search indexes
                     open node A { t: Any? @index(text, analyzer: elvish) } => unknown analyzer 'elvish'
-                    open node A { t: Any? @index(text, m: 3) } => no such argument
+                    open node A { t: Any? @index(text, m: 3) } => unknown argument
                     open node A { @index(a, b, kind: vector) } => 1 to 1 different
                     """)
     void wrongDeclarationSaysWhy(String text, String message) {

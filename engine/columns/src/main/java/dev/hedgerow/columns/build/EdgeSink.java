@@ -130,7 +130,7 @@ final class EdgeSink implements ColumnSink {
         if (source < 0 || target < 0) {
             throw HedgerowException.of(
                     Failure.CORRUPT,
-                    "A stored edge of the type %s names a node that does not exist"
+                    "A stored %s relationship refers to a node that does not exist"
                             .formatted(type.name()));
         }
         sorted &= lastSource <= source;

@@ -98,7 +98,7 @@ public final class ChunkFile {
 
     private static HedgerowException failed(IOException cause, Path path) {
         return HedgerowException.ofFile(
-                cause, "The file %s with a graph could not be used".formatted(path));
+                cause, "Cannot access the snapshot file %s".formatted(path));
     }
 
     private HedgerowException noRoom(IOException cause, String about) {

@@ -155,7 +155,7 @@ public record ColumnFormat(
             }
             case OBJECT, LONG_TEXT ->
                     ObjectChunk.of(objects(bytes, rows, nulls, file), kind == LONG_TEXT);
-            default -> throw new IllegalStateException("No kind of chunk " + kind);
+            default -> throw new IllegalStateException("Unknown chunk kind " + kind);
         };
     }
 

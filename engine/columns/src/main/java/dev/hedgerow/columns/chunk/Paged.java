@@ -102,7 +102,7 @@ public final class Paged<T> {
     @SuppressWarnings("unchecked")
     private T read(@Nullable Object entry) {
         if (entry == null) {
-            throw new IllegalStateException("A list in a file has no nulls");
+            throw new IllegalStateException("A list in a snapshot file must not contain nulls");
         }
         return entry instanceof CachedChunk<?> cached ? (T) cached.read() : (T) entry;
     }

@@ -137,7 +137,7 @@ final class OpenEditor {
         if (source < 0 || target < 0) {
             throw HedgerowException.of(
                     Failure.CORRUPT,
-                    "The stored %s names a node that does not exist".formatted(edge.entity()));
+                    "The stored %s refers to a node that does not exist".formatted(edge.entity()));
         }
         put(false, row, change, source, target);
     }

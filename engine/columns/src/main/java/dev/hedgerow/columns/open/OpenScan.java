@@ -88,7 +88,8 @@ public final class OpenScan {
         if (row < 0) {
             throw HedgerowException.of(
                     Failure.CORRUPT,
-                    "A stored relationship names the node %s, which does not exist".formatted(id));
+                    "A stored relationship refers to the node %s, which does not exist"
+                            .formatted(id));
         }
         return row;
     }

@@ -87,7 +87,7 @@ final class OpenWriter implements GraphWriter {
         OpenRow.problemOfNames(labels, properties)
                 .ifPresent(problem -> {
                     throw CypherError.INVALID_ARGUMENT_VALUE.of(
-                            "This cannot be stored: %s.".formatted(problem));
+                            "Invalid labels or property names: %s.".formatted(problem));
                 });
     }
 

@@ -54,7 +54,7 @@ public final class ElementIds {
                 : null;
     }
 
-    /** The key of the edge of a type that has an id, or null. */
+    /** The key of the relationship of a type that has an id, or null. */
     public static @Nullable EdgeKey edge(EdgeType type, String id) {
         var parser = new Parser(id, type.qualifiedName().length());
         NodeKey from = id.startsWith(type.qualifiedName()) ? parser.key(type.from(), "[") : null;

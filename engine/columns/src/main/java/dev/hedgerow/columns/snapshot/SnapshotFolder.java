@@ -136,7 +136,7 @@ public final class SnapshotFolder {
         } catch (IOException | HedgerowException e) {
             LOG.log(
                     Level.WARNING,
-                    "Snapshot files in %s were not deleted to make room".formatted(folder),
+                    "Cannot delete snapshot files in %s to free disk space".formatted(folder),
                     e);
         }
     }
@@ -215,7 +215,7 @@ public final class SnapshotFolder {
             return file;
         } catch (IOException e) {
             throw HedgerowException.ofFile(
-                    e, "The directory %s for graphs could not be used".formatted(files));
+                    e, "Cannot access the snapshot directory %s".formatted(files));
         } finally {
             names.unlock();
         }
@@ -317,7 +317,7 @@ public final class SnapshotFolder {
         try {
             numbered(folder(graph.id())).forEach(file -> read(graph, file).ifPresent(saved::add));
         } catch (IOException e) {
-            LOG.log(Level.WARNING, "Files with graphs are not used", e);
+            LOG.log(Level.WARNING, "Cannot use the snapshot files", e);
         }
         return saved;
     }
@@ -339,7 +339,7 @@ public final class SnapshotFolder {
                     .filter(each -> checksum(graph, each, lineage.epoch()) == checksum)
                     .map(_ -> new Saved(lineage, file, directory));
         } catch (HedgerowException e) {
-            LOG.log(Level.DEBUG, "A file with a graph is not used", e);
+            LOG.log(Level.DEBUG, "Ignoring an unusable snapshot file", e);
             return Optional.empty();
         }
     }
@@ -353,7 +353,7 @@ public final class SnapshotFolder {
                 unlink(file.path());
             }
         } catch (IOException e) {
-            LOG.log(Level.WARNING, "A damaged file is left: " + file.path(), e);
+            LOG.log(Level.WARNING, "Cannot delete the damaged snapshot file " + file.path(), e);
         } finally {
             names.unlock();
         }
@@ -376,7 +376,10 @@ public final class SnapshotFolder {
             }
             Files.deleteIfExists(files);
         } catch (IOException e) {
-            LOG.log(Level.WARNING, "Files of a deleted graph are left in " + files, e);
+            LOG.log(
+                    Level.WARNING,
+                    "Cannot delete the snapshot files of a deleted graph in " + files,
+                    e);
         }
     }
 

@@ -15,8 +15,8 @@ import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The adjacency lists of an edge type in one direction. Each chunk is a compressed sparse row (CSR)
- * block of 256 nodes, so an update copies only that block. Immutable.
+ * The adjacency lists of a relationship type in one direction. Each chunk is a compressed sparse
+ * row (CSR) block of 256 nodes, so an update copies only that block. Immutable.
  */
 public final class Adjacency {
     private static final int SHIFT = 8;

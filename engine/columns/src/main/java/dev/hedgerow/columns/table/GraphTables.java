@@ -18,7 +18,7 @@ import java.util.stream.Stream;
  *
  * @param hashKey that of the graph
  * @param nodes in the order of the schema's node types
- * @param edges in the order of the schema's edge types
+ * @param edges in the order of the schema's relationship types
  */
 public record GraphTables(
         Schema schema, HashKey hashKey, List<NodeTable> nodes, List<EdgeTable> edges)
@@ -38,20 +38,20 @@ public record GraphTables(
                 return i;
             }
         }
-        throw new IllegalArgumentException("No node type " + name);
+        throw new IllegalArgumentException("Unknown node type " + name);
     }
 
-    /** The place of an edge type in {@link #edges}. */
+    /** The place of a relationship type in {@link #edges}. */
     public int edgeType(String name) {
         for (int i = 0; i < edges.size(); i++) {
             if (edges.get(i).type().name().equals(name)) {
                 return i;
             }
         }
-        throw new IllegalArgumentException("No edge type " + name);
+        throw new IllegalArgumentException("Unknown relationship type " + name);
     }
 
-    /** The table of the node or edge type with this number. */
+    /** The table of the node or relationship type with this number. */
     public EntityTable table(int type) {
         return Stream.<EntityTable>concat(nodes.stream(), edges.stream())
                 .filter(each -> each.type().number() == type)

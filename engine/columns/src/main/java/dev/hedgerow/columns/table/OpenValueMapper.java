@@ -89,7 +89,7 @@ public final class OpenValueMapper {
     private static long exactInteger(BigDecimal number) {
         if (number.unscaledValue().bitLength() >= Long.SIZE) {
             throw new IllegalArgumentException(
-                    "the decimal %.60s, because an open graph has integers of 64 bits; convert it with toString() or toFloat()"
+                    "the decimal %.60s, because open graphs store only 64-bit integers; convert it with toString() or toFloat()"
                             .formatted(number));
         }
         return number.longValue();

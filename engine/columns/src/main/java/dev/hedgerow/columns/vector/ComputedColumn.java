@@ -8,8 +8,8 @@ import java.util.function.IntFunction;
 /**
  * A column of computed vectors in one version of a typed or open graph, and the texts of its rows.
  *
- * @param type the number of a typed graph's type, since several edge types can have one name; else
- *     0
+ * @param type the number of a typed graph's type, since several relationship types can have one
+ *     name; else 0
  * @param chunks of the table. A sparse column can have fewer.
  * @param sources for a chunk, objects that are identical in two versions only if its texts are
  *     equal

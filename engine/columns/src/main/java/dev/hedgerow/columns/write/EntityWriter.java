@@ -149,7 +149,7 @@ final class EntityWriter implements GraphWriter {
     private static void requireLabel(NodeType type, String label) {
         if (!type.name().equals(label) && !type.interfaces().contains(label)) {
             throw CypherError.UNSUPPORTED.of(
-                    "A node of the type %s cannot have the label %s. The schema decides about labels: see 'hedgerow schema apply'."
+                    "A node of the type %s cannot have the label %s. Labels are defined by the schema: see 'hedgerow schema apply'."
                             .formatted(type.name(), label));
         }
     }
@@ -161,9 +161,9 @@ final class EntityWriter implements GraphWriter {
             if (value == null) {
                 throw PropertyChanges.refused(
                         type.name(),
-                        "%s is part of the key of %s and missing"
+                        "the key property %s of %s is missing"
                                 .formatted(property.name(), type.name()),
-                        "give every property of the key");
+                        "set every key property");
             }
             key.add(value);
         }
@@ -295,7 +295,7 @@ final class EntityWriter implements GraphWriter {
         for (String label : labels) {
             if (graph.labels(node).contains(label)) {
                 throw CypherError.UNSUPPORTED.of(
-                        "The label %s of %s cannot be removed. The schema decides about labels: see 'hedgerow schema apply'."
+                        "The label %s of %s cannot be removed. Labels are defined by the schema: see 'hedgerow schema apply'."
                                 .formatted(label, graph.key(true, node)));
             }
         }

@@ -46,7 +46,7 @@ final class PropertyChanges {
             Supplier<EntityKey> entity) {
         if (type.key().contains(property)) {
             throw CypherError.UNSUPPORTED.of(
-                    "The property '%s' is part of the key of %s and cannot change. Create a new one."
+                    "The property '%s' is part of the key of %s and cannot change. Create a new node or relationship instead."
                             .formatted(property.name(), entity.get()));
         }
         return value == null ? null : typed(() -> entity.get().toString(), property, value);

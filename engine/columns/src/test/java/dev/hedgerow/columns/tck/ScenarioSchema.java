@@ -20,8 +20,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * A schema for the data of one scenario. Each set of labels is a node type, and each relationship
- * type is one edge type for each pair of node types. All names are generated, because the test
- * suite has names that the schema language does not allow.
+ * type is one {@code EdgeType} for each pair of node types. All names are generated, because the
+ * test suite has names that the schema language does not allow.
  */
 final class ScenarioSchema {
     private static final String EMPTY_LIST = "[]";

@@ -62,7 +62,8 @@ public final class EdgeList {
 
     private void grow(long capacity) {
         if (capacity > EDGES_MAX) {
-            throw CypherError.UNSUPPORTED.of("An algorithm takes at most a billion relationships.");
+            throw CypherError.UNSUPPORTED.of(
+                    "Cannot run an algorithm on more than a billion relationships. Select fewer labels or types.");
         }
         memory.reserve(
                 (2L * Integer.BYTES + (long) Double.BYTES * columns.size()) * (capacity - size));

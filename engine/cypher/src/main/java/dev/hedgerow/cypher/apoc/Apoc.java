@@ -32,7 +32,7 @@ public final class Apoc {
                 .toList();
     }
 
-    /** {@code apoc.load.json} on the files that a node allows. */
+    /** {@code apoc.load.json} on the files that a server allows. */
     public static Procedure loadJson(CsvSource files) {
         return JsonInput.load(files);
     }

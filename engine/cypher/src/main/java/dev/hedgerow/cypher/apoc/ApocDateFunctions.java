@@ -116,7 +116,7 @@ final class ApocDateFunctions {
             case "d", "day", "days" -> TimeUnit.DAYS;
             default ->
                     throw CypherError.INVALID_ARGUMENT_VALUE.of(
-                            "%s is no unit of time. Use ms, s, m, h or d."
+                            "Unknown time unit %s. Use ms, s, m, h or d."
                                     .formatted(ValueFormat.described(name)));
         };
     }
@@ -143,7 +143,7 @@ final class ApocDateFunctions {
             return format;
         } catch (IllegalArgumentException e) {
             throw CypherError.INVALID_ARGUMENT_VALUE.of(
-                    "%s is no pattern: %s."
+                    "Invalid date pattern %s: %s."
                             .formatted(ValueFormat.described(pattern), e.getMessage()));
         }
     }
@@ -153,7 +153,7 @@ final class ApocDateFunctions {
         Date parsed = format.parse(bounded(text(NAME, text)), position);
         if (parsed == null) {
             throw CypherError.INVALID_ARGUMENT_VALUE.of(
-                    "%s does not fit the pattern '%s'."
+                    "%s does not match the pattern '%s'."
                             .formatted(ValueFormat.described(text), format.toPattern()));
         }
         return parsed.toInstant().toEpochMilli();
@@ -162,7 +162,8 @@ final class ApocDateFunctions {
     private static String bounded(String text) {
         if (text.length() > TEXT_MAX) {
             throw CypherError.INVALID_ARGUMENT_VALUE.of(
-                    "A date, pattern or time zone has at most %d characters.".formatted(TEXT_MAX));
+                    "A date, pattern or time zone must have at most %d characters."
+                            .formatted(TEXT_MAX));
         }
         return text;
     }

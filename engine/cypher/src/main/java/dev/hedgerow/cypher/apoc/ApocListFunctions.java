@@ -237,7 +237,7 @@ final class ApocListFunctions {
                     int size = Arguments.index(NAME, a[1]);
                     if (size == 0) {
                         throw CypherError.NUMBER_OUT_OF_RANGE.of(
-                                "The size of a partition is at least 1.");
+                                "The partition size must be at least 1, got 0.");
                     }
                     var parts = new ListValue();
                     for (long from = 0; from < list.size(); from += size) {

@@ -57,7 +57,7 @@ final class ApocMapFunctions {
                 (c, a) -> zipped(elements(a[0]), elements(a[1]), c));
         registry.add(
                 "apoc.map.fromValues(values: LIST): MAP",
-                "From keys and values by turns.",
+                "From alternating keys and values.",
                 (c, a) -> fromValues(a[0], c));
         registry.add(
                 "apoc.map.setPairs(map: MAP, pairs: LIST): MAP",
@@ -231,7 +231,7 @@ final class ApocMapFunctions {
     /** A simple value as the key of a map. */
     static String key(@Nullable Object value) {
         if (value == null || value instanceof List || hasProperties(value)) {
-            throw Arguments.refusal("The key of a map", value);
+            throw Arguments.refusal("A map key", value);
         }
         return ValueFormat.of(value);
     }
@@ -285,7 +285,8 @@ final class ApocMapFunctions {
     private static MapValue zipped(List<?> keys, List<?> values, CallContext context) {
         if (keys.size() != values.size()) {
             throw CypherError.INVALID_ARGUMENT_VALUE.of(
-                    "%d keys need as many values, not %d.".formatted(keys.size(), values.size()));
+                    "Expected one value for each of the %d keys, got %d."
+                            .formatted(keys.size(), values.size()));
         }
         var map = new MapValue();
         for (int i = 0; i < keys.size(); i++) {
@@ -327,7 +328,7 @@ final class ApocMapFunctions {
                 arguments.length > 2 && arguments[2] != null ? map(NAME, arguments[2]) : Map.of();
         if (!Set.of("recursive").containsAll(config.keySet())) {
             throw CypherError.INVALID_ARGUMENT_VALUE.of(
-                    "The only option for removing keys is 'recursive'.");
+                    "Unknown option for removing keys: only 'recursive' is supported.");
         }
         return Objects.equals(config.get("recursive"), true);
     }

@@ -46,7 +46,9 @@ final class ExportWriter {
                 .filter(given::equalsIgnoreCase)
                 .findAny()
                 .orElseThrow(() ->
-                        options.call().failure("'%s' can be %s.".formatted(name, List.of(words))));
+                        options.call()
+                                .failure(
+                                        "'%s' must be one of %s.".formatted(name, List.of(words))));
     }
 
     void json(boolean isTable) {
@@ -69,7 +71,7 @@ final class ExportWriter {
     void csv(boolean isTable) {
         String delimiter = options.get(String.class, "delim", ",");
         if (delimiter.length() != 1) {
-            throw options.call().failure("'delim' is one character.");
+            throw options.call().failure("'delim' must be a single character.");
         }
         String quotes = choice(options, "quotes", "always", "ifNeeded", "none");
         Consumer<Stream<?>> line =
@@ -146,7 +148,7 @@ final class ExportWriter {
         if (node.labels().stream().anyMatch(label -> label.contains(":") || label.contains(";"))) {
             throw options.call()
                     .failure(
-                            "This format cannot have a label with ':' or ';'. Use JSON or Cypher.");
+                            "Cannot export a label that contains ':' or ';' in this format. Use JSON or Cypher.");
         }
         return node.labels().stream()
                 .sorted()
@@ -248,7 +250,7 @@ final class ExportWriter {
         if (NOT_XML.matcher(text).find()) {
             throw options.call()
                     .failure(
-                            "XML cannot have the control character in %s. Use another format."
+                            "Cannot export %s as XML: it contains a control character. Use another format."
                                     .formatted(ValueFormat.described(text)));
         }
         out.budget().admit(12L * text.length());

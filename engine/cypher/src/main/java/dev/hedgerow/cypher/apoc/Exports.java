@@ -145,7 +145,7 @@ final class Exports {
                 || !(options.get(Boolean.class, STREAM, false)
                         || options.get(Boolean.class, "streamStatements", false))) {
             throw call.failure(
-                    "It writes no files. Pass null and {stream: true}, or use 'hedgerow export'.");
+                    "Exporting to a file is not supported. Pass null and {stream: true}, or use 'hedgerow export'.");
         }
         Clock clock = call.execution().context().clock();
         long begun = clock.nanos();

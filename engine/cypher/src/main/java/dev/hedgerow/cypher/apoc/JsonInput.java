@@ -93,7 +93,7 @@ final class JsonInput {
             Object whole = parser.nextToken() == null ? null : value(parser, budget);
             if (parser.nextToken() != null) {
                 throw CypherError.PROCEDURE_CALL_FAILED.of(
-                        "The string has more than one JSON value.");
+                        "The string must not contain more than one JSON value.");
             }
             Object part = select(whole, optional(String.class, NAME, arguments, 1, ""), budget);
             if (part != null && !type.isInstance(part)) {
@@ -168,7 +168,7 @@ final class JsonInput {
                 step.region(step.end(), steps.length())) {
             if (!step.lookingAt()) {
                 throw CypherError.PROCEDURE_CALL_FAILED.of(
-                        "The path %s is not supported. Use names, indexes and [*]."
+                        "The JSON path %s is not supported. Use names, indexes and [*]."
                                 .formatted(ValueFormat.described(path)));
             }
             String name = step.group("name") != null ? step.group("name") : step.group("quoted");

@@ -70,7 +70,7 @@ final class NodeMerge {
                                                     String.valueOf(each)
                                                             .matches(
                                                                     "(?i)overwrite|override|discard|combine"))) {
-                        throw call.failure("'properties' allows overwrite, discard and combine.");
+                        throw call.failure("'properties' must be overwrite, discard or combine.");
                     }
                 });
     }

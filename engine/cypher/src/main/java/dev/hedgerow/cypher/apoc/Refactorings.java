@@ -139,7 +139,7 @@ final class Refactorings {
         String old = Names.one(call.value(0));
         String name = Names.one(call.value(1));
         if (old.equals(name)) {
-            throw call.failure("The new name is the old one.");
+            throw call.failure("The new name must differ from the old one.");
         }
         List<?> some = ofNodes ? call.nodes(call.list(2)) : call.relationships(call.list(2));
         String entity = isProperty ? "e" : "e:" + Rules.quoted(old);

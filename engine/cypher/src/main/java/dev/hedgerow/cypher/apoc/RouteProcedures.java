@@ -79,7 +79,8 @@ final class RouteProcedures {
                         ? Double.NaN
                         : call.typed(Number.class, "weight", given).doubleValue();
         if (weight < 0) {
-            throw call.failure("A relationship has the negative weight %s.".formatted(weight));
+            throw call.failure(
+                    "Relationship weights must not be negative, got %s.".formatted(weight));
         }
         return weight;
     }

@@ -61,7 +61,8 @@ final class SchemaAssertion {
                                                 call.budget()));
                         if (properties.isEmpty()) {
                             throw call.failure(
-                                    "A rule of '%.100s' has no property.".formatted(label));
+                                    "An index or constraint on '%.100s' must name at least one property."
+                                            .formatted(label));
                         }
                         SchemaRule.Kind kind =
                                 argument == 0

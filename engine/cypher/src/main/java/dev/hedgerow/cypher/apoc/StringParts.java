@@ -119,7 +119,7 @@ final class StringParts {
     static String format(String template, List<?> values, Budget budget) {
         if (WIDE.matcher(template.replace("%%", "")).find()) {
             throw CypherError.INVALID_ARGUMENT_VALUE.of(
-                    "A width or precision in a format has at most 4 digits.");
+                    "A width or precision in a format must have at most 4 digits.");
         }
         budget.admit(64L * template.length());
         var printed = new ListValue();

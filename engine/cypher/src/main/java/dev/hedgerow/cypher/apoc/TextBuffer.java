@@ -74,7 +74,7 @@ final class TextBuffer implements Appendable {
     static String scalar(@Nullable Object value) {
         if (ValueTypes.name(value).equals("BYTES")) {
             throw CypherError.PROCEDURE_CALL_FAILED.of(
-                    "APOC cannot write bytes as text. Leave that value out, or use 'hedgerow export'.");
+                    "APOC cannot convert bytes to a string. Omit that value, or use 'hedgerow export'.");
         }
         return String.valueOf(value);
     }

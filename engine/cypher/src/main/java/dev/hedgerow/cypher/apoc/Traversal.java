@@ -126,10 +126,13 @@ final class Traversal {
                         .filter(each -> each.name().equals(name))
                         .findAny()
                         .orElseThrow(() ->
-                                call.failure("'uniqueness' can be %s here.".formatted(supported)));
+                                call.failure(
+                                        "'uniqueness' must be one of %s for this procedure."
+                                                .formatted(supported)));
         this.minLevel = options.get(Number.class, "minLevel", 0).longValue();
         if (isTree && minLevel > 1) {
-            throw call.failure("'minLevel' can be 0 or 1 here.");
+            throw call.failure(
+                    "'minLevel' must be 0 or 1 for this procedure, got " + minLevel + ".");
         }
         this.skipsStart = !options.get(Boolean.class, "beginSequenceAtStart", true);
         this.labelSteps =
@@ -155,7 +158,7 @@ final class Traversal {
         String sequence = options.get(String.class, "sequence", "");
         String own = options.get(String.class, option, "");
         if (!sequence.isBlank() && !own.isBlank()) {
-            throw call.failure("Give either 'sequence' or '%s'.".formatted(option));
+            throw call.failure("Cannot combine 'sequence' with '%s'.".formatted(option));
         }
         String[] all = (sequence.isBlank() ? own : sequence).split(",", STEPS_MAX + 1);
         List<String> steps =
@@ -165,7 +168,7 @@ final class Traversal {
                         .toList();
         if (steps.isEmpty() || all.length > STEPS_MAX) {
             throw call.failure(
-                    "A sequence has filters for labels and for relationships, and at most %d."
+                    "A sequence must contain both label and relationship filters, and at most %d in total."
                             .formatted(STEPS_MAX));
         }
         return steps;

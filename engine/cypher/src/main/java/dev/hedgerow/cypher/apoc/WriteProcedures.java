@@ -216,7 +216,8 @@ final class WriteProcedures {
         List<?> keys = call.list(1);
         if (keys.size() != values.size()) {
             throw call.failure(
-                    "%d keys need as many values, not %d.".formatted(keys.size(), values.size()));
+                    "Expected one value for each of the %d keys, got %d."
+                            .formatted(keys.size(), values.size()));
         }
         var map = new MapValue();
         for (int i = 0; i < keys.size(); i++) {
@@ -305,7 +306,7 @@ final class WriteProcedures {
                 .forEach((name, value) -> {
                     if (value == null || value.equals(Double.NaN)) {
                         throw call.failure(
-                                "It cannot search for the property '%s' with the value %s."
+                                "Cannot merge on the property '%s' with the value %s."
                                         .formatted(name, value));
                     }
                     identity.put(name, call.execution().writer().asStored(value));

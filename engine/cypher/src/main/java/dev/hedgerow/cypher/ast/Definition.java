@@ -59,7 +59,8 @@ public record Definition(
                 || (options != null && !(options instanceof Map))) {
             throw CypherError.INVALID_ARGUMENT_TYPE.at(
                     Position.START,
-                    "%s takes a string, and its options as a map.".formatted(call.procedure()));
+                    "%s expects a string and an optional map of options."
+                            .formatted(call.procedure()));
         }
         var given = new TreeMap<String, Object>();
         if (options instanceof Map<?, ?> all) {
@@ -94,7 +95,7 @@ public record Definition(
                     throw CypherError.INVALID_ARGUMENT_VALUE.at(
                             Position.START,
                             CypherError.Type.ARGUMENT,
-                            "A command computes nothing: write its values as literals or parameters.");
+                            "Expressions are not allowed in this command. Use literals or parameters.");
         };
     }
 
@@ -109,7 +110,7 @@ public record Definition(
         if (!(parameters.get(name.name()) instanceof String text) || text.isEmpty()) {
             throw CypherError.INVALID_ARGUMENT_VALUE.at(
                     name.position(),
-                    "The parameter $%s is a name, so it must be a string that is not empty."
+                    "The parameter $%s is used as a name, so it must be a non-empty string."
                             .formatted(name.name()));
         }
         return switch (command) {
@@ -135,7 +136,6 @@ public record Definition(
         if (value instanceof String text) {
             return text;
         }
-        throw CypherError.INVALID_ARGUMENT_VALUE.of(
-                "The parameter of a password needs a string as its value.");
+        throw CypherError.INVALID_ARGUMENT_VALUE.of("The password parameter must be a string.");
     }
 }

@@ -90,7 +90,7 @@ public final class IndexConfig {
             } else if (!name.equals("indexprovider")
                     || !rule.kind().provider().equals(option.getValue())) {
                 throw invalid(
-                        "it takes indexConfig, and the indexProvider '%s'"
+                        "only indexConfig and the indexProvider '%s' are supported"
                                 .formatted(rule.kind().provider()));
             }
         }
@@ -109,17 +109,17 @@ public final class IndexConfig {
             known.addAll(PERMISSIONS);
             known.removeIf(each -> !applies(each, rule));
             throw invalid(
-                    "there is no setting '%.100s', only %s"
+                    "unknown setting '%.100s', expected one of %s"
                             .formatted(name, String.join(", ", known)));
         }
         if (setting == null) {
             if (!(value instanceof Boolean)) {
-                throw invalid(name + " is true or false");
+                throw invalid(name + " must be true or false");
             }
             return options;
         }
         if (name.startsWith(OWN) && !(value instanceof String)) {
-            throw invalid(name + " is a string");
+            throw invalid(name + " must be a string");
         }
         String text =
                 name.equals(SIMILARITY)
@@ -135,7 +135,7 @@ public final class IndexConfig {
 
     private static Map<?, ?> map(String name, @Nullable Object value) {
         if (!(value instanceof Map<?, ?> map)) {
-            throw invalid(name + " is a map");
+            throw invalid(name + " must be a map");
         }
         return map;
     }
@@ -144,6 +144,6 @@ public final class IndexConfig {
         return CypherError.INVALID_ARGUMENT_VALUE.at(
                 Position.START,
                 CypherError.Type.ARGUMENT,
-                "The options of the index are invalid: %s.".formatted(problem));
+                "Invalid index options: %s.".formatted(problem));
     }
 }

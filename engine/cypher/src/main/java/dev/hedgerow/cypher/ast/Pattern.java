@@ -141,7 +141,9 @@ public record Pattern(
         public static Selector of(Kind kind, @Nullable Object count, Position position) {
             if (!(count instanceof Long number) || number < 1 || number > COUNT_MAX) {
                 throw CypherError.NUMBER_OUT_OF_RANGE.at(
-                        position, "Ask for 1 to %,d paths.".formatted(COUNT_MAX));
+                        position,
+                        "The number of paths must be an integer from 1 to %,d."
+                                .formatted(COUNT_MAX));
             }
             return new Selector(kind, number.intValue(), false, null);
         }

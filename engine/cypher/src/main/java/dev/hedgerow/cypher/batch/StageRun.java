@@ -79,7 +79,7 @@ final class StageRun {
                 && seconds.doubleValue() >= 0)) {
             throw CypherError.INVALID_ARGUMENT_VALUE.at(
                     stage.clause().call().position(),
-                    "IN TRANSACTIONS needs a positive integer of rows, a concurrency other than 0, and a time for retries that is not negative.");
+                    "IN TRANSACTIONS needs a positive integer batch size, a non-zero concurrency and a non-negative retry duration.");
         }
         Duration retries =
                 Duration.ofMillis(

@@ -16,7 +16,7 @@ public final class Conditions {
             return (Boolean) value;
         }
         throw CypherError.INVALID_ARGUMENT_TYPE.of(
-                "%s is not a condition.".formatted(ValueFormat.described(value)));
+                "A condition must be a boolean, got %s.".formatted(ValueFormat.described(value)));
     }
 
     /** Whether a condition is known to hold. */

@@ -193,7 +193,7 @@ public final class Execution {
                             .map(changes -> new CountedWriter(graph, changes, budget()))
                             .orElseThrow(() ->
                                     CypherError.UNSUPPORTED.of(
-                                            "This graph cannot be changed with Cypher. Use 'mutate' or 'load'."));
+                                            "This graph is read-only for Cypher queries."));
         }
         return writer;
     }

@@ -88,7 +88,7 @@ public final class Accumulators {
             return number.doubleValue();
         }
         throw CypherError.NUMBER_OUT_OF_RANGE.of(
-                "A percentile is between 0 and 1, not %s."
+                "A percentile must be between 0 and 1, got %s."
                         .formatted(ValueFormat.described(parameter)));
     }
 

@@ -95,7 +95,7 @@ final class ConversionFunctions {
                 Object whole = number == null ? null : whole(number);
                 if (number != null && whole == null) {
                     throw CypherError.NUMBER_OUT_OF_RANGE.of(
-                            "%s is not in the range of integers (64 bits)."
+                            "%s is out of range for a 64-bit integer."
                                     .formatted(ValueFormat.described(text)));
                 }
                 yield whole;

@@ -189,7 +189,7 @@ public final class ListFunctions {
         int index = Arguments.index(function, arguments[1]);
         if (index > list.size() - removed) {
             throw CypherError.NUMBER_OUT_OF_RANGE.of(
-                    "%s: a list of %d elements has no index %d."
+                    "%1$s: index %3$d is out of range for a list of %2$d elements."
                             .formatted(function, list.size(), index));
         }
         return flatten(
@@ -253,7 +253,7 @@ public final class ListFunctions {
         double size = Math.floor(((double) last - first) / step) + 1;
         if (size > Integer.MAX_VALUE) {
             throw CypherError.NUMBER_OUT_OF_RANGE.of(
-                    "The list of range(%d, %d) is too long.".formatted(first, last));
+                    "range(%d, %d) would produce too many elements.".formatted(first, last));
         }
         return new RangeList(first, step, (int) ((last - first) / step + 1), context.budget());
     }

@@ -108,7 +108,8 @@ final class NumberFunctions {
         }
         long places = arguments.length == 1 ? 0 : number("round", arguments[1]).longValue();
         if (places < 0 || places > 300) {
-            throw CypherError.NUMBER_OUT_OF_RANGE.of("round accepts 0 to 300 decimal places.");
+            throw CypherError.NUMBER_OUT_OF_RANGE.of(
+                    "The precision of round must be 0 to 300 decimal places, got " + places + ".");
         }
         RoundingMode mode =
                 arguments.length < 3

@@ -27,7 +27,7 @@ final class VectorFunctions {
                 (context, a) -> euclidean(elements(context, a[0]), elements(context, a[1])));
         registry.add(
                 "vector(values: LIST | STRING, dimensions: INTEGER, type: FLOAT32): VECTOR",
-                "A vector from a list of numbers, or its text.",
+                "A vector from a list of numbers, or from its string form.",
                 VectorFunctions::vector);
         registry.add(
                 "vector_dimension_count(vector: VECTOR): INTEGER",
@@ -75,7 +75,8 @@ final class VectorFunctions {
         }
         if (!valid) {
             throw CypherError.INVALID_ARGUMENT_VALUE.of(
-                    "vector needs %d finite numbers, and at least one.".formatted(dimensions));
+                    "vector() needs a non-empty list of exactly %d finite numbers."
+                            .formatted(dimensions));
         }
         return new VectorValue(coordinates);
     }

@@ -119,7 +119,7 @@ final class Algorithms {
         return (projection, call) -> {
             if (projection.isMixed()) {
                 throw call.failure(
-                        "Betweenness counts a path once in an undirected graph, and for each direction otherwise. Project all types as 'UNDIRECTED', or none.");
+                        "Betweenness cannot mix directed and undirected relationships. Project all types as 'UNDIRECTED', or none.");
             }
             double factor = projection.directedTypes().isEmpty() ? 0.5 : 1;
             double[] scores =
@@ -153,7 +153,7 @@ final class Algorithms {
                     && weight.doubleValue() >= 0
                     && weight.doubleValue() <= EdgeList.WEIGHT_MAX)) {
                 throw config.failure(
-                        "Each of 'sourceNodes' is a node, an id, or a pair of one and a weight from 0 to 1e100, not %s."
+                        "Each element of 'sourceNodes' must be a node, an id, or a [node, weight] pair with a weight from 0 to 1e100, got %s."
                                 .formatted(ValueFormat.described(each)));
             }
             sources.put(number, weight.doubleValue());
@@ -196,7 +196,7 @@ final class Algorithms {
         config.only(
                 "threshold",
                 0.0,
-                "Project only the relationships above it, with the aggregate gds.graph.project.");
+                "Project only the relationships above the threshold, with the aggregate gds.graph.project.");
         return (projection, call) -> {
             Partition components =
                     Components.of(projection.graph(Optional.empty(), call), call.memory());
@@ -274,7 +274,7 @@ final class Algorithms {
         Names names = Names.of(config, mode, "minCommunitySize");
         if (hasAllLevels && names.isConsecutive()) {
             throw config.failure(
-                    "'includeIntermediateCommunities' and 'consecutiveIds' exclude each other. Leave out one.");
+                    "Cannot combine 'includeIntermediateCommunities' with 'consecutiveIds'. Remove one.");
         }
         return (projection, call) -> {
             Hierarchy hierarchy = algorithm.apply(projection, call).thinned(levelsMax);

@@ -94,7 +94,7 @@ final class Catalog {
     /** Clients look for the first words. */
     static RuntimeException missing(Call call, String name) {
         return call.failure(
-                "Graph with name `%.256s` does not exist on database `%s`. Create it with gds.graph.project. A projection belongs to one token and branch, and ends when it is idle or others need its memory, with an erasure, and with the process that has it."
+                "Graph with name `%.256s` does not exist on database `%s`. Create it with gds.graph.project. A projection belongs to one token and branch, and is dropped when it is idle, when memory runs short, after an erasure, and when its server restarts."
                         .formatted(name, of(call).database()));
     }
 
@@ -107,7 +107,7 @@ final class Catalog {
                         || call.dbms().isCurrent(database))
                 || !(user.isEmpty() || user.equals(call.dbms().user()))) {
             throw call.failure(
-                    "Only its own token drops a projection, in a session of its database. Leave out 'dbName' and 'username'.");
+                    "Cannot drop a projection of another user or database. Omit 'dbName' and 'username'.");
         }
         List<String> names =
                 (call.value(0) instanceof List<?> list

@@ -76,7 +76,7 @@ final class Config {
     }
 
     long positive(String name, long otherwise) {
-        return get(Long.class, name, otherwise, "an integer from 1", value -> value > 0);
+        return get(Long.class, name, otherwise, "a positive integer", value -> value > 0);
     }
 
     /** A number from 0 to before a bound. */
@@ -135,7 +135,7 @@ final class Config {
     Optional<String> job(String concurrency) {
         positive(concurrency, 1);
         flag("logProgress", true);
-        only("sudo", false, "The limits of memory always apply.");
+        only("sudo", false, "Memory limits always apply.");
         return text("jobId");
     }
 
@@ -151,7 +151,8 @@ final class Config {
 
     RuntimeException invalid(String name, String expected, @Nullable Object value) {
         return failure(
-                "'%.60s' is %s, not %s.".formatted(name, expected, ValueFormat.described(value)));
+                "'%.60s' must be %s, got %s."
+                        .formatted(name, expected, ValueFormat.described(value)));
     }
 
     RuntimeException failure(String sentence) {

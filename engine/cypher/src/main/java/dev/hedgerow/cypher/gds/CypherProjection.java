@@ -74,7 +74,7 @@ final class CypherProjection implements Accumulator {
                 case "targetNodeLabels" -> targetLabels = entry.getValue();
                 default ->
                         throw config.failure(
-                                "'%.60s' is not supported. A row has relationshipProperties, relationshipType, sourceNodeLabels and targetNodeLabels. %s"
+                                "'%.60s' is not supported. Use relationshipProperties, relationshipType, sourceNodeLabels or targetNodeLabels. %s"
                                         .formatted(
                                                 entry.getKey(),
                                                 NativeProjection.NO_NODE_PROPERTIES));
@@ -145,7 +145,7 @@ final class CypherProjection implements Accumulator {
                     case Long id when id >= 0 -> ~id;
                     case null, default ->
                             throw config.failure(
-                                    "A source or target is a node of the graph or an integer from 0, not %s."
+                                    "A source or target must be a node of the graph or a non-negative integer, got %s."
                                             .formatted(ValueFormat.described(value)));
                 };
         int known = seen.size();
@@ -202,7 +202,7 @@ final class CypherProjection implements Accumulator {
             if (!type.equals("*") && !schema.types().containsKey(type)) {
                 throw settings.config()
                         .failure(
-                                "No row has the 'relationshipType' '%s' of 'undirectedRelationshipTypes'. Correct it, or use ['*']."
+                                "'undirectedRelationshipTypes' lists '%s', but no row has that 'relationshipType'. Correct it, or use ['*']."
                                         .formatted(type));
             }
         }

@@ -150,6 +150,6 @@ public final class Gds {
                                                         : "stream, stats or write of gds.pageRank, gds.betweenness, gds.wcc, gds.leiden or gds.louvain";
         return Optional.of(
                 other
-                        + ", because Hedgerow has only the part of Graph Data Science that CALL gds.list() shows");
+                        + ", because Hedgerow supports only the part of Graph Data Science that CALL gds.list() shows");
     }
 }

@@ -138,10 +138,11 @@ enum Mode {
 
     private static String writeProperty(Config config) {
         config.positive("writeConcurrency", 1);
-        config.only("writeToResultStore", false, "Use the mode stream.");
+        config.only("writeToResultStore", false, "Use stream mode.");
         return config.text("writeProperty")
                 .orElseThrow(() ->
-                        config.failure("Name the property for the result in 'writeProperty'."));
+                        config.failure(
+                                "'writeProperty' is required: it names the property that stores the result."));
     }
 
     /** The rows can outlast the projection, so its ids count once more. */
@@ -182,7 +183,7 @@ enum Mode {
             long found = Call.findNumbered(call.graph(), nodes, ids[node], call.budget());
             if (found == GraphData.NONE || writer.isDeleted(found)) {
                 throw call.failure(
-                        "The projection has the id() %d, but the graph has no such node now. Nothing was written. Drop the projection, and project the nodes again."
+                        "The projected node with id() %d no longer exists. Nothing was written. Drop the projection, and project the nodes again."
                                 .formatted(ids[node]));
             }
             if (call.graph().hasAmbiguousId(found)) {

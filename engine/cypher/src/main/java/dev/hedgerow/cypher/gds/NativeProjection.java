@@ -25,7 +25,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class NativeProjection {
     static final String NO_NODE_PROPERTIES =
-            "No algorithm here reads properties of nodes; read them with gds.util.asNode.";
+            "No supported algorithm uses node properties; read them with gds.util.asNode.";
     private static final String ANY = "*";
 
     private final Call call;
@@ -181,7 +181,7 @@ final class NativeProjection {
         Object given = options.take(name);
         if (given != null && !given.equals(Map.of()) && !given.equals(List.of())) {
             throw options.failure(
-                    "'%s' of nodes is not supported. %s".formatted(name, NO_NODE_PROPERTIES));
+                    "'%s' is not supported for nodes. %s".formatted(name, NO_NODE_PROPERTIES));
         }
         options.show(name, Map.of());
     }
@@ -237,7 +237,7 @@ final class NativeProjection {
                         || properties.stream().anyMatch(each -> each.aggregation().merges());
         if (merges && !properties.stream().allMatch(each -> each.aggregation().merges())) {
             throw config.failure(
-                    "Give all properties of '%s' an 'aggregation', or none of them."
+                    "Either all properties of '%s' must have an 'aggregation', or none."
                             .formatted(name));
         }
         schema.types()

@@ -127,7 +127,7 @@ final class BlockParser {
                     edge.text().substring(0, 1).toLowerCase(Locale.ROOT) + edge.text().substring(1);
             throw edge.error(
                     CypherError.UNEXPECTED_SYNTAX,
-                    "In a pattern, an edge begins with a small letter: write '%s'.",
+                    "A relationship type in a pattern must begin with a lowercase letter: write '%s'.",
                     ValueParser.RESERVED.contains(small) ? '"' + small + '"' : small);
         }
         boolean hasBounds = second.is("{") && third.kind() == Kind.INTEGER && !edge.is("count");
@@ -148,7 +148,7 @@ final class BlockParser {
         if (!tokens.accept("*")) {
             do {
                 if (!isEdge(tokens.peek())) {
-                    throw tokens.expected("an edge type");
+                    throw tokens.expected("a relationship type");
                 }
                 types.add(tokens.next());
             } while ((undirected || isGroup) && tokens.accept("|"));
@@ -172,7 +172,8 @@ final class BlockParser {
         tokens.expect("}");
         if (min < 1 || min > max) {
             throw start.error(
-                    CypherError.NUMBER_OUT_OF_RANGE, "The bounds {min,max} need 1 <= min <= max.");
+                    CypherError.NUMBER_OUT_OF_RANGE,
+                    "The bounds {min,max} must satisfy 1 <= min <= max.");
         }
         return new Syntax.Hops((int) min, (int) max);
     }

@@ -23,9 +23,10 @@ import org.jspecify.annotations.Nullable;
  * Translates a block: the clauses of {@code match}, or of a nested {@code not}, {@code exists} or
  * aggregate.
  *
- * <p>Each triple is a {@code MATCH} of its own, so two triples can use the same edge; the optimizer
- * joins them in any order. A block matches a set of assignments of its variables. Parallel edges
- * would repeat one, so a block that can meet them ends with {@code WITH DISTINCT}.
+ * <p>Each triple is a {@code MATCH} of its own, so two triples can use the same relationship; the
+ * optimizer joins them in any order. A block matches a set of assignments of its variables.
+ * Parallel relationships would repeat one, so a block that can meet them ends with {@code WITH
+ * DISTINCT}.
  */
 final class BlockTranslator {
     private final Context context;

@@ -67,7 +67,7 @@ final class Context {
         return nodes.computeIfAbsent(name, vocabulary::nodeType);
     }
 
-    /** The type at the source (0) or the target (1) of an edge type. */
+    /** The type at the source (0) or the target (1) of a relationship type. */
     DeclaredType end(DeclaredType edge, int end) {
         return findNode(edge.ends().get(end)).orElseThrow();
     }
@@ -79,18 +79,18 @@ final class Context {
     private HedgerowException notANode(Token name) {
         if (vocabulary.labels().contains(name.text())) {
             return name.error(
-                    CypherError.UNSUPPORTED, "%s is an interface. Name a node type.", name);
+                    CypherError.UNSUPPORTED, "Expected a node type, but %s is an interface.", name);
         }
         if (vocabulary.relationshipTypes().contains(name.text())) {
             return name.error(
                     CypherError.UNSUPPORTED,
-                    "%s is an edge type. Bind an edge in a triple, as in: $a $e:knows $b",
+                    "%s is a relationship type, not a node type. Bind a relationship in a triple, as in: $a $e:knows $b",
                     name);
         }
         return unknown(name, "The schema has no node type " + name, vocabulary.labels());
     }
 
-    /** The node type with a name, or else the pairs of ends of the edge type. */
+    /** The node type with a name, or else the pairs of ends of the relationship type. */
     List<DeclaredType> types(Token name) {
         List<DeclaredType> found =
                 findNode(name.text()).map(List::of).orElseGet(() -> pairs(name.text()));
@@ -98,19 +98,19 @@ final class Context {
             var known = new ArrayList<>(vocabulary.labels());
             known.addAll(vocabulary.relationshipTypes());
             known.remove(name.text());
-            throw unknown(name, "The schema has no node or edge type " + name, known);
+            throw unknown(name, "The schema has no node or relationship type " + name, known);
         }
         return found;
     }
 
-    /** The pairs of ends of the edge type with exactly this name. */
+    /** The pairs of ends of the relationship type with exactly this name. */
     List<DeclaredType> pairs(String name) {
         return edges.computeIfAbsent(name, vocabulary::edgeTypes);
     }
 
     /**
-     * The pairs of ends of the edge type in a triple. Its name ignores case, unless one type has
-     * exactly that name.
+     * The pairs of ends of the relationship type in a triple. Its name ignores case, unless one
+     * type has exactly that name.
      */
     List<DeclaredType> edge(Token name) {
         List<DeclaredType> exact = pairs(name.text());
@@ -124,7 +124,7 @@ final class Context {
         if (similar.isEmpty()) {
             throw unknown(
                     name,
-                    "The schema has no edge type " + name,
+                    "The schema has no relationship type " + name,
                     vocabulary.relationshipTypes().stream()
                             .map(each ->
                                     each.substring(0, 1).toLowerCase(Locale.ROOT)
@@ -134,14 +134,14 @@ final class Context {
         if (similar.size() > 1) {
             throw name.error(
                     CypherError.UNKNOWN_NAME,
-                    "%s can be %s. Write the exact name in double quotes.",
+                    "%s is ambiguous: it can mean %s. Write the exact name in double quotes.",
                     name,
                     String.join(" or ", similar));
         }
         return pairs(similar.getFirst());
     }
 
-    /** The pairs of ends of each edge type. */
+    /** The pairs of ends of each relationship type. */
     List<List<DeclaredType>> allEdges() {
         return vocabulary.relationshipTypes().stream().map(this::pairs).toList();
     }

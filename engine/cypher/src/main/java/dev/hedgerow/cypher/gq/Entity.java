@@ -7,10 +7,10 @@ import java.util.List;
 import java.util.stream.Collectors;
 
 /**
- * A variable for a node or an edge.
+ * A variable for a node or a relationship.
  *
  * @param name in the AST
- * @param types one for a node; for an edge, each pair of ends that it can have
+ * @param types one for a node; for a relationship, each pair of ends that it can have
  */
 record Entity(String name, List<DeclaredType> types) {
     static Entity of(Token variable, List<DeclaredType> types) {

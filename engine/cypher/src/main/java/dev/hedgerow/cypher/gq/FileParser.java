@@ -73,13 +73,13 @@ final class FileParser {
         if (ValueParser.isAny(start, COMMANDS.keySet())) {
             throw start.error(
                     CypherError.UNSUPPORTED,
-                    "The statement %s is not supported: a text has only queries. %s",
+                    "The statement %s is not supported: .gq source must contain only queries. %s",
                     start,
                     COMMANDS.getOrDefault(start.text(), ""));
         }
         int from = tokens.offset();
         tokens.expect("query");
-        Token name = tokens.expect(Kind.NAME, "a name that begins with a small letter");
+        Token name = tokens.expect(Kind.NAME, "a name that begins with a lowercase letter");
         tokens.expect("(");
         List<Syntax.Parameter> parameters = values.until(")", this::parameter);
         var names = new HashSet<Token>();
@@ -114,8 +114,7 @@ final class FileParser {
         tokens.expect(":");
         String type = type() + (tokens.accept("?") ? "?" : "");
         if (tokens.peek().is("=")) {
-            throw tokens.peek()
-                    .ofEdition3("defaults of parameters", "Pass the value with each call.");
+            throw tokens.peek().ofEdition3("parameter defaults", "Pass the value with each call.");
         }
         return new Syntax.Parameter(variable, type);
     }
@@ -135,7 +134,7 @@ final class FileParser {
         tokens.expect(")");
         if (dimensions == 0) {
             throw vector.error(
-                    CypherError.NUMBER_OUT_OF_RANGE, "A vector has at least one dimension.");
+                    CypherError.NUMBER_OUT_OF_RANGE, "A vector must have at least one dimension.");
         }
         return "Vector(" + dimensions + ")";
     }
@@ -200,9 +199,9 @@ final class FileParser {
             Token alias = null;
             if (tokens.accept("as")) {
                 if (ValueParser.isAny(tokens.peek(), ValueParser.RESERVED)) {
-                    throw tokens.expected("an alias that is no reserved word");
+                    throw tokens.expected("an alias that is not a reserved word");
                 }
-                alias = tokens.expect(Kind.NAME, "an alias that begins with a small letter");
+                alias = tokens.expect(Kind.NAME, "an alias that begins with a lowercase letter");
             }
             items.add(new Syntax.Item(value, alias));
             tokens.accept(",");
@@ -235,7 +234,8 @@ final class FileParser {
             Token verb = tokens.peek();
             if (verb.is("upsert") || verb.is("replace")) {
                 throw verb.ofEdition3(
-                        verb.toString(), "Its 'insert' replaces a row that has the same key.");
+                        verb.toString(),
+                        "Use 'insert', which replaces a row that has the same key.");
             }
             if (!ValueParser.isAny(verb, VERBS)) {
                 throw tokens.expected(
@@ -246,7 +246,7 @@ final class FileParser {
                     && verb.is("delete") != statements.getFirst().verb().is("delete")) {
                 throw verb.error(
                         CypherError.INVALID_CLAUSE_COMPOSITION,
-                        "A query either deletes, or inserts and updates. Split it into two.");
+                        "A query cannot combine 'delete' with 'insert' or 'update'. Split it into two.");
             }
             statements.add(statement());
         } while (!tokens.peek().is("}"));
@@ -255,7 +255,7 @@ final class FileParser {
 
     private Syntax.Statement statement() {
         Token verb = tokens.next();
-        Token type = tokens.expect(Kind.TYPE, "a node or edge type");
+        Token type = tokens.expect(Kind.TYPE, "a node or relationship type");
         if (verb.is("insert")) {
             return new Syntax.Statement(verb, type, blocks.assignments(), null);
         }
@@ -265,7 +265,7 @@ final class FileParser {
             assignments = blocks.assignments();
             if (assignments.isEmpty()) {
                 throw set.error(
-                        CypherError.UNEXPECTED_SYNTAX, "An update sets at least one property.");
+                        CypherError.UNEXPECTED_SYNTAX, "An update must set at least one property.");
             }
         }
         tokens.expect("where");

@@ -24,8 +24,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The values of {@code @id}. An id is the text of a key, or a generated id. That of a composite key
- * is a JSON array of texts, and an edge's key begins with the ids of its ends. As in OmniGraph, the
- * text of a date is its epoch day, and that of a time its epoch millisecond.
+ * is a JSON array of texts, and a relationship's key begins with the ids of its ends. As in
+ * OmniGraph, the text of a date is its epoch day, and that of a time its epoch millisecond.
  */
 final class Ids {
     private final Context context;
@@ -38,7 +38,7 @@ final class Ids {
         return new Term(of(entity.at(position), entity.types(), position), Type.STRING, entity);
     }
 
-    /** The id of an edge's source (0) or target (1). */
+    /** The id of a relationship's source (0) or target (1). */
     Expression ofEnd(Expression edge, List<DeclaredType> pairs, int end, Position position) {
         Expression node = Ast.call(end == 0 ? "startnode" : "endnode", position, edge);
         return of(node, pairs.stream().map(pair -> context.end(pair, end)).toList(), position);

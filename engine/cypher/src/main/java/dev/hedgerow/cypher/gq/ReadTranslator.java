@@ -150,7 +150,7 @@ final class ReadTranslator {
             if (term.type().kind() == Type.Kind.EDGE) {
                 throw at.error(
                         CypherError.INVALID_ARGUMENT_TYPE,
-                        "An edge cannot be returned as a whole. Return its properties, or its @id.");
+                        "A relationship cannot be returned as a whole. Return its properties, or its @id.");
             }
             if (read.distinct() && !aggregates.isEmpty()) {
                 throw at.error(
@@ -213,7 +213,7 @@ final class ReadTranslator {
                     .at()
                     .error(
                             CypherError.INVALID_ARGUMENT_TYPE,
-                            "Values of the type %s have no order.",
+                            "Cannot order by values of type %s.",
                             term.type());
         }
         return term;

@@ -6,7 +6,7 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/** The node and edge variables of a block, and those of the blocks around it. */
+/** The node and relationship variables of a block, and those of the blocks around it. */
 final class Scope {
     private final @Nullable Scope outer;
     private final Map<String, Entity> own = new LinkedHashMap<>();

@@ -150,7 +150,7 @@ final class SearchTranslator {
                 throw each.at()
                         .error(
                                 CypherError.INVALID_ARGUMENT_TYPE,
-                                "An arm of 'rrf' is 'nearest' or 'bm25'.");
+                                "Each ranking in 'rrf' must be 'nearest' or 'bm25'.");
             }
             boolean isText = arm.at().is("bm25");
             Field field = field(arm, isText ? Type.Kind.STRING : Type.Kind.VECTOR);
@@ -159,7 +159,7 @@ final class SearchTranslator {
                 throw arm.at()
                         .error(
                                 CypherError.UNSUPPORTED,
-                                "Both arms of 'rrf' must rank the same variable.");
+                                "Both rankings in 'rrf' must rank the same variable.");
             }
             Expression.Variable hit = context.variable("hit", position);
             List<Clause.Yield> yields = List.of(new Clause.Yield("entity", hit));
@@ -212,7 +212,7 @@ final class SearchTranslator {
             throw value.at()
                     .error(
                             CypherError.NON_CONSTANT_EXPRESSION,
-                            "A search takes a literal or a parameter here.");
+                            "This search argument must be a literal or a parameter.");
         }
         return term;
     }
@@ -237,7 +237,7 @@ final class SearchTranslator {
             throw words.at()
                     .error(
                             CypherError.INVALID_ARGUMENT_TYPE,
-                            "%s searches for a string, not for %s.",
+                            "The query of %s must be a string, got %s.",
                             call.at(),
                             query.type());
         }

@@ -52,7 +52,7 @@ record Token(Kind kind, String text, Position position) {
     public String toString() {
         String shown = text.length() > SHOWN_MAX ? text.substring(0, SHOWN_MAX) + "…" : text;
         return switch (kind) {
-            case END -> "the end of the text";
+            case END -> "the end of the input";
             case STRING -> "\"" + shown + "\"";
             case VARIABLE -> shown.startsWith("#") ? "$_" : "$" + shown;
             case NAME, TYPE, META, INTEGER, FLOAT, SYMBOL -> "'" + shown + "'";

@@ -32,7 +32,7 @@ final class Tokens {
     Tokens(String text) {
         if (text.length() > CypherParser.TEXT_MAX) {
             throw CypherError.UNEXPECTED_SYNTAX.at(
-                    Position.START, "The text is longer than 1 MiB. Split the file.");
+                    Position.START, "The .gq source is longer than 1 MiB. Split the file.");
         }
         this.text = text;
         this.offset = text.startsWith("\uFEFF") ? 1 : 0;
@@ -41,7 +41,8 @@ final class Tokens {
             if (tokens.size() == TOKENS_MAX) {
                 throw invalid(
                         here(),
-                        "The text has more than %,d tokens. Split the file.".formatted(TOKENS_MAX));
+                        "The .gq source has more than %,d tokens. Split the file."
+                                .formatted(TOKENS_MAX));
             }
             offsets.add(offset);
             tokens.add(scan());
@@ -160,7 +161,7 @@ final class Tokens {
         if (isLetter(charAt(end)) || end - offset > DIGITS_MAX) {
             throw invalid(
                     position,
-                    "A number has at most %d digits, an optional point, and no exponent."
+                    "A number must have at most %d digits, an optional decimal point, and no exponent."
                             .formatted(DIGITS_MAX));
         }
         return new Token(isFloat ? Kind.FLOAT : Kind.INTEGER, advance(end), position);
@@ -176,7 +177,9 @@ final class Tokens {
                 int escape = "\"\\nrt".indexOf(charAt(end + 1));
                 if (escape < 0) {
                     advance(end);
-                    throw invalid(here(), "A backslash escapes only \", \\, n, r and t.");
+                    throw invalid(
+                            here(),
+                            "Invalid escape sequence: a backslash must be followed by \", \\, n, r or t.");
                 }
                 c = "\"\\\n\r\t".charAt(escape);
                 end++;

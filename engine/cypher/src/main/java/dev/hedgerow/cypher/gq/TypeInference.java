@@ -10,9 +10,9 @@ import java.util.List;
 import java.util.stream.Stream;
 
 /**
- * Gives each variable of a block its type, and each triple its edge types and direction. Clauses
- * are declarative, so a type can follow from any of them: bindings come first, then the triples
- * with a known end, then the others.
+ * Gives each variable of a block its type, and each triple its relationship types and direction.
+ * Clauses are declarative, so a type can follow from any of them: bindings come first, then the
+ * triples with a known end, then the others.
  */
 final class TypeInference {
     private final Context context;
@@ -21,12 +21,12 @@ final class TypeInference {
     /**
      * A triple with its types.
      *
-     * @param pairs the edge types, one for each pair of ends
+     * @param pairs the relationship types, one for each pair of ends
      */
     record Link(
             Triple triple, Entity from, Entity to, List<DeclaredType> pairs, Direction direction) {}
 
-    /** A way to read an edge type from the left end of a triple to its right end. */
+    /** A way to read a relationship type from the left end of a triple to its right end. */
     private record Option(DeclaredType pair, boolean isForward) {
         String left() {
             return pair.ends().get(isForward ? 0 : 1);
@@ -115,7 +115,7 @@ final class TypeInference {
                             : triple.to();
             throw unknown.error(
                     CypherError.UNDEFINED_VARIABLE,
-                    "%s can have several types. Add a clause such as %s: Type",
+                    "The type of %s is ambiguous. Add a clause such as %s: Type",
                     unknown,
                     unknown);
         }
@@ -123,7 +123,7 @@ final class TypeInference {
         bind(triple.to(), context.findNode(options.getFirst().right()).orElseThrow());
     }
 
-    /** At least one option of a named edge type. */
+    /** At least one option of a named relationship type. */
     private List<Option> options(Triple triple, Token name) {
         List<DeclaredType> pairs = context.edge(name);
         List<Option> options = options(triple, pairs);
@@ -183,7 +183,7 @@ final class TypeInference {
             throw triple.from()
                     .error(
                             CypherError.UNKNOWN_NAME,
-                            "No edge type connects %s and %s.",
+                            "No relationship type connects %s and %s.",
                             described(triple.from()),
                             described(triple.to()));
         }
@@ -239,13 +239,13 @@ final class TypeInference {
         if (scope.find(edge) != null) {
             throw edge.error(
                     CypherError.VARIABLE_ALREADY_BOUND,
-                    "%s is already bound. Give the edge another name.",
+                    "%s is already bound. Give the relationship another name.",
                     edge);
         }
         if (triple.hops().max() > 1) {
             throw edge.error(
                     CypherError.INVALID_RELATIONSHIP_PATTERN,
-                    "%s would be several edges. Only a single hop binds its edge.",
+                    "Cannot bind %s to several hops: a relationship variable requires a single hop.",
                     edge);
         }
         scope.add(edge, Entity.of(edge, pairs));

@@ -68,7 +68,7 @@ final class ValueParser {
             throw tokens.peek()
                     .error(
                             CypherError.UNEXPECTED_SYNTAX,
-                            "Comparisons do not chain. Combine them with 'and'.");
+                            "Comparisons cannot be chained. Combine them with 'and'.");
         }
         return test;
     }

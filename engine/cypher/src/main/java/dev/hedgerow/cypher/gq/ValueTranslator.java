@@ -113,7 +113,7 @@ final class ValueTranslator {
             case Syntax.Name(Token name) ->
                     throw name.error(
                             CypherError.UNDEFINED_VARIABLE,
-                            "%s has no meaning here. A property is written $x.name, a parameter $name, and a string \"name\".",
+                            "Unknown name %s. Write a property as $x.name, a parameter as $name, and a string as \"name\".",
                             name);
             case Syntax.Constant(_, Object constant) ->
                     new Term(Ast.literal(constant), type(constant));
@@ -222,7 +222,7 @@ final class ValueTranslator {
         if (name.kind() == Token.Kind.META) {
             throw name.error(
                     CypherError.UNKNOWN_NAME,
-                    "There is no field %s. Nodes have @id; edges have @id, @src, @dst and @type.",
+                    "Unknown field %s. Nodes have @id; relationships have @id, @src, @dst and @type.",
                     name);
         }
         Type type = Type.of(Context.property(entity.type(), name));
@@ -386,7 +386,7 @@ final class ValueTranslator {
         if (AGGREGATES.contains(name.text())) {
             throw name.error(
                     CypherError.INVALID_AGGREGATION,
-                    "%s is an aggregate. It can be an item of 'return', or have a block in 'match'.",
+                    "The aggregate %s is allowed only as an item of 'return', or with a block in 'match'.",
                     name);
         }
         if (SearchTranslator.RANKS.contains(name.text())) {
@@ -400,7 +400,7 @@ final class ValueTranslator {
         }
         throw Context.unknown(
                 name,
-                "There is no function " + name,
+                "Unknown function " + name,
                 Stream.of(
                                 Set.of("now"),
                                 AGGREGATES,
@@ -417,7 +417,7 @@ final class ValueTranslator {
             throw call.at()
                     .error(
                             CypherError.INVALID_NUMBER_OF_ARGUMENTS,
-                            "The number of arguments of %s is %s, not %d.",
+                            "Wrong number of arguments for %s: expected %s, got %d.",
                             call.at(),
                             min == max ? String.valueOf(min) : min + " or " + max,
                             count);

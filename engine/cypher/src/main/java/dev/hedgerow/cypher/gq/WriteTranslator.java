@@ -44,7 +44,7 @@ final class WriteTranslator {
 
     List<Clause> clauses(Syntax.Write write) {
         var first = new ArrayList<Clause>();
-        // no statement can observe a new edge, and its ends can be inserted after it
+        // no statement can observe a new relationship, and its ends can be inserted after it
         var edges = new ArrayList<Clause>();
         for (Statement statement : write.statements()) {
             DeclaredType type = type(statement);
@@ -68,13 +68,13 @@ final class WriteTranslator {
         if (types.size() > 1) {
             throw name.error(
                     CypherError.UNSUPPORTED,
-                    "%s connects several pairs of node types, so an id does not name its end. Use Cypher.",
+                    "%s connects several pairs of node types, so an id cannot identify its source or target. Use Cypher.",
                     name);
         }
         if (statement.verb().is("update") && !types.getFirst().isNode()) {
             throw name.error(
                     CypherError.UNSUPPORTED,
-                    "'update' changes only nodes. Insert the edge again, or use Cypher.");
+                    "'update' cannot change relationships. Insert the relationship again, or use Cypher.");
         }
         return types.getFirst();
     }
@@ -110,7 +110,7 @@ final class WriteTranslator {
                         .at()
                         .error(
                                 CypherError.INVALID_ARGUMENT_TYPE,
-                                "%s.%s has the type %s, not %s.",
+                                "%s.%s must be of type %s, got %s.",
                                 type.name(),
                                 property.name(),
                                 property.type(),
@@ -142,7 +142,7 @@ final class WriteTranslator {
                         .type()
                         .error(
                                 CypherError.INVALID_ARGUMENT_VALUE,
-                                "Each %s needs '%s' (%s).",
+                                "Cannot insert %s: the required property '%s' (%s) is missing.",
                                 type.name(),
                                 property.name(),
                                 property.type());
@@ -204,7 +204,7 @@ final class WriteTranslator {
                         .type()
                         .error(
                                 CypherError.INVALID_ARGUMENT_VALUE,
-                                "An edge needs '%s', the id of a %s.",
+                                "A relationship needs '%s', the id of a %s.",
                                 end,
                                 type.ends().get(ENDS.indexOf(end)));
             }
@@ -251,7 +251,7 @@ final class WriteTranslator {
             throw value.at()
                     .error(
                             CypherError.INVALID_ARGUMENT_TYPE,
-                            "The id of a node is a string, not %s.",
+                            "A node id must be a string, got %s.",
                             id.type());
         }
         return id.expression();
@@ -355,7 +355,7 @@ final class WriteTranslator {
         }
     }
 
-    /** True if the node with an id was found. Cypher would silently create no edge. */
+    /** True if the node with an id was found. Cypher would silently create no relationship. */
     private record Present(String type, int line, int column) implements ScalarFunction.Body {
         @Override
         public Object call(CallContext context, @Nullable Object[] arguments) {

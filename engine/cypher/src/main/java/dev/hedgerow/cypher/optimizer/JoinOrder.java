@@ -164,7 +164,7 @@ public final class JoinOrder {
                         .orElseThrow()
                         .relationship()
                         .position(),
-                "The condition on the path depends on the path itself. Use WHERE.");
+                "A condition inside a path pattern cannot refer to the path itself. Move it to the WHERE of the MATCH.");
     }
 
     /**

@@ -51,7 +51,8 @@ final class CallBuilder {
                         : Literals.text(context.stringLiteral().getText(), at);
         if (delimiter.length() != 1 || "\"\r\n".contains(delimiter)) {
             throw CypherError.UNEXPECTED_SYNTAX.at(
-                    at, "FIELDTERMINATOR is one character, and neither a quote nor a line break.");
+                    at,
+                    "FIELDTERMINATOR must be one character other than a quote or a line break.");
         }
         List<Expression> arguments =
                 List.of(
@@ -99,7 +100,8 @@ final class CallBuilder {
         for (ParserRuleContext part : context.getRuleContexts(ParserRuleContext.class)) {
             if (!seen.add(part.getRuleIndex())) {
                 throw CypherError.UNEXPECTED_SYNTAX.at(
-                        SourcePositions.of(part), "IN TRANSACTIONS has each option once.");
+                        SourcePositions.of(part),
+                        "An option of IN TRANSACTIONS must not be repeated.");
             }
             switch (part) {
                 case ExpressionContext _ -> {}
@@ -122,7 +124,8 @@ final class CallBuilder {
                     }
                 }
                 default ->
-                        throw SourcePositions.unsupported(part, "Batches run one after the other.");
+                        throw SourcePositions.unsupported(
+                                part, "Remove it: batches run sequentially.");
             }
         }
         if (status != null && onError == OnError.FAIL) {
@@ -183,7 +186,7 @@ final class CallBuilder {
         if (name.contains(
                 " ")) { // such names belong to the procedures that clauses are rewritten to
             throw CypherError.PROCEDURE_NOT_FOUND.at(
-                    SourcePositions.of(context), "No procedure has a space in its name.");
+                    SourcePositions.of(context), "A procedure name must not contain a space.");
         }
         return new Clause.CallProcedure(
                 name,

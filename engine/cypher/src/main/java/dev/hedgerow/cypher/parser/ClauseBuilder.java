@@ -254,7 +254,7 @@ final class ClauseBuilder {
         if (!same || keys.size() == items.size() || context.returnItems().TIMES() != null) {
             throw SourcePositions.unsupported(
                     context.groupBy(),
-                    "Group by exactly the columns that stand next to the aggregates.");
+                    "GROUP BY must list exactly the columns that are not aggregates.");
         }
     }
 
@@ -274,7 +274,7 @@ final class ClauseBuilder {
         if (with) {
             throw CypherError.NO_EXPRESSION_ALIAS.at(
                     position,
-                    "Give '%s' a name with AS."
+                    "The expression '%s' must have an alias. Add one with AS."
                             .formatted(SourcePositions.text(context.expression())));
         }
         return new Projection.Item(

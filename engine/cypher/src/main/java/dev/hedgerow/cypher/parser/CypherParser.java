@@ -65,7 +65,7 @@ public final class CypherParser {
             }
             throw CypherError.UNEXPECTED_SYNTAX.at(
                     Position.START,
-                    "This is no valid command for a user, such as CREATE USER name SET PASSWORD $password. Its text is not shown.");
+                    "Invalid user command (not shown, because it may contain a password). Expected a form such as CREATE USER name SET PASSWORD $password.");
         }
     }
 

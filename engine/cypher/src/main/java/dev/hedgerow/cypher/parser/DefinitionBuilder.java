@@ -144,7 +144,7 @@ final class DefinitionBuilder {
         Position at = SourcePositions.of(context);
         if (context.commandOptions() != null) {
             throw SourcePositions.unsupported(
-                    context.commandOptions(), "Such indexes have no options. Remove them.");
+                    context.commandOptions(), "Lookup indexes take no options. Remove them.");
         }
         if (context.IF() == null) {
             throw CypherError.EQUIVALENT_SCHEMA_RULE_ALREADY_EXISTS.at(
@@ -241,7 +241,7 @@ final class DefinitionBuilder {
                 || !CypherType.PROPERTY_VALUE.contains(type)) {
             throw CypherError.INVALID_ARGUMENT_TYPE.at(
                     SourcePositions.of(context),
-                    "%s is not a type of properties. Use a simple type without NOT NULL, or LIST<… NOT NULL>."
+                    "%s is not a valid property type. Use a simple type without NOT NULL, or LIST<… NOT NULL>."
                             .formatted(type));
         }
         return type.toString();
@@ -299,8 +299,8 @@ final class DefinitionBuilder {
             throw CypherError.UNEXPECTED_SYNTAX.at(
                     SourcePositions.of(list),
                     mayBeComposite
-                            ? "Name each property once."
-                            : "This kind of index or constraint has one property.");
+                            ? "An index or constraint must not list a property twice."
+                            : "This kind of index or constraint must have exactly one property.");
         }
         return properties;
     }
@@ -323,7 +323,7 @@ final class DefinitionBuilder {
                                 each.getValue()
                                         .equals(defaults.get(Keywords.lower(each.getKey()))))) {
             throw SourcePositions.unsupported(
-                    context, "Such indexes have no options. Remove them.");
+                    context, "Lookup indexes take no options. Remove them.");
         }
     }
 

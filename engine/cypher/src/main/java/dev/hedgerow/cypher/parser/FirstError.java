@@ -64,7 +64,7 @@ final class FirstError extends BaseErrorListener {
             @Nullable RecognitionException cause) {
         var position = new Position(line, column + 1);
         if (!(symbol instanceof Token token) || !(recognizer instanceof Cypher25Parser parser)) {
-            throw CypherError.UNEXPECTED_SYNTAX.at(position, "The query is not valid here.");
+            throw CypherError.UNEXPECTED_SYNTAX.at(position, "Invalid syntax at this position.");
         }
         if (token.getText().matches("[0-9].*")) {
             throw CypherError.INVALID_NUMBER_LITERAL.at(
@@ -79,7 +79,7 @@ final class FirstError extends BaseErrorListener {
         if (before != null
                 && before.getType() == Cypher25Lexer.AS
                 && (text.startsWith("'") || text.startsWith("\""))) {
-            return "An alias is a name, not a string. Write AS `%s`."
+            return "An alias must be a name, not a string. Write AS `%s`."
                     .formatted(text.substring(1, text.length() - 1));
         }
         if (before != null && before.getText().equals("=") && text.equals("=")) {

@@ -25,7 +25,7 @@ final class Literals {
     static Object number(String text, Position position) {
         if (text.length() > NUMBER_MAX) {
             throw CypherError.INVALID_NUMBER_LITERAL.at(
-                    position, "A number has at most %,d characters.".formatted(NUMBER_MAX));
+                    position, "A number must have at most %,d characters.".formatted(NUMBER_MAX));
         }
         String digits = text.replace("_", "");
         String sign = digits.startsWith("-") ? "-" : "";
@@ -43,7 +43,7 @@ final class Literals {
         } catch (NumberFormatException _) {
             throw CypherError.INTEGER_OVERFLOW.at(
                     position,
-                    "%s is not in the range of integers (64 bits). Pass it as a parameter, which makes it a DECIMAL."
+                    "%s is out of range for a 64-bit integer. Pass it as a parameter, which makes it a DECIMAL."
                             .formatted(text));
         }
         if (!REAL.matcher(digits).matches()) {
@@ -53,7 +53,7 @@ final class Literals {
         double value = Double.parseDouble(sign + digits);
         if (Double.isInfinite(value)) {
             throw CypherError.FLOATING_POINT_OVERFLOW.at(
-                    position, "%s is not in the range of floating-point numbers.".formatted(text));
+                    position, "%s is out of range for a floating-point number.".formatted(text));
         }
         return value;
     }
@@ -100,6 +100,6 @@ final class Literals {
             return (char) HexFormat.fromHexDigits(text, from, from + 4);
         }
         throw CypherError.INVALID_UNICODE_LITERAL.at(
-                position, "After \\u follow 4 hexadecimal digits.");
+                position, "\\u must be followed by 4 hexadecimal digits.");
     }
 }

@@ -85,7 +85,8 @@ final class PatternBuilder {
                                 .allMatch(each -> each.expression() == null);
         if (!plain) {
             throw SourcePositions.unsupported(
-                    context, "Only MATCH has selectors, path modes, groups and WHERE in patterns.");
+                    context,
+                    "Selectors, path modes, groups and WHERE in patterns are allowed only in MATCH.");
         }
         return pattern(context, Mode.TRAIL);
     }
@@ -129,7 +130,8 @@ final class PatternBuilder {
     private @Nullable Expression inserted(
             @Nullable MapContext map, @Nullable ExpressionContext where) {
         if (where != null) {
-            throw SourcePositions.unsupported(where, "Only MATCH has WHERE in patterns.");
+            throw SourcePositions.unsupported(
+                    where, "WHERE in a pattern is allowed only in MATCH.");
         }
         return map == null ? null : clauses.expressions().map(map);
     }
@@ -309,7 +311,7 @@ final class PatternBuilder {
                 || group.relationships().stream().anyMatch(each -> each.length() != null)) {
             throw SourcePositions.unsupported(
                     context,
-                    "A repeated pattern has at least one relationship, a fixed length and no name.");
+                    "A quantified pattern must have at least one relationship, a fixed length and no path variable.");
         }
         Length length = length(context.quantifier());
         return new RelationshipPattern(
@@ -388,7 +390,7 @@ final class PatternBuilder {
         if (length.max() < Math.max(1, length.min())) {
             throw CypherError.NUMBER_OUT_OF_RANGE.at(
                     SourcePositions.of(context),
-                    "The upper bound of a quantifier is at least 1, and at least its lower bound.");
+                    "The upper bound of a quantifier must be at least 1, and at least its lower bound.");
         }
         return length;
     }

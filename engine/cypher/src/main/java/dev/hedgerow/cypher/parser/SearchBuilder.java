@@ -38,7 +38,7 @@ final class SearchBuilder {
         boolean isNode = isNode(variable, match);
         if (context.VECTOR() != null && context.analyzerClause() != null) {
             throw SourcePositions.unsupported(
-                    context.analyzerClause(), "A vector index has no analyzer.");
+                    context.analyzerClause(), "Cannot use an analyzer with a vector index.");
         }
         CommandNameExpressionContext name =
                 context.indexSpecificationClause().commandNameExpression();
@@ -89,7 +89,7 @@ final class SearchBuilder {
                                 link.variable().equals(variable.name()) && link.length() == null)) {
             throw CypherError.UNDEFINED_VARIABLE.at(
                     variable.position(),
-                    "SEARCH needs a node or a single relationship of its pattern, and '%s' is none."
+                    "The SEARCH variable must be a node or a single relationship of its pattern, got '%s'."
                             .formatted(variable.name()));
         }
         return isNode;

@@ -183,7 +183,8 @@ final class ShowBuilder {
         YieldClauseContext chosen =
                 end == null ? null : end.getRuleContext(YieldClauseContext.class, 0);
         if (chosen == null && !isLast) {
-            throw CypherError.UNEXPECTED_SYNTAX.at(at, "Before other clauses, SHOW needs YIELD.");
+            throw CypherError.UNEXPECTED_SYNTAX.at(
+                    at, "SHOW needs YIELD when other clauses follow it.");
         }
 
         List<Clause.Yield> yields =
@@ -269,7 +270,8 @@ final class ShowBuilder {
     private static void requireOwnRights(ParserRuleContext context) {
         ExecutableByContext user = context.getRuleContext(ExecutableByContext.class, 0);
         if (user != null && user.symbolicNameString() != null) {
-            throw SourcePositions.unsupported(user, "Rights belong to tokens, not to users.");
+            throw SourcePositions.unsupported(
+                    user, "Omit the user name: permissions belong to tokens, not to users.");
         }
     }
 }

@@ -51,7 +51,7 @@ final class SpecialForms {
                             ExpressionBuilder.keyword(call.normalForm(), "NFC"));
             case VectorFunctionContext call when call.vectorCoordinateType().FLOAT32() == null ->
                     throw SourcePositions.unsupported(
-                            call.vectorCoordinateType(), "Vectors have FLOAT32 coordinates.");
+                            call.vectorCoordinateType(), "Vector coordinates must be FLOAT32.");
             case VectorFunctionContext call ->
                     call(
                             "vector",
@@ -170,7 +170,7 @@ final class SpecialForms {
                         .toList();
         if (ends.stream().anyMatch(each -> each.name().startsWith(" "))) {
             throw SourcePositions.unsupported(
-                    context, "Outside of MATCH, both ends are variables that exist.");
+                    context, "Outside of MATCH, both end nodes must be bound variables.");
         }
         var paths = new PatternComprehension(pattern, null, path);
         return unlessNull(

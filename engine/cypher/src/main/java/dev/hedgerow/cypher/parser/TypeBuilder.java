@@ -21,7 +21,7 @@ final class TypeBuilder {
         if (parts.stream().map(CypherType::nullable).distinct().count() > 1) {
             throw CypherError.UNEXPECTED_SYNTAX.at(
                     SourcePositions.of(context),
-                    "Write NOT NULL after all types of a union, or after none.");
+                    "NOT NULL must follow either all types of a union, or none.");
         }
         return CypherType.union(parts);
     }
@@ -88,7 +88,7 @@ final class TypeBuilder {
         long dimensions = (Long) Literals.number(size.getText(), SourcePositions.of(size));
         if (dimensions < 1) {
             throw CypherError.NUMBER_OUT_OF_RANGE.at(
-                    SourcePositions.of(size), "A vector has at least one dimension.");
+                    SourcePositions.of(size), "A vector must have at least one dimension.");
         }
         return CypherType.vector(dimensions);
     }

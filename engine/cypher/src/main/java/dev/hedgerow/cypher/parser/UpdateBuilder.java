@@ -152,7 +152,7 @@ final class UpdateBuilder {
             return new SetItem.Assignment(target, value);
         }
         throw CypherError.UNEXPECTED_SYNTAX.at(
-                SourcePositions.of(context), "Name a property, like 'person.name'.");
+                SourcePositions.of(context), "Expected a property, such as 'person.name'.");
     }
 
     private SetItem labels(VariableContext target, ParserRuleContext labels, boolean add) {

@@ -62,7 +62,7 @@ final class UserBuilder {
                 || changes.stream().anyMatch(each -> each.NOT() == null)) {
             throw unsupported(
                     context,
-                    "A command for a user supports one SET PASSWORD in plain text, CHANGE NOT REQUIRED, and one SET STATUS.");
+                    "A user command supports only one plaintext SET PASSWORD, CHANGE NOT REQUIRED, and one SET STATUS.");
         }
         CommandNameExpressionContext name =
                 context.getRuleContext(CommandNameExpressionContext.class, 0);

@@ -326,7 +326,8 @@ final class ExpressionCompiler {
                     negative ? duration.negated() : duration;
             default ->
                     throw CypherError.INVALID_ARGUMENT_TYPE.of(
-                            "%s has no sign.".formatted(ValueFormat.described(value)));
+                            "Unary + and - need a number or a duration, got %s."
+                                    .formatted(ValueFormat.described(value)));
         };
     }
 
@@ -337,7 +338,8 @@ final class ExpressionCompiler {
             case RelationshipValue relationship -> labels.matches(Set.of(relationship.type()));
             default ->
                     throw CypherError.INVALID_ARGUMENT_TYPE.of(
-                            "%s has no labels.".formatted(ValueFormat.described(entity)));
+                            "Cannot test the labels of %s: expected a node or a relationship."
+                                    .formatted(ValueFormat.described(entity)));
         };
     }
 

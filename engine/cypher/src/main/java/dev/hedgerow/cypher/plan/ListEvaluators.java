@@ -127,7 +127,7 @@ final class ListEvaluators {
         if (!(index instanceof Long number)) {
             throw CypherError.INVALID_ARGUMENT_TYPE.of(
                     CypherError.Type.TYPE,
-                    "The index of a list is an integer, not %s."
+                    "A list index must be an integer, got %s."
                             .formatted(ValueFormat.described(index)));
         }
         return Math.clamp(number < 0 ? number + size : number, 0, size);

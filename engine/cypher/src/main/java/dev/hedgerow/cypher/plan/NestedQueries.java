@@ -67,7 +67,7 @@ public final class NestedQueries implements NestedQuery.Factory {
         if (plan.isUpdate() && writer == null) {
             throw HedgerowException.of(
                     Failure.FORBIDDEN,
-                    "The query in the string changes the graph, and its function or procedure only reads. Use apoc.cypher.doIt, apoc.do.when or apoc.do.case.");
+                    "Cannot run a query that changes the graph from a read-only function or procedure. Use apoc.cypher.doIt, apoc.do.when or apoc.do.case.");
         }
         var execution =
                 new Execution(

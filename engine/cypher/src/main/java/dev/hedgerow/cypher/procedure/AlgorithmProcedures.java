@@ -114,7 +114,7 @@ final class AlgorithmProcedures {
                     || !(weight.doubleValue() >= 0
                             && weight.doubleValue() <= EdgeList.WEIGHT_MAX)) {
                 throw call.failure(
-                        "Each of 'sources' is a node, or a pair of a node and a weight from 0 to 1e100, not %s."
+                        "Each element of 'sources' must be a node, or a [node, weight] pair with a weight from 0 to 1e100, got %s."
                                 .formatted(ValueFormat.described(each)));
             }
             call.reserve(2 * ValueSizes.ENTRY);
@@ -248,7 +248,7 @@ final class AlgorithmProcedures {
                 .orElseThrow(() ->
                         options.call()
                                 .failure(
-                                        "'direction' is OUTGOING, INCOMING or BOTH, not '%.100s'."
+                                        "'direction' must be OUTGOING, INCOMING or BOTH, got '%.100s'."
                                                 .formatted(word)));
     }
 
@@ -278,13 +278,13 @@ final class AlgorithmProcedures {
             return value;
         }
         throw options.call()
-                .failure("'%s' is between 0 and %d, not %s.".formatted(name, max, value));
+                .failure("'%s' must be between 0 and %d, got %s.".formatted(name, max, value));
     }
 
     private static long positive(Call.Options options, String name, long otherwise) {
         long value = options.get(Long.class, name, otherwise);
         if (value < 1) {
-            throw options.call().failure("'%s' is at least 1, not %d.".formatted(name, value));
+            throw options.call().failure("'%s' must be at least 1, got %d.".formatted(name, value));
         }
         return value;
     }

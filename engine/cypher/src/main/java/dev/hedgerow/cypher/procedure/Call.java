@@ -156,7 +156,8 @@ public final class Call {
      */
     public <T> T typed(Class<T> type, String name, @Nullable Object value) {
         if (!type.isInstance(value)) {
-            throw failure("'%s' cannot be %s.".formatted(name, ValueFormat.described(value)));
+            throw failure(
+                    "Wrong type for '%s': got %s.".formatted(name, ValueFormat.described(value)));
         }
         return type.cast(value);
     }

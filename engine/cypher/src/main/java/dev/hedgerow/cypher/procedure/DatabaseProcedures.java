@@ -126,7 +126,7 @@ public final class DatabaseProcedures {
                 .findFirst()
                 .orElseThrow(() ->
                         CypherError.INDEX_NOT_FOUND.of(
-                                "There is no index %s. SHOW INDEXES lists them."
+                                "Unknown index %s. SHOW INDEXES lists them."
                                         .formatted(ValueFormat.described(name))));
     }
 

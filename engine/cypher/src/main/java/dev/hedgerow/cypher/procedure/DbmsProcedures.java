@@ -266,7 +266,8 @@ public final class DbmsProcedures {
         Set<String> ids = ids(call);
         if (ids.size() > TERMINATED_MAX) {
             throw call.failure(
-                    "One command terminates at most %,d transactions.".formatted(TERMINATED_MAX));
+                    "Cannot terminate more than %,d transactions in one command."
+                            .formatted(TERMINATED_MAX));
         }
         for (String id : ids) {
             call.budget().check();

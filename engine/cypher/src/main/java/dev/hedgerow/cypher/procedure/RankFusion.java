@@ -33,7 +33,7 @@ final class RankFusion {
                 options.get(List.class, "weights", rankings.stream().map(_ -> 1L).toList());
         if (weights.size() != rankings.size()) {
             throw call.failure(
-                    "There are %d rankings, but %d weights."
+                    "Expected one weight for each of the %d rankings, got %d."
                             .formatted(rankings.size(), weights.size()));
         }
         Map<Object, Fused> fused = new HashMap<>();
@@ -76,14 +76,15 @@ final class RankFusion {
             case RelationshipValue relationship -> relationship.id();
             case null, default ->
                     throw call.failure(
-                            "%s is no node or relationship."
+                            "A ranking must contain only nodes or relationships, got %s."
                                     .formatted(ValueFormat.described(entity)));
         };
     }
 
     private static double nonNegative(Call call, String name, Number number) {
         if (!Double.isFinite(number.doubleValue()) || number.doubleValue() < 0) {
-            throw call.failure("'%s' takes finite numbers from 0, not %s.".formatted(name, number));
+            throw call.failure(
+                    "'%s' must be finite and non-negative, got %s.".formatted(name, number));
         }
         return number.doubleValue();
     }

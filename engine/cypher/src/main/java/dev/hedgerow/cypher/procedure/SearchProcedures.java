@@ -209,7 +209,8 @@ public final class SearchProcedures {
     static int count(Call call, String name, @Nullable Object value) {
         double count = call.typed(Number.class, name, value).doubleValue();
         if (count < 0 || count != Math.rint(count)) {
-            throw call.failure("'%s' is an integer from 0, not %s.".formatted(name, value));
+            throw call.failure(
+                    "'%s' must be a non-negative integer, got %s.".formatted(name, value));
         }
         return (int) count;
     }
@@ -225,7 +226,7 @@ public final class SearchProcedures {
                         && List.of("any", "all").contains(mode)
                         && edits <= EDITS_MAX)) {
             throw call.failure(
-                    "'syntax' is 'words' or 'lucene'. Only words have a 'mode', 'any' or 'all', and 'maxEdits' from 0 to 2.");
+                    "'syntax' must be 'words' or 'lucene'. 'mode' ('any' or 'all') and 'maxEdits' (0 to 2) are allowed only with 'words'.");
         }
         return target.query(
                 call.get(String.class, 1),

@@ -87,7 +87,7 @@ record SearchTarget(Call call, IndexDefinition index, List<String> properties) {
         Call.Options target = call.options(0, "labels", "types", "properties", setting);
         boolean isOfNodes = target.values().get("types") == null;
         if (!isOfNodes && target.values().get("labels") != null) {
-            throw call.failure("A target has labels or types, not both.");
+            throw call.failure("A search target must have labels or types, not both.");
         }
         List<String> labels = names(target, isOfNodes ? "labels" : "types", NAMES_MAX);
         List<String> properties =
@@ -121,7 +121,7 @@ record SearchTarget(Call call, IndexDefinition index, List<String> properties) {
         List<?> names = target.get(List.class, key, List.of());
         if (names.isEmpty() || names.size() > max) {
             throw target.call()
-                    .failure("The target needs a list of 1 to %d %s.".formatted(max, key));
+                    .failure("The search target needs a list of 1 to %d %s.".formatted(max, key));
         }
         List<String> texts =
                 names.stream()
@@ -129,7 +129,10 @@ record SearchTarget(Call call, IndexDefinition index, List<String> properties) {
                         .distinct()
                         .toList();
         if (texts.stream().anyMatch(each -> each.isEmpty() || each.contains("\0"))) {
-            throw target.call().failure("The %s of the target are no valid names.".formatted(key));
+            throw target.call()
+                    .failure(
+                            "The %s of the search target must be non-empty strings without NUL characters."
+                                    .formatted(key));
         }
         return texts;
     }
@@ -162,7 +165,7 @@ record SearchTarget(Call call, IndexDefinition index, List<String> properties) {
     SearchTarget requireNodes(boolean isOfNodes) {
         if (index.isOfNodes() != isOfNodes) {
             throw call.failure(
-                    "The index on %s has no %s."
+                    "The index on %s does not cover %s."
                             .formatted(index.title(), isOfNodes ? "nodes" : "relationships"));
         }
         return this;
@@ -187,7 +190,7 @@ record SearchTarget(Call call, IndexDefinition index, List<String> properties) {
             case null -> -1;
             default ->
                     throw call.failure(
-                            "%s is no node or relationship."
+                            "A ranking must contain only nodes or relationships, got %s."
                                     .formatted(ValueFormat.described(entity)));
         };
     }
@@ -239,14 +242,14 @@ record SearchTarget(Call call, IndexDefinition index, List<String> properties) {
         float[] vector = size > DIMENSIONS_MAX ? null : VectorValue.coordinates(value);
         if (vector == null) {
             throw CypherError.INVALID_ARGUMENT_VALUE.of(
-                    "A vector search needs a vector or a list of numbers, not %s. The procedure hedgerow.embed gives the vector of a text."
+                    "A vector search needs a vector or a list of numbers, not %s. Use hedgerow.embed to turn a string into a vector."
                             .formatted(ValueFormat.described(value)));
         }
         var content = (IndexDefinition.Vectors) index.content();
         requireDimensions(content.dimensions(), vector);
         if (!content.metric().accepts(vector)) {
             throw CypherError.INVALID_ARGUMENT_VALUE.of(
-                    "The coordinates of the vector must be finite in single precision, and for the cosine not all zero.");
+                    "Vector coordinates must be finite in single precision, and not all zero for cosine similarity.");
         }
         return vector;
     }
@@ -257,7 +260,7 @@ record SearchTarget(Call call, IndexDefinition index, List<String> properties) {
     void requireDimensions(int dimensions, float[] vector) {
         if (dimensions != 0 && dimensions != vector.length) {
             throw CypherError.INVALID_ARGUMENT_VALUE.of(
-                    "The vectors of %s have %d dimensions, but that of the search has %d."
+                    "The vectors of %s have %d dimensions, but the query vector has %d."
                             .formatted(index.title(), dimensions, vector.length));
         }
     }

@@ -41,7 +41,7 @@ final class VectorProcedures {
                         .toList();
         if (rounded.isEmpty() || !rounded.stream().allMatch(Double::isFinite)) {
             throw call.failure(
-                    "A vector has at least one number, and all are finite in single precision.");
+                    "A vector must have at least one number, and all must be finite in single precision.");
         }
         PropertyMaps.set(
                 call.execution(), entity, Map.of(Names.one(call.value(1)), rounded), false);

@@ -61,7 +61,9 @@ public final class CommandCalls {
                 || arguments.isEmpty()
                 || arguments.size() > procedure.inputs().size()) {
             throw CypherError.INVALID_NUMBER_OF_ARGUMENTS.at(
-                    call.position(), "The procedure is %s.".formatted(procedure.signature()));
+                    call.position(),
+                    "Wrong number of arguments. The signature is %s."
+                            .formatted(procedure.signature()));
         }
         return arguments;
     }
@@ -79,8 +81,7 @@ public final class CommandCalls {
                     || columns.put(each.variable().name(), each.column()) != null) {
                 throw CypherError.UNDEFINED_VARIABLE.at(
                         each.variable().position(),
-                        "The columns of the procedure are %s, and each needs a name of its own."
-                                .formatted(outputs));
+                        "Unknown or duplicate column. The procedure yields %s.".formatted(outputs));
             }
         }
         return columns;

@@ -270,7 +270,7 @@ final class ExpressionAnalyzer {
             if (!condition) {
                 throw CypherError.UNEXPECTED_SYNTAX.at(
                         subquery.position(),
-                        "A pattern is a condition. Use COUNT { … } or a pattern comprehension here.");
+                        "A pattern can be used only as a condition. Use COUNT { … } or a pattern comprehension here.");
             }
             var match = (Clause.Match) subquery.query().parts().getFirst().clauses().getFirst();
             queries.patterns().predicate(match.patterns(), variables.copy());
@@ -291,7 +291,8 @@ final class ExpressionAnalyzer {
         StaticType type = type(expression, variables);
         if (type != StaticType.ANY && type != StaticType.BOOLEAN) {
             throw CypherError.INVALID_ARGUMENT_TYPE.at(
-                    ExpressionPositions.of(expression), "A %s is not a condition.".formatted(type));
+                    ExpressionPositions.of(expression),
+                    "A condition must be a boolean, got a %s.".formatted(type));
         }
     }
 

@@ -148,16 +148,16 @@ record Mismatch(Side left, String operator, Side right, Position position) {
                         .formatted(left.subject(), property.declared(), right.subject());
         return switch (property.declared()) {
             case "DateTime" ->
-                    "%s has another time zone than Z, so %s. %s"
+                    "%s has a time zone other than Z, so %s. %s"
                             .formatted(
                                     other,
                                     never(),
                                     right.write("datetime({datetime: %s, timezone: 'Z'})"));
             case "Uuid" ->
-                    "%s is another STRING, so %s. Write a UUID in lower case, with hyphens."
+                    "%s is not a value of that type, so %s. Write a UUID in lower case, with hyphens."
                             .formatted(other, never());
             default ->
-                    "%s is another STRING, so %s. Write one of these values."
+                    "%s is not a value of that type, so %s. Write one of these values."
                             .formatted(other, never());
         };
     }

@@ -131,7 +131,8 @@ final class PatternAnalyzer {
     private static void refuseParameter(@Nullable Expression properties, Position position) {
         if (properties instanceof Parameter) {
             throw CypherError.INVALID_PARAMETER_USE.at(
-                    position, "Write the properties as a map with a parameter for each value.");
+                    position,
+                    "A parameter cannot replace the property map of this pattern. Write a map with a parameter for each value.");
         }
     }
 
@@ -249,7 +250,7 @@ final class PatternAnalyzer {
             if (changed || pattern.relationships().isEmpty()) {
                 throw CypherError.VARIABLE_ALREADY_BOUND.at(
                         node.position(),
-                        "The node '%s' exists already and cannot be created."
+                        "Cannot create the node '%s': the variable is already bound."
                                 .formatted(node.variable()));
             }
             use(node.variable(), StaticType.NODE, variables, true, node.position());

@@ -56,7 +56,7 @@ final class ProcedureCheck {
         if (procedure.mode() == Procedure.Mode.DBMS) {
             throw CypherError.INVALID_CLAUSE_COMPOSITION.at(
                     position,
-                    "%s is a statement of its own: only YIELD and a RETURN of its columns can follow it, and it cannot be in a string."
+                    "%s must be a statement of its own: only YIELD and a RETURN of its columns can follow it, and it cannot be in a string."
                             .formatted(call.name()));
         }
         modes.add(procedure.mode());
@@ -65,7 +65,7 @@ final class ProcedureCheck {
         if (call.yieldsAll() && !alone) {
             throw CypherError.UNEXPECTED_SYNTAX.at(
                     position,
-                    "Name the columns after YIELD; * is only for a call without a query.");
+                    "YIELD * is allowed only in a standalone call. List the columns after YIELD.");
         }
         List<String> outputs = procedure.outputs().stream().map(Field::name).toList();
         if (call.yields() == null) {
@@ -74,7 +74,7 @@ final class ProcedureCheck {
                 return outputs;
             }
             throw CypherError.UNEXPECTED_SYNTAX.at(
-                    position, "Name the columns of the procedure with YIELD.");
+                    position, "A procedure call inside a query must list its columns with YIELD.");
         }
         for (Clause.Yield each : call.yields()) {
             if (!outputs.contains(each.column())) {
@@ -156,7 +156,7 @@ final class ProcedureCheck {
             if (!fits(expressions.type(argument, variables), field.type())) {
                 throw CypherError.INVALID_ARGUMENT_TYPE.at(
                         position,
-                        "The argument '%s' is of the type %s."
+                        "The argument '%s' must be of type %s."
                                 .formatted(field.name(), field.type()));
             }
         }

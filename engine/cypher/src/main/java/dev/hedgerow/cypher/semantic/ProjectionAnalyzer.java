@@ -119,7 +119,7 @@ final class ProjectionAnalyzer {
         if (projection.distinct() && Aggregates.isIn(renamed)) {
             throw CypherError.INVALID_AGGREGATION.at(
                     ExpressionPositions.of(expression),
-                    "After DISTINCT, ORDER BY can only use columns.");
+                    "After DISTINCT, ORDER BY can only use the projected columns.");
         }
         if (!grouped && Aggregates.isIn(renamed)) {
             throw CypherError.INVALID_AGGREGATION.at(

@@ -99,11 +99,12 @@ public final class QueryAnalyzer {
                 && subquery.query().parts().size() > 1
                 && subquery.kind() == SubqueryKind.COUNT) {
             throw CypherError.INVALID_CLAUSE_COMPOSITION.at(
-                    subquery.position(), "In COUNT { … }, each part of a UNION ends with RETURN.");
+                    subquery.position(),
+                    "In COUNT { … }, each part of a UNION must end with RETURN.");
         }
         if (subquery.kind() == SubqueryKind.COLLECT && columns.size() != 1) {
             throw CypherError.INVALID_CLAUSE_COMPOSITION.at(
-                    subquery.position(), "COLLECT { … } returns exactly one column.");
+                    subquery.position(), "COLLECT { … } must return exactly one column.");
         }
     }
 
@@ -148,7 +149,7 @@ public final class QueryAnalyzer {
             if (columns != null && !ValueMap.setOf(columns).equals(ValueMap.setOf(returned))) {
                 throw CypherError.DIFFERENT_COLUMNS_IN_UNION.at(
                         Position.START,
-                        "All parts of a UNION need the same columns: %s and %s."
+                        "All parts of a UNION must return the same columns, got %s and %s."
                                 .formatted(columns, returned));
             }
             columns = returned;
@@ -194,14 +195,15 @@ public final class QueryAnalyzer {
                 if (!last) {
                     throw CypherError.INVALID_CLAUSE_COMPOSITION.at(
                             projection.position(),
-                            "RETURN or FINISH is the last clause of a query.");
+                            "RETURN or FINISH must be the last clause of a query.");
                 }
                 if (projection.all()
                         && projection.items().isEmpty()
                         && variables.names().isEmpty()
                         && variables.imports().isEmpty()) {
                     throw CypherError.NO_VARIABLES_IN_SCOPE.at(
-                            projection.position(), "RETURN * needs a variable.");
+                            projection.position(),
+                            "RETURN * needs at least one variable in scope.");
                 }
                 columns = projections.check(projection, null, variables);
             } else if (clause instanceof Clause.CallProcedure call) {
@@ -210,7 +212,7 @@ public final class QueryAnalyzer {
                         clauses.size() == 1 && !call.name().equals(CsvProcedure.NAME);
                 if (last && !isWholeQuery && !yielded.isEmpty() && place != Place.EXPRESSION) {
                     throw CypherError.INVALID_CLAUSE_COMPOSITION.at(
-                            call.position(), "A query that reads ends with RETURN.");
+                            call.position(), "A read query must end with RETURN.");
                 }
                 columns = clauses.size() == 1 ? yielded : List.of();
                 if (procedures.has(Procedure.Mode.BATCHES, call)) {
@@ -228,7 +230,7 @@ public final class QueryAnalyzer {
                                         && !call.query().parts().getFirst().returnsRows());
                 if (last && !ends && place != Place.EXPRESSION) {
                     throw CypherError.INVALID_CLAUSE_COMPOSITION.at(
-                            position(clause), "A query that reads ends with RETURN.");
+                            position(clause), "A read query must end with RETURN.");
                 }
             }
         }
@@ -271,7 +273,7 @@ public final class QueryAnalyzer {
                 if (!clauses.stream().allMatch(QueryAnalyzer::isUpdate)) {
                     throw CypherError.INVALID_CLAUSE_COMPOSITION.at(
                             variable.position(),
-                            "FOREACH contains only clauses that change the graph.");
+                            "FOREACH must contain only clauses that change the graph.");
                 }
                 expressions.check(list, variables);
                 Variables inner = variables.with(variable);
@@ -343,7 +345,7 @@ public final class QueryAnalyzer {
             expressions.check(entity, variables);
             if (entity instanceof LabelPredicate) {
                 throw CypherError.INVALID_DELETE.at(
-                        delete.position(), "DELETE needs a node; REMOVE removes its labels.");
+                        delete.position(), "DELETE cannot remove labels. Use REMOVE.");
             }
             StaticType type = expressions.type(entity, variables);
             if (!DELETABLE.contains(type)) {

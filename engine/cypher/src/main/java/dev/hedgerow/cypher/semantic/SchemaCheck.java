@@ -192,7 +192,7 @@ final class SchemaCheck {
         String kind = entity.isNode() ? "node" : "relationship";
         String problem =
                 wanted.types().isEmpty()
-                        ? "no type of a %s satisfies this condition on %s. For one of several types, write :A|B."
+                        ? "no %s type satisfies this condition on %s. For one of several types, write :A|B."
                                 .formatted(
                                         kind,
                                         listed(labels.names().map(it -> it.name()).toList(), ", "))
@@ -312,7 +312,7 @@ final class SchemaCheck {
                                                 it.ends().getLast()))
                         .toList();
         return declared.isEmpty()
-                ? problem + " The schema has no edge type."
+                ? problem + " The schema has no relationship types."
                 : problem + " Write %s.".formatted(listed(declared, " or "));
     }
 

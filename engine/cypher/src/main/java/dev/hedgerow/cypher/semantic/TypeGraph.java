@@ -16,7 +16,10 @@ import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
-/** A schema as a graph of its node and edge types. It reads only the types that a query needs. */
+/**
+ * A schema as a graph of its node and relationship types. It reads only the types that a query
+ * needs.
+ */
 final class TypeGraph {
     /** A larger lower bound of a length counts as this one. */
     private static final int LENGTH_MAX = 16;
@@ -77,7 +80,7 @@ final class TypeGraph {
                 .orElse(Shape.UNKNOWN);
     }
 
-    /** An edge type is there once for each pair of ends. */
+    /** A relationship type is there once for each pair of ends. */
     List<DeclaredType> declared(boolean isNode, String type) {
         List<DeclaredType> found =
                 isNode

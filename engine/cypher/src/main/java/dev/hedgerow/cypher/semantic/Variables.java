@@ -98,7 +98,7 @@ final class Variables {
     void declare(String name, StaticType type, Position position) {
         if (types.containsKey(name)) {
             throw CypherError.VARIABLE_ALREADY_BOUND.at(
-                    position, "The variable '%s' exists already.".formatted(name));
+                    position, "The variable '%s' is already defined.".formatted(name));
         }
         put(name, type);
     }

@@ -51,7 +51,7 @@ public final class Warnings {
         all.add(
                 new Notification(
                         Notification.Kind.HINT,
-                        "Hints are not followed: the plan is chosen by cost. EXPLAIN shows it.",
+                        "Hints are ignored: the plan is chosen by cost. EXPLAIN shows it.",
                         at.line(),
                         at.column()));
         return new Warnings(uses, List.copyOf(all), pending);

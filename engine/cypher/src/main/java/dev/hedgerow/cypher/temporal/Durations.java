@@ -105,7 +105,8 @@ public final class Durations {
             case Number number -> exact(number).multiply(BigDecimal.valueOf(factor));
             default ->
                     throw CypherError.INVALID_ARGUMENT_TYPE.of(
-                            CypherError.Type.TYPE, "'%s' is not a number.".formatted(name));
+                            CypherError.Type.TYPE,
+                            "The duration field '%s' must be a number.".formatted(name));
         };
     }
 
@@ -149,7 +150,7 @@ public final class Durations {
     /** A duration multiplied by a number. */
     public static DurationValue multiply(DurationValue duration, Number factor) {
         if (factor instanceof Double number && !Double.isFinite(number)) {
-            throw CypherError.NUMBER_OUT_OF_RANGE.of("The factor is not finite.");
+            throw CypherError.NUMBER_OUT_OF_RANGE.of("Cannot scale a duration by NaN or infinity.");
         }
         return scale(duration, exact(factor), BigDecimal.ONE);
     }

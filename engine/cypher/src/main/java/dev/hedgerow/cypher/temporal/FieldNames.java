@@ -41,14 +41,15 @@ final class FieldNames {
                             .findFirst()
                             .orElseThrow(() ->
                                     TemporalType.invalid(
-                                            "'%.40s' is not a field here. Use %s."
+                                            "Unknown field '%.40s'. Use %s."
                                                     .formatted(key, String.join(", ", known))));
             if (value != null) {
                 fields.put(name, value);
             }
         });
         if (fields.isEmpty()) {
-            throw TemporalType.invalid("The map needs at least one field that is not null.");
+            throw TemporalType.invalid(
+                    "A temporal value needs at least one field that is not null.");
         }
         return fields;
     }
@@ -67,11 +68,11 @@ final class FieldNames {
         if (CALENDARS.stream().filter(each -> each.stream().anyMatch(fields::containsKey)).count()
                 > 1) {
             throw TemporalType.invalid(
-                    "A date has a month, a week, a quarter or an ordinal day, not several of them.");
+                    "A date must use only one of month, week, quarter and ordinal day.");
         }
         if (!type.hasZone() && fields.containsKey("timezone") && fields.size() > 1) {
             throw TemporalType.invalid(
-                    "A %s has no time zone.".formatted(TemporalParser.name(type)));
+                    "A %s cannot have a time zone.".formatted(TemporalParser.name(type)));
         }
         return fields;
     }

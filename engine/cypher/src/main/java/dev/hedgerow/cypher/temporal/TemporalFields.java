@@ -143,7 +143,9 @@ public final class TemporalFields {
                                         : TemporalType.time(value))
                                 != null;
         if (!fits) {
-            throw TemporalType.invalid("'%s' has the wrong type.".formatted(name));
+            throw TemporalType.invalid(
+                    "The field '%s' must be a temporal value that includes this component."
+                            .formatted(name));
         }
         return value;
     }
@@ -255,13 +257,14 @@ public final class TemporalFields {
             return number;
         }
         throw CypherError.INVALID_ARGUMENT_TYPE.of(
-                CypherError.Type.TYPE, "'%s' is not an integer.".formatted(name));
+                CypherError.Type.TYPE, "The field '%s' must be an integer.".formatted(name));
     }
 
     private static String text(Object value) {
         if (value instanceof String text) {
             return text;
         }
-        throw TemporalType.invalid("A time zone is a string, like 'Europe/Stockholm' or '+01:00'.");
+        throw TemporalType.invalid(
+                "A time zone must be a string, such as 'Europe/Stockholm' or '+01:00'.");
     }
 }

@@ -161,7 +161,7 @@ public final class TemporalPatterns {
     private static String limited(String text) {
         if (text.length() > LENGTH_MAX) {
             throw TemporalType.invalid(
-                    "A temporal pattern or its input has at most %d characters."
+                    "A temporal pattern or its input must have at most %d characters."
                             .formatted(LENGTH_MAX));
         }
         return text;

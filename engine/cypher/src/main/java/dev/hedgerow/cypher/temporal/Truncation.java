@@ -29,7 +29,10 @@ public final class Truncation {
         LocalTime time = TemporalType.time(value);
         ZoneId zone = TemporalType.zone(value);
         if (date == null && (time == null || type.hasDate())) {
-            throw TemporalType.invalid("The value cannot be truncated to this type.");
+            throw TemporalType.invalid(
+                    "Cannot truncate the value to a "
+                            + TemporalParser.name(type)
+                            + ": it lacks the required date or time.");
         }
         LocalDate day = date == null ? LocalDate.EPOCH : date;
         String name = Keywords.lower(unit);
@@ -39,10 +42,10 @@ public final class Truncation {
                     default -> false;
                 };
         if (belowDay && (time == null || !type.hasTime())) {
-            throw TemporalType.invalid("A date has no %s.".formatted(name));
+            throw TemporalType.invalid("Cannot truncate a date to the unit '%s'.".formatted(name));
         }
         if (!belowDay && !type.hasDate() && !name.equals("day")) {
-            throw TemporalType.invalid("A time has no %s.".formatted(name));
+            throw TemporalType.invalid("Cannot truncate a time to the unit '%s'.".formatted(name));
         }
         Temporal truncated =
                 type.of(

@@ -71,7 +71,8 @@ public sealed interface PropertyChange {
             case Labels(_, WrittenLabels labels, boolean add) -> {
                 if (!(entity instanceof NodeValue node) || node.isVirtual()) {
                     throw CypherError.INVALID_ARGUMENT_TYPE.of(
-                            "%s has no labels.".formatted(ValueFormat.described(entity)));
+                            "Cannot change the labels of %s: expected a node."
+                                    .formatted(ValueFormat.described(entity)));
                 }
                 if (add) {
                     execution.writer().addLabels(node.number(), labels.all(execution, batch, row));

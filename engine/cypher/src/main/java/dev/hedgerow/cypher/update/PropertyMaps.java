@@ -51,7 +51,7 @@ public final class PropertyMaps {
                             relationship.number();
                     default ->
                             throw CypherError.INVALID_ARGUMENT_TYPE.of(
-                                    "%s has no properties that can be changed."
+                                    "Cannot change the properties of %s: expected a stored node or relationship."
                                             .formatted(ValueFormat.described(entity)));
                 };
         boolean isNode = entity instanceof NodeValue;

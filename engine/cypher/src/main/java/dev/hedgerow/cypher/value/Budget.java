@@ -192,7 +192,7 @@ public final class Budget {
         if (deadline.passed(clock)) {
             throw HedgerowException.of(
                     Failure.DEADLINE_EXCEEDED,
-                    "The query did not end before its deadline. Allow more time (timeoutMs, or --timeout), or read less data.");
+                    "The query did not finish before its deadline. Allow more time (timeoutMs, or --timeout), or read less data.");
         }
     }
 
@@ -207,7 +207,7 @@ public final class Budget {
         if (bytes > bytesMax) {
             throw HedgerowException.of(
                     Failure.LIMIT_EXCEEDED,
-                    "The query needs more than %,d MiB for lists, paths and changes. Process less data at a time (a change with CALL … IN TRANSACTIONS)."
+                    "The query needs more than %,d MiB for lists, paths and changes. Process less data at a time, or batch writes with CALL … IN TRANSACTIONS."
                             .formatted(bytesMax >> 20),
                     Map.of("bytes", bytesMax));
         }

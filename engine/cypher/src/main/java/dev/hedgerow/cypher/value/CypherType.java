@@ -113,7 +113,7 @@ public record CypherType(List<Member> members, boolean nullable) {
                 }
                 if (members.size() > MEMBERS_MAX) {
                     throw CypherError.UNSUPPORTED.of(
-                            "A type is a union of at most %d types.".formatted(MEMBERS_MAX));
+                            "A union type must have at most %d types.".formatted(MEMBERS_MAX));
                 }
             }
         }

@@ -16,7 +16,7 @@ public final class Names {
             return name;
         }
         throw CypherError.INVALID_ARGUMENT_VALUE.of(
-                "A label, type or property name is a string that is not empty and has no NUL, not %s."
+                "A label, type or property name must be a non-empty string without NUL characters, got %s."
                         .formatted(ValueFormat.described(value)));
     }
 

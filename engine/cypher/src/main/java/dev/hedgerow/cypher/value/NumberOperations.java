@@ -41,7 +41,7 @@ public final class NumberOperations {
             }
             throw CypherError.NUMBER_OUT_OF_RANGE.of(
                     CypherError.Type.ARITHMETIC,
-                    "%s %s %s is not in the range of integers (64 bits)."
+                    "%s %s %s is out of range for a 64-bit integer."
                             .formatted(left, operator, right));
         }
     }

@@ -38,7 +38,7 @@ public final class Points {
 
         PointValue point = checked(srid(fields, hasDegrees, coordinates.size()), coordinates);
         if (hasDegrees && !point.isGeographic()) {
-            throw invalid("Longitude and latitude need WGS 84.");
+            throw invalid("longitude and latitude require a WGS 84 coordinate reference system.");
         }
         return point;
     }
@@ -51,13 +51,14 @@ public final class Points {
                 || given.size() < 2
                 || given.size() > 3
                 || !given.stream().allMatch(Double::isFinite)) {
-            throw invalid("Its coordinates do not fit its coordinate reference system.");
+            throw invalid(
+                    "the coordinates must be finite and match the coordinate reference system.");
         }
         if (!point.isGeographic()) {
             return point;
         }
         if (Math.abs(coordinates.get(1)) > 90) {
-            throw invalid("A latitude is between -90 and 90.");
+            throw invalid("latitude must be between -90 and 90, got " + coordinates.get(1) + ".");
         }
         double longitude = coordinates.getFirst() % 360;
         coordinates.set(
@@ -70,7 +71,7 @@ public final class Points {
         if (fields.get(name) instanceof Number number && Double.isFinite(number.doubleValue())) {
             return number.doubleValue();
         }
-        throw invalid("It needs finite numbers for x and y, or for longitude and latitude.");
+        throw invalid("x and y, or longitude and latitude, must be finite numbers.");
     }
 
     private static int srid(
@@ -94,14 +95,14 @@ public final class Points {
         }
         if (known == null) {
             throw invalid(
-                    "Give either a crs or an srid of these: %s.".formatted(new TreeMap<>(SRIDS)));
+                    "expected either a crs or an srid out of %s.".formatted(new TreeMap<>(SRIDS)));
         }
         return known;
     }
 
     private static RuntimeException invalid(String reason) {
         return CypherError.INVALID_ARGUMENT_VALUE.of(
-                CypherError.Type.ARGUMENT, "This is not a point. " + reason);
+                CypherError.Type.ARGUMENT, "Invalid point: " + reason);
     }
 
     /** {@code point.name}. */

@@ -41,7 +41,7 @@ public final class Properties {
             if (!(index instanceof Long number)) {
                 throw CypherError.INVALID_ARGUMENT_TYPE.of(
                         CypherError.Type.TYPE,
-                        "The index of a list is an integer, not %s."
+                        "A list index must be an integer, got %s."
                                 .formatted(ValueFormat.described(index)));
             }
             long place = number < 0 ? number + list.size() : number;
@@ -51,7 +51,7 @@ public final class Properties {
             return get(target, name);
         }
         throw CypherError.MAP_ELEMENT_ACCESS_BY_NON_STRING.of(
-                "The name of a property is a string, not %s."
+                "A property name must be a string, got %s."
                         .formatted(ValueFormat.described(index)));
     }
 

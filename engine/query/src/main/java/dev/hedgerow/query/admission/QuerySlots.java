@@ -21,7 +21,7 @@ import java.util.stream.Stream;
 
 /**
  * One slot for each CPU. Queries are CPU-bound on virtual threads, which are not preempted, so too
- * many would starve the rest of the node. Slots are granted round-robin across tenants, for each
+ * many would starve the rest of the server. Slots are granted round-robin across tenants, for each
  * tenant across its tokens, and for each token across its graphs (hierarchical fair queueing:
  * Nagle, RFC 970).
  *
@@ -155,7 +155,7 @@ final class QuerySlots {
             if (waiters >= WAITING_MAX && !resumes) {
                 throw HedgerowException.of(
                         Failure.OVERLOADED,
-                        "%,d queries are waiting already. Try again later.".formatted(waiters));
+                        "Too many queries are waiting (%,d). Try again later.".formatted(waiters));
             }
             var waiter = new Waiter();
             List<String> path = List.of(FairShare.tenant(owner), owner, graph);
@@ -186,8 +186,8 @@ final class QuerySlots {
                 throw HedgerowException.of(
                         Failure.DEADLINE_EXCEEDED,
                         resumes
-                                ? "The query did not end before its deadline, while it shared the CPU with others. Allow more time (timeoutMs, or --timeout), or read less data."
-                                : "The query waited for other queries until its deadline.");
+                                ? "The query did not finish before its deadline, while it shared the CPU with others. Allow more time (timeoutMs, or --timeout), or read less data."
+                                : "The query timed out waiting for other queries to finish. Try again later.");
             }
             if (!loans.isEmpty() && loans.getFirst().due.passed(clock)) {
                 overdue.add(loans.removeFirst());

@@ -63,8 +63,7 @@ public final class SpillFiles {
             Path real = Files.createDirectories(folder.orElseThrow());
             file = new OpenFile(space, new SpillFile(real, space.owner()));
         } catch (IOException e) {
-            throw HedgerowException.ofFile(
-                    e, "The query needs a temporary file, and could not create it");
+            throw HedgerowException.ofFile(e, "Cannot create a temporary file for the query");
         }
         var _ = locked(() -> files.add(file));
         try {

@@ -117,7 +117,7 @@ public final class WorkScheduler {
                             cancellation.request(
                                     HedgerowException.of(
                                             Failure.TRANSACTION_CONFLICT,
-                                            "The transaction was ended, because the node needs the memory of the old version of the graph that it reads. Run it again, and end transactions and read results sooner."))));
+                                            "The transaction was aborted, because the server needs the memory of the old version of the graph that it reads. Run it again, keep transactions short, and read results promptly."))));
         }
 
         public String owner() {
@@ -148,7 +148,7 @@ public final class WorkScheduler {
     }
 
     /**
-     * Starts work of the node on a thread of its own. It takes turns with queries like one more
+     * Starts work of the server on a thread of its own. It takes turns with queries like one more
      * token, has no deadline, and is never rejected.
      */
     public void startInBackground(String owner, String graph, Consumer<ResourceAccount> work) {
@@ -249,7 +249,7 @@ public final class WorkScheduler {
                 .ifPresent(refusal -> {
                     throw HedgerowException.of(
                             Failure.OVERLOADED,
-                            "Other queries, transactions, imports and projections hold the %,d MiB of working memory of %s: try again when they have ended, or cancel them"
+                            "Other queries, transactions, imports and projections hold the %,d MiB of working memory of %s: try again when they have finished, or cancel them"
                                     .formatted(refusal.limit() >> 20, refusal.whose()),
                             Map.of("memoryMax", refusal.limit()));
                 });

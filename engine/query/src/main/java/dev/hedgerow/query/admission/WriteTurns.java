@@ -26,7 +26,7 @@ import java.util.function.Supplier;
  *
  * <p>Turns and commits alternate as in a phase-fair reader-writer lock (Brandenburg and Anderson,
  * ECRTS 2009): a commit waits for at most one turn, and a turn begins when the commits that arrived
- * before it have ended. The queue covers one node, and only improves progress: every commit is
+ * before it have ended. The queue covers one server, and only improves progress: every commit is
  * still validated by the store.
  */
 public final class WriteTurns {
@@ -97,8 +97,7 @@ public final class WriteTurns {
                     line, () -> turn.equals(line.turns.peekFirst()) && line.earlier == 0, limit)) {
                 throw HedgerowException.of(
                         Failure.DEADLINE_EXCEEDED,
-                        "The write waited for conflicting ones until its deadline, and wrote nothing."
-                                + " Try again, or write on a branch of its own.");
+                        "The write timed out waiting for conflicting writes. Nothing was written. Try again, or write on a separate branch.");
             }
             return work.get();
         } finally {
@@ -112,7 +111,7 @@ public final class WriteTurns {
             if (turns >= TURNS_MAX) {
                 throw HedgerowException.of(
                         Failure.OVERLOADED,
-                        "%,d conflicting writes are waiting already. Try again later."
+                        "Too many conflicting writes are waiting (%,d). Try again later."
                                 .formatted(turns));
             }
             turns++;

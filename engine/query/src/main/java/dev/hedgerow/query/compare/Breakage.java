@@ -45,7 +45,7 @@ public final class Breakage {
     private static Optional<String> change(String property, String type, Map<String, String> left) {
         String now = left.get(property);
         if (now == null) {
-            return Optional.of("It uses %s, which it no longer finds.".formatted(property));
+            return Optional.of("It uses %s, which no longer exists.".formatted(property));
         }
         return kind(now).equals(kind(type))
                 ? Optional.empty()

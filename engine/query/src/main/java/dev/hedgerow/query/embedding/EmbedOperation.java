@@ -45,7 +45,7 @@ public final class EmbedOperation implements OperationType<EmbedOperation.Reques
             Models models,
             WorkScheduler scheduler,
             Clock clock) {
-        /** What a version lacks, of the models that this node has. */
+        /** What a version lacks, of the models that this server has. */
         List<GraphVersion.MissingVectors> computable(GraphVersion version) {
             return version.missingVectors().stream()
                     .filter(each -> models.find(each.property().model()).isPresent())

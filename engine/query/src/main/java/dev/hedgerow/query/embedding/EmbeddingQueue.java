@@ -68,7 +68,7 @@ public final class EmbeddingQueue {
         this.clock = context.clock();
     }
 
-    /** Begins to follow the writes and reads of this node, if it has a model. */
+    /** Begins to follow the writes and reads of this server, if it has a model. */
     public void start() {
         if (!context.models().isEmpty()) {
             context.versions()
@@ -106,12 +106,12 @@ public final class EmbeddingQueue {
                         hint(request);
                     }
                 } catch (RuntimeException e) {
-                    LOG.log(Level.DEBUG, "The vectors of a graph were not checked", e);
+                    LOG.log(Level.DEBUG, "Cannot check a graph for missing vectors", e);
                 } catch (AssertionError e) {
                     // This thread serves all graphs.
                     LOG.log(
                             Level.ERROR,
-                            "The vectors of " + request.graph() + " were not checked",
+                            "Cannot check " + request.graph() + " for missing vectors",
                             e);
                 }
             }
@@ -185,7 +185,7 @@ public final class EmbeddingQueue {
     }
 
     /**
-     * Waits until a view has all vectors that this node can compute.
+     * Waits until a view has all vectors that this server can compute.
      *
      * @param at not the head of a branch, which could move for ever
      * @throws HedgerowException the failure of the provider; DEADLINE_EXCEEDED
@@ -234,11 +234,11 @@ public final class EmbeddingQueue {
         if (deadline.passed(clock)) {
             throw HedgerowException.of(
                     Failure.DEADLINE_EXCEEDED,
-                    "%s. %s computes them; wait longer."
+                    "%s. %s is computing them; wait longer."
                             .formatted(
                                     missing,
                                     first.map(each -> "The operation " + each.id())
-                                            .orElse("The node")));
+                                            .orElse("The server")));
         }
     }
 }

@@ -116,7 +116,7 @@ final class EmbeddingRun {
                     HedgerowException.causedBy(
                             e,
                             e.failure(),
-                            "A text of %s.%s gets no vector. Change it, or lower the model's 'max-chars'. %s"
+                            "Cannot embed a value of %s.%s. Change it, or lower the model's 'max-chars'. %s"
                                     .formatted(
                                             property.property().owner(),
                                             property.property().source(),

@@ -31,8 +31,9 @@ import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The row locks of all transactions of a node: exclusive and shared, and held until the transaction
- * ends (strict two-phase locking, for writes only). One mutex guards the table and all its owners.
+ * The row locks of all transactions of a server: exclusive and shared, and held until the
+ * transaction ends (strict two-phase locking, for writes only). One mutex guards the table and all
+ * its owners.
  *
  * <p><b>Waiting.</b> Exclusive waiters are served in FIFO order. A shared request only waits for an
  * exclusive holder, as PostgreSQL's key-share locks do, so sharers can starve an exclusive waiter.
@@ -321,8 +322,7 @@ public final class LockTable {
             if (tryGrant(entry, request.isShared())) {
                 return true;
             }
-            assert !entry.holders().isEmpty()
-                    : "a lock that is refused has a holder to wake its waiter";
+            assert !entry.holders().isEmpty() : "a denied lock has a holder to wake its waiter";
             awaited = new Grant(entry, request.isShared());
             entry.queue.add(this);
             waiters++;
@@ -339,7 +339,7 @@ public final class LockTable {
             if (verdict == Verdict.DEADLOCK) {
                 throw HedgerowException.of(
                         Failure.TRANSACTION_CONFLICT,
-                        "Deadlock: the transaction waits for %s, whose holder waits for it. Nothing was written. Run it again."
+                        "Deadlock: the transaction waits for %s, which is locked by a transaction that waits for this one. Nothing was written. Run it again."
                                 .formatted(request.subject()),
                         Map.of("deadlock", true));
             }

@@ -100,7 +100,7 @@ public final class Workspace implements AutoCloseable {
     /** The changes of that execution, in place of {@link #writes}. */
     private Optional<ColumnUpdate.Encoded> batch = Optional.empty();
 
-    /** What all transactions of a node use. */
+    /** What all transactions of a server use. */
     public record Shared(
             GraphVersions versions,
             LockTable locks,

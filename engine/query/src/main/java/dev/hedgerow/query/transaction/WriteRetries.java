@@ -20,7 +20,8 @@ public final class WriteRetries {
     private static final int OPTIMISTIC = 2;
 
     /**
-     * Only writes that bypass the turns can use these up: loads, merges, and those of other nodes.
+     * Only writes that bypass the turns can use these up: loads, merges, and those of other
+     * servers.
      */
     private static final int ATTEMPTS = 100;
 
@@ -72,7 +73,7 @@ public final class WriteRetries {
         return result.orElseThrow(() ->
                 HedgerowException.of(
                         Failure.TRANSACTION_CONFLICT,
-                        "Other commits changed what the request reads %d times. Try again."
+                        "The request conflicted with concurrent commits %d times. Try again."
                                 .formatted(ATTEMPTS)));
     }
 

@@ -11,8 +11,8 @@
  *
  * <p>Two mechanisms meet concurrent writers. <em>Validation</em> is optimistic concurrency control
  * (Kung and Robinson, TODS 1981), and alone gives correctness. <em>Row locks</em> make writers wait
- * instead of fail. They are in the memory of one node, and loads, merges, mutations and other nodes
- * bypass them. Reads take none; {@code LockRequests} lists what a write locks.
+ * instead of fail. They are in the memory of one server, and loads, merges, mutations and other
+ * servers bypass them. Reads take none; {@code LockRequests} lists what a write locks.
  *
  * <p>At read committed, the commit validates the entities that the transaction has written, and the
  * relationships of the nodes that it has deleted. So no update is lost, but write skew is possible.
@@ -71,7 +71,7 @@
  *       over Bolt, or an explicit one over REST, repeats the commit with its idempotency key for 20
  *       s, and so commits once. Only then it reports OUTCOME_UNKNOWN. An auto-commit request over
  *       REST reports that at once, because its client can repeat it with its own key.
- *   <li><b>The node crashes.</b> Private versions and locks vanish, and nothing needs undoing.
+ *   <li><b>The server crashes.</b> Private versions and locks vanish, and nothing needs undoing.
  *   <li><b>The token is revoked, the branch deleted or the graph erased.</b> {@code
  *       CheckedTransaction} ends the transaction.
  * </ul>

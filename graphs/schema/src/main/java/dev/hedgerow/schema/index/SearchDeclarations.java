@@ -94,7 +94,7 @@ public final class SearchDeclarations {
             return OpenValues.problemOfName(value);
         }
         if (option.equals(Constraint.Index.KIND)) {
-            return Optional.of("the only kind of index to name here is fulltext")
+            return Optional.of("the index kind must be fulltext, or omitted")
                     .filter(_ -> !value.equals(Constraint.Index.FULLTEXT));
         }
         try {

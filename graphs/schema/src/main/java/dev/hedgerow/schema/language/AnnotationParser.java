@@ -134,13 +134,13 @@ final class AnnotationParser {
         }
         throw tokenStream.fail(
                 "expected an argument, found " + at,
-                at.is("@") ? "the ends of an edge are @src and @dst" : "");
+                at.is("@") ? "the ends of a relationship are @src and @dst" : "");
     }
 
     private BigDecimal decimal() {
         if (tokenStream.peek().text().length() > NUMBER_LENGTH_MAX) {
             throw tokenStream.fail(
-                    "a number has at most %d characters".formatted(NUMBER_LENGTH_MAX), "");
+                    "a number must have at most %d characters".formatted(NUMBER_LENGTH_MAX), "");
         }
         return new BigDecimal(tokenStream.next().text());
     }

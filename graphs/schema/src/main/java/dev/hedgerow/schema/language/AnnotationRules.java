@@ -40,7 +40,7 @@ final class AnnotationRules {
     enum AnnotationPosition {
         INTERFACE("an interface"),
         NODE("a node type"),
-        EDGE("an edge type"),
+        EDGE("a relationship type"),
         PROPERTY("a property");
 
         private final String words;
@@ -94,7 +94,7 @@ final class AnnotationRules {
         }
         problems.report(
                 name,
-                "there is no annotation @" + name.text(),
+                "unknown annotation @" + name.text(),
                 SpellingSuggester.fix(name.text(), annotationPosition.allowed()));
     }
 
@@ -139,7 +139,8 @@ final class AnnotationRules {
             return false;
         }
         if (first.orElse(null) instanceof String text && text.length() > TEXT_MAX) {
-            problems.report(mark.name(), "a string has at most %,d characters".formatted(TEXT_MAX));
+            problems.report(
+                    mark.name(), "a string must have at most %,d characters".formatted(TEXT_MAX));
             return false;
         }
         return true;

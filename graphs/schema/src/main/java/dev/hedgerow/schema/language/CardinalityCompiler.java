@@ -11,7 +11,7 @@ import java.util.Optional;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** Compiles {@code @card} and {@code @multi}, which limit the number of edges at a node. */
+/** Compiles {@code @card} and {@code @multi}, which limit the number of relationships at a node. */
 final class CardinalityCompiler {
     private static final BigDecimal MAX = BigDecimal.valueOf(1_000_000);
 
@@ -32,11 +32,11 @@ final class CardinalityCompiler {
                 edge.marks().stream().filter(m -> m.name().text().equals("multi")).toList();
         for (Mark mark : multi) {
             if (!mark.arguments().isEmpty()) {
-                problems.report(mark.name(), "@multi has no arguments");
+                problems.report(mark.name(), "@multi takes no arguments");
             } else if (hasKey) {
                 problems.report(
                         mark.name(),
-                        "the key already distinguishes parallel edges",
+                        "@multi is redundant: the key already distinguishes parallel relationships",
                         "remove @multi or @key");
             }
         }
@@ -65,7 +65,7 @@ final class CardinalityCompiler {
     private void explain(Token at) {
         problems.report(
                 at,
-                "@card requires the number of edges that a node can have",
+                "@card requires the number of relationships that a node can have",
                 "as in @card(0..1), @card(1..) or @card(out: 0..1, in: 1..)");
     }
 
@@ -74,11 +74,11 @@ final class CardinalityCompiler {
         if (read.isEmpty()) {
             problems.report(
                     at,
-                    "the bounds of @card are integers, 0 to %,d, at least 1 above"
+                    "the bounds of @card must be integers from 0 to %,d, with an upper bound of at least 1"
                             .formatted(MAX.intValue()),
                     "as in 0..1 or 1..");
         } else if ((out ? outgoing : incoming) != null) {
-            problems.report(at, "this direction already has a limit", "remove one");
+            problems.report(at, "@card already limits this direction", "remove one");
         } else if (out) {
             outgoing = read.get();
         } else {

@@ -76,13 +76,17 @@ final class ColumnsCompiler {
     }
 
     /**
-     * Whether the argument is the source (true) or the target of an edge. Older files omit the @.
+     * Whether the argument is the source (true) or the target of a relationship. Older files omit
+     * the @.
      */
     private Optional<Boolean> end(Argument argument) {
         return switch (argument) {
             case Argument.End(Token at, boolean source) -> {
                 if (!edge) {
-                    problems.report(at, "a node has no ends", "use properties");
+                    problems.report(
+                            at,
+                            "@src and @dst are allowed only in relationship types",
+                            "use properties");
                 }
                 yield Optional.of(source);
             }
@@ -100,7 +104,8 @@ final class ColumnsCompiler {
     private Optional<Property> property(Mark mark, Argument argument) {
         if (!(argument instanceof Argument.Word)) {
             problems.report(
-                    argument.at(), "@%s takes names of properties".formatted(mark.name().text()));
+                    argument.at(),
+                    "the arguments of @%s must be property names".formatted(mark.name().text()));
             return Optional.empty();
         }
         String name = argument.at().text();
@@ -108,7 +113,7 @@ final class ColumnsCompiler {
         if (property == null && !unreadable.contains(name)) {
             problems.report(
                     argument.at(),
-                    "there is no property " + argument.at(),
+                    "unknown property " + argument.at(),
                     SpellingSuggester.fix(name, properties.keySet()));
         }
         return Optional.ofNullable(property);
@@ -142,7 +147,7 @@ final class ColumnsCompiler {
         if (!good) {
             problems.report(
                     mark.name(),
-                    "a full-text index has up to %d properties, and no ends"
+                    "a full-text index must have at most %d properties, and no @src or @dst"
                             .formatted(OpenCompiler.PROPERTIES_MAX));
         }
         for (int number : columns.properties()) {
@@ -169,7 +174,7 @@ final class ColumnsCompiler {
             if (!property.type().isIndexable()) {
                 problems.report(
                         mark.name(),
-                        "%s is %s, which @%s cannot hold"
+                        "%s is %s, which @%s does not support"
                                 .formatted(property.name(), property.type(), mark.name().text()));
                 good = false;
             }
@@ -182,8 +187,8 @@ final class ColumnsCompiler {
         if (edge && columns.source() != columns.target()) {
             problems.report(
                     mark.name(),
-                    "the key of an edge has both ends",
-                    "name both or none; for one edge per node use @card or @unique");
+                    "a relationship key cannot include only one of @src and @dst",
+                    "name both or none; for one relationship per node use @card or @unique");
             good = false;
         }
         for (int number : columns.properties()) {
@@ -215,7 +220,8 @@ final class ColumnsCompiler {
         boolean isKeyOfEdge = edge && mark.name().text().equals("key");
         if (size > MAX + (isKeyOfEdge ? 2 : 0)) {
             problems.report(
-                    mark.name(), "@%s has at most %d columns".formatted(mark.name().text(), MAX));
+                    mark.name(),
+                    "@%s must have at most %d columns".formatted(mark.name().text(), MAX));
             return false;
         }
         return true;

@@ -33,7 +33,7 @@ final class Inheritance {
             if (type == null) {
                 problems.report(
                         name,
-                        "there is no interface " + name,
+                        "unknown interface " + name,
                         SpellingSuggester.fix(name.text(), interfaces.keySet()));
             } else if (names.contains(name.text())) {
                 problems.report(name, name + " occurs twice", "remove one");

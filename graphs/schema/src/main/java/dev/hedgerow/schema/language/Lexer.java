@@ -103,7 +103,7 @@ final class Lexer {
                 line,
                 column(start),
                 Character.isISOControl(character)
-                        ? "there is the control character %d".formatted(character)
+                        ? "unexpected control character %d".formatted(character)
                         : "`" + Character.toString(character) + "` is not a valid character here",
                 fix);
     }

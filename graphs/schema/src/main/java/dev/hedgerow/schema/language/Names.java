@@ -13,7 +13,7 @@ import java.util.Set;
  */
 final class Names {
     static final int LENGTH_MAX = 64;
-    static final String TOO_LONG = "a name has at most %d characters".formatted(LENGTH_MAX);
+    static final String TOO_LONG = "a name must have at most %d characters".formatted(LENGTH_MAX);
 
     /** Words that are values in the arguments of an annotation. */
     static final Set<String> LITERALS = Set.of("true", "false", "null");
@@ -37,12 +37,12 @@ final class Names {
         if (Schema.isSystem(name.text())) {
             problems.report(
                     name,
-                    name + " is the type of the graph's saved queries",
+                    name + " is reserved for the graph's stored queries",
                     "choose another name");
         } else if (name.text().equals(OpenRow.RETIRED)) {
             problems.report(
                     name,
-                    name + " is a type of open graphs that listings leave out",
+                    name + " is reserved for an internal type of open graphs",
                     "choose another name");
         } else if (name.kind() != Kind.QUOTED && TokenStream.DECLARATIONS.contains(name.text())) {
             keyword(name);
@@ -74,7 +74,7 @@ final class Names {
                     name, "a name cannot contain a control character or an unpaired surrogate");
         } else if (name.kind() != Kind.QUOTED && text.indexOf('-') >= 0) {
             String fix = "write %s, or the name in backticks".formatted(text.replace('-', '_'));
-            problems.report(name, name + " has a hyphen", fix);
+            problems.report(name, "the unquoted name " + name + " must not contain a hyphen", fix);
         }
     }
 

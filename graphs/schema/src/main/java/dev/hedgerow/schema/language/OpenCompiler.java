@@ -75,7 +75,7 @@ final class OpenCompiler {
         if (!tokens.isDeclaration() || tokens.peek().text().equals("interface")) {
             throw tokens.fail(
                     "expected `node` or `edge`, found " + tokens.peek(),
-                    "an open schema has only rules on labels and relationship types");
+                    "an open schema can contain only rules on labels and relationship types");
         }
         isOfNodes = tokens.next().text().equals("node");
         label = name(tokens.next());
@@ -135,7 +135,7 @@ final class OpenCompiler {
             boolean isList = tokens.accept("[");
             if (!OpenValues.TYPES.contains(tokens.peek().text())) {
                 throw tokens.fail(
-                        "an open graph has no type " + tokens.peek(),
+                        "open graphs do not support the type " + tokens.peek(),
                         "the types are Any, " + String.join(", ", OpenValues.TYPES));
             }
             String word = tokens.next().text();
@@ -170,7 +170,7 @@ final class OpenCompiler {
             problems.report(
                     mark.name(),
                     "@merge needs one policy",
-                    "there are " + String.join(", ", words) + ", and with: \"property\"");
+                    "use " + String.join(", ", words) + ", or with: \"property\"");
 
         } else {
             add(mark.name(), "", Kind.MERGE_POLICY, own, word.text());
@@ -192,8 +192,8 @@ final class OpenCompiler {
         if (!List.of("index", "unique", "key").contains(word)) {
             problems.report(
                     mark.name(),
-                    "an open schema has no @%s here".formatted(word),
-                    "there are @unique, @key, @index and @merge; @required and @typed name the constraints of a property");
+                    "@%s is not allowed here in an open schema".formatted(word),
+                    "use @unique, @key, @index or @merge; @required and @typed name the constraints of a property");
             return;
         }
         Kind search = word.equals("index") ? searchKind(mark) : null;
@@ -212,8 +212,8 @@ final class OpenCompiler {
         if (kind == null) {
             problems.report(
                     mark.name(),
-                    "there is no such kind of index",
-                    "there are range, text, point, fulltext and vector");
+                    "unknown index kind",
+                    "use range, text, point, fulltext or vector");
         } else if (fits(mark, kind, properties)) {
             add(mark.name(), options.getOrDefault("name", ""), kind, properties, "");
         }
@@ -278,7 +278,7 @@ final class OpenCompiler {
             } else if (!(option + value).equals(isVector ? "kindvector" : "kindfulltext")) {
                 problems.report(
                         argument.at(),
-                        "the %s has no such argument".formatted(kind),
+                        "unknown argument for the %s".formatted(kind),
                         "it takes name, also and " + String.join(", ", settings));
             }
         }
@@ -289,7 +289,8 @@ final class OpenCompiler {
         if (labels.size() + filters.size() > 2 * PROPERTIES_MAX) {
             problems.report(
                     mark.name(),
-                    "an index has at most %d labels and filters".formatted(2 * PROPERTIES_MAX));
+                    "an index must have at most %d labels and filters"
+                            .formatted(2 * PROPERTIES_MAX));
         } else if (fits(mark, kind, properties)) {
             var all =
                     new IndexOptions(
@@ -309,7 +310,7 @@ final class OpenCompiler {
                     && options.put(at.text(), text) == null)) {
                 problems.report(
                         argument.at(),
-                        "@%s has no such argument".formatted(mark.name().text()),
+                        "unknown argument for @%s".formatted(mark.name().text()),
                         "it takes " + String.join(" and ", allowed));
             }
         }
@@ -327,12 +328,14 @@ final class OpenCompiler {
         if (other != null) {
             problems.report(
                     at,
-                    "the %s has the name of the %s".formatted(rule, other),
+                    "the %s has the same name as the %s".formatted(rule, other),
                     "remove one, or choose another name");
         } else if (rival != null) {
-            problems.report(at, "the %s excludes the %s".formatted(rule, rival), "remove one");
+            problems.report(
+                    at, "the %s conflicts with the %s".formatted(rule, rival), "remove one");
         } else if (rules.size() == SystemTypes.RULES_MAX + 1) {
-            problems.report(at, "a schema has at most %,d rules".formatted(SystemTypes.RULES_MAX));
+            problems.report(
+                    at, "a schema must have at most %,d rules".formatted(SystemTypes.RULES_MAX));
             problems.throwIfAny();
         }
     }

@@ -128,7 +128,7 @@ final class Parser {
             tokenStream.expect(":", "and the source node type after " + name);
             from = alternatives("the source node type");
             tokenStream.expect("->", "after " + from.getLast());
-            to = alternatives("the node type its edges enter");
+            to = alternatives("the target node type");
             header.addAll(marks.marks());
             if (tokenStream.peek().is("{")) {
                 body = body(name);
@@ -215,7 +215,8 @@ final class Parser {
                     .ifPresent(metric ->
                             problems.report(
                                     metric,
-                                    "the vector has the distance " + distance.text(),
+                                    "the index metric conflicts with the vector's distance "
+                                            + distance.text(),
                                     "remove one of them"));
             return withDefault(index, "metric", distance.text());
         }

@@ -56,7 +56,7 @@ public final class PartNumbers {
         return new NodeType(number, type.name(), type.interfaces(), shape, type.annotations());
     }
 
-    /** The edge type with the node types of the same names in the other map. */
+    /** The relationship type with the node types of the same names in the other map. */
     public static EdgeType with(
             EdgeType type, int number, RowDefinition shape, Map<String, NodeType> nodes) {
         return new EdgeType(

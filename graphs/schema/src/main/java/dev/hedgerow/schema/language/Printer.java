@@ -28,8 +28,8 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Prints schemas in a canonical form: interfaces, node types, edge types. Node types list all
- * properties, also those of their interfaces. Rules about one property follow the property.
+ * Prints schemas in a canonical form: interfaces, node types, relationship types. Node types list
+ * all properties, also those of their interfaces. Rules about one property follow the property.
  */
 public final class Printer {
     private static final int PLAIN_MAX = 40;
@@ -48,7 +48,7 @@ public final class Printer {
 
     /** Two versions of a schema, whose parts are matched by number. */
     private record Migration(Schema before, Schema after) {
-        /** The earlier name of a type. All pairs of an edge declaration share its text. */
+        /** The earlier name of a type. All pairs of a relationship declaration share its text. */
         Optional<String> oldName(EntityType type) {
             return declared(type)
                     .flatMap(each -> before.find(each.number()).stream())
@@ -124,7 +124,10 @@ public final class Printer {
         return annotations;
     }
 
-    /** The schema with one declaration for each pair of ends, in the order of its edge types. */
+    /**
+     * The schema with one declaration for each pair of ends, in the order of its relationship
+     * types.
+     */
     static String printPairs(Schema schema) {
         var printer = new Printer();
         printer.nodes(schema);

@@ -107,14 +107,14 @@ final class PropertyCompiler {
                                         && each.getValue() instanceof String)) {
                     problems.report(
                             mark.name(),
-                            "the only option of @embed is the name of a model",
+                            "@embed accepts only a model name as an option",
                             "write @embed(\"text\", model: \"name\")");
                 }
             }
             case "merge" -> merge(type, mark, argument);
             case Annotation.CONVERT -> {
                 if (!annotation.options().isEmpty()) {
-                    problems.report(mark.name(), "@convert has no options", "remove them");
+                    problems.report(mark.name(), "@convert takes no options", "remove them");
                 }
             }
             case AnnotationRules.RENAME_FROM -> {
@@ -137,10 +137,10 @@ final class PropertyCompiler {
             List<String> names = siblings.stream().map(p -> p.name().text()).toList();
             problems.report(
                     mark.name(),
-                    "@embed needs the property it is computed from; there is no `" + source + "`",
+                    "unknown source property `" + source + "` in @embed",
                     SpellingSuggester.fix(source, names));
         } else if (found.get().type() != null && found.get().type() != Scalar.STRING) {
-            problems.report(mark.name(), "@embed needs a String; `" + source + "` is none");
+            problems.report(mark.name(), "the @embed source `" + source + "` must be a String");
         }
     }
 
@@ -152,8 +152,8 @@ final class PropertyCompiler {
         if (!words.contains(word)) {
             problems.report(
                     mark.name(),
-                    "there is no merge policy `" + word + "`",
-                    "there is: " + String.join(", ", words));
+                    "unknown merge policy `" + word + "`",
+                    "available: " + String.join(", ", words));
         } else if (word.equals("union") && !(type instanceof ValueType.ListOf)) {
             problems.report(mark.name(), "@merge(union) requires a list, not " + type);
         } else if ((word.equals("max") || word.equals("min")) && !isOrdered(type)) {

@@ -30,7 +30,7 @@ final class RowDefinitionCompiler {
     }
 
     /**
-     * Compiles the definition of a node or edge type.
+     * Compiles the definition of a node or relationship type.
      *
      * @param properties its own, then those of its interfaces
      */
@@ -56,7 +56,7 @@ final class RowDefinitionCompiler {
         }
         rules.forEach(rule::rule);
         if (rule.constraints().size() > RULES_MAX) {
-            problems.report(owner, "a type has at most %d rules".formatted(RULES_MAX));
+            problems.report(owner, "a type must have at most %d rules".formatted(RULES_MAX));
         }
         List<Constraint> constraints = numbered(rule.constraints(), compiled);
         return new RowDefinition(
@@ -81,7 +81,8 @@ final class RowDefinitionCompiler {
     private List<PropertySyntax> distinct(Token owner, List<PropertySyntax> properties) {
         var names = new Names(problems);
         if (properties.size() > PROPERTIES_MAX) {
-            problems.report(owner, "a type has at most %d properties".formatted(PROPERTIES_MAX));
+            problems.report(
+                    owner, "a type must have at most %d properties".formatted(PROPERTIES_MAX));
         }
         return properties.stream()
                 .filter(property -> names.property(property.name()))

@@ -60,7 +60,8 @@ final class RuleCompiler {
                 } else {
                     problems.report(
                             mark.name(),
-                            "@%s takes names, or nothing".formatted(mark.name().text()));
+                            "@%s accepts only property names as arguments"
+                                    .formatted(mark.name().text()));
                 }
             }
         }
@@ -141,10 +142,8 @@ final class RuleCompiler {
                             != null) {
                 problems.report(
                         argument.at(),
-                        "an index has no such option",
-                        known.isEmpty()
-                                ? ""
-                                : "it takes each of these once: " + String.join(", ", known));
+                        "unknown or repeated index option",
+                        known.isEmpty() ? "" : "the options are " + String.join(", ", known));
                 return;
             }
             SearchDeclarations.problem(at.text(), String.valueOf(options.get(at.text())))
@@ -225,7 +224,7 @@ final class RuleCompiler {
 
     /**
      * Compiles the patterns of one schema, each distinct one once. A short pattern can have a large
-     * program, and nodes cache many schemas, so the patterns share one limit of size and one of
+     * program, and servers cache many schemas, so the patterns share one limit of size and one of
      * work.
      */
     static final class Patterns {
@@ -247,7 +246,8 @@ final class RuleCompiler {
         /** The compiled pattern; empty if a problem has been reported. */
         Optional<RegularExpression> compile(Token at, String text) {
             if (text.length() > LENGTH_MAX) {
-                problems.report(at, "a pattern has at most %,d characters".formatted(LENGTH_MAX));
+                problems.report(
+                        at, "a pattern must have at most %,d characters".formatted(LENGTH_MAX));
             } else if (!isExhausted()) {
                 try {
                     return Optional.of(compiled.computeIfAbsent(text, this::counted));

@@ -71,7 +71,7 @@ public final class SchemaCompiler {
             problems.report(
                     1,
                     1,
-                    "a schema has at most %,d bytes; here are %,d".formatted(BYTES_MAX, bytes),
+                    "a schema must have at most %,d bytes, got %,d".formatted(BYTES_MAX, bytes),
                     "");
             problems.throwIfAny();
         }
@@ -87,7 +87,8 @@ public final class SchemaCompiler {
         List<Declaration> declarations =
                 Parser.parse(tokens.subList(mayBeEmpty ? 1 : 0, tokens.size()), problems);
         if (declarations.isEmpty() && problems.isEmpty() && !mayBeEmpty) {
-            problems.report(1, 1, "there is no type in the schema", "declare a node type");
+            problems.report(
+                    1, 1, "the schema must declare at least one type", "declare a node type");
         }
         Schema schema = new SchemaCompiler(problems, memory).schema(declarations);
         problems.throwIfAny();
@@ -107,7 +108,7 @@ public final class SchemaCompiler {
         if (declarations.size() > TYPES_MAX) {
             problems.report(
                     declarations.get(TYPES_MAX).name(),
-                    "a schema has at most %,d types".formatted(TYPES_MAX));
+                    "a schema must have at most %,d types".formatted(TYPES_MAX));
         }
         var names = new Names(problems);
         List<Declaration> distinct =
@@ -155,7 +156,7 @@ public final class SchemaCompiler {
                                         at,
                                         "two different search indexes have the name '%s'"
                                                 .formatted(index.name()),
-                                        "give one another `name`, or both the same properties and options"));
+                                        "change one `name`, or give both the same properties and options"));
             }
         }
     }
@@ -200,7 +201,7 @@ public final class SchemaCompiler {
         return type;
     }
 
-    /** Adds an edge type for each pair of a source and a target. */
+    /** Adds a relationship type for each pair of a source and a target. */
     private void edge(EdgeSyntax syntax) {
         List<Annotation> annotations =
                 annotations(syntax.marks(), AnnotationRules.AnnotationPosition.EDGE).stream()
@@ -254,7 +255,7 @@ public final class SchemaCompiler {
         if (!fits) {
             problems.report(
                     name,
-                    "a schema has at most %,d types, and each pair of ends counts as one"
+                    "a schema must have at most %,d types, counting each pair of source and target types as one"
                             .formatted(TYPES_MAX),
                     "list only the ends that occur");
         }
@@ -274,8 +275,8 @@ public final class SchemaCompiler {
     }
 
     /**
-     * Unique values are indexed for each pair of ends, so a rule must not compare edges of two
-     * pairs.
+     * Unique values are indexed for each pair of ends, so a rule must not compare relationships of
+     * two pairs.
      */
     private void checkUnique(Token name, RowDefinition shape, boolean sources, boolean targets) {
         for (Constraint constraint : shape.constraints()) {
@@ -283,7 +284,7 @@ public final class SchemaCompiler {
                     && ((sources && !columns.source()) || (targets && !columns.target()))) {
                 problems.report(
                         name,
-                        "@unique cannot compare edges of %s that connect different node types"
+                        "@unique cannot compare relationships of %s that connect different node types"
                                 .formatted(name),
                         "add %s to it, or declare each pair of ends separately"
                                 .formatted(sources && !columns.source() ? "@src" : "@dst"));
@@ -299,7 +300,7 @@ public final class SchemaCompiler {
             if (other != null) {
                 problems.report(
                         name,
-                        "%s already names edges of %s in line %d"
+                        "%s already names relationships of %s in line %d"
                                 .formatted(name, other, other.line()),
                         "choose another name");
             }
@@ -342,7 +343,7 @@ public final class SchemaCompiler {
                                 .toList();
                 problems.report(
                         name,
-                        "there is no node type " + name,
+                        "unknown node type " + name,
                         SpellingSuggester.fix(name.text(), known));
             }
         }

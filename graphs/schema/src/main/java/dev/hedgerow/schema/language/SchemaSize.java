@@ -17,9 +17,9 @@ import java.util.stream.Stream;
 
 /**
  * The size of an expanded schema, in which each node type has its own copy of its interfaces'
- * properties, and each pair of ends its own copy of the edge declaration. That can be a thousand
- * times the size of the text, so the compiler counts each declaration before it goes on to the
- * next.
+ * properties, and each pair of ends its own copy of the relationship declaration. That can be a
+ * thousand times the size of the text, so the compiler counts each declaration before it goes on to
+ * the next.
  */
 public final class SchemaSize {
     private static final int TYPE_BYTES = 1_500;
@@ -49,7 +49,7 @@ public final class SchemaSize {
                     name,
                     "the expanded schema must have at most %,d bytes, got at least %,d with %s"
                             .formatted(SchemaCodec.BYTES_MAX, characters, name),
-                    "each pair of ends repeats its edge type, and each node type its interfaces: list fewer of them, or shorten enums and descriptions");
+                    "each pair of ends repeats its relationship type, and each node type its interfaces: list fewer of them, or shorten enums and descriptions");
             problems.throwIfAny();
         }
         memory.accept(copies * heapBytes(type));

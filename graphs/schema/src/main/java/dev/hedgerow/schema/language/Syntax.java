@@ -25,7 +25,9 @@ final class Syntax {
     record NodeSyntax(Token name, List<Token> interfaces, List<Mark> marks, Body body)
             implements Declaration {}
 
-    /** An edge type. Each end lists node types and interfaces, and is empty if it is invalid. */
+    /**
+     * A relationship type. Each end lists node types and interfaces, and is empty if it is invalid.
+     */
     record EdgeSyntax(Token name, List<Token> from, List<Token> to, List<Mark> marks, Body body)
             implements Declaration {}
 
@@ -61,7 +63,7 @@ final class Syntax {
         record Bounds(Token at, Optional<BigDecimal> min, Optional<BigDecimal> max)
                 implements Argument {}
 
-        /** One end of an edge. */
+        /** One end of a relationship. */
         record End(Token at, boolean source) implements Argument {}
 
         record Named(Token at, Argument value) implements Argument {}

@@ -97,7 +97,7 @@ final class TypeParser {
             ValueType element = simple();
             tokenStream.expect("]", "after the type of the elements");
             if (!(element instanceof Scalar) && !(element instanceof ValueType.Decimal)) {
-                problems.report(at, "a list has no elements of type " + element);
+                problems.report(at, "a list cannot have elements of type " + element);
             }
             return new ValueType.ListOf(element);
         }
@@ -120,7 +120,7 @@ final class TypeParser {
             case "Decimal" -> decimal();
             default ->
                     throw tokenStream.fail(
-                            "there is no type " + word,
+                            "unknown type " + word,
                             Optional.ofNullable(ELSEWHERE.get(word.text().toLowerCase(Locale.ROOT)))
                                     .or(() -> SpellingSuggester.word(word.text(), WORDS))
                                     .map(near -> "did you mean `" + near + "`?")
@@ -147,7 +147,8 @@ final class TypeParser {
             } else if (!values.add(value.text())) {
                 problems.report(value, "%s is in the enum twice".formatted(value), "remove it");
             } else if (values.size() == ENUM_VALUES_MAX + 1) {
-                problems.report(value, "an enum has at most %,d values".formatted(ENUM_VALUES_MAX));
+                problems.report(
+                        value, "an enum must have at most %,d values".formatted(ENUM_VALUES_MAX));
             }
         } while (tokenStream.accept(","));
         tokenStream.expect(")", "or `,` after an enum value");
@@ -169,12 +170,13 @@ final class TypeParser {
             if (!tokenStream.peek().text().equals("distance")
                     || !(tokenStream.peek(1).is("=") || tokenStream.peek(1).is(":"))) {
                 throw tokenStream.fail(
-                        "a Vector has no such option", "there is: distance = \"cosine\"");
+                        "unknown Vector option",
+                        "the only option is distance, as in distance = \"cosine\"");
             }
             tokenStream.next();
             tokenStream.next();
             if (!Set.of("cosine", "l2", "dot").contains(tokenStream.peek().text())) {
-                throw tokenStream.fail("there is no such distance", "there is: cosine, l2 or dot");
+                throw tokenStream.fail("unknown vector distance", "use cosine, l2 or dot");
             }
             distance = tokenStream.next();
         }

@@ -23,9 +23,9 @@
  *
  * <p>After a property, {@code @key}, {@code @unique} and {@code @index} without names,
  * {@code @range(0..9)} and {@code @check("…")} belong to the property. If their first argument is a
- * name, they are rules of the type, on any line. {@code @card(0..1)} limits the outgoing edges of a
- * node, {@code @card(out: 0..1, in: 1..)} both directions. Comments are {@code //} to the end of
- * the line and {@code /*} to {@code *}{@code /}.
+ * name, they are rules of the type, on any line. {@code @card(0..1)} limits the outgoing
+ * relationships of a node, {@code @card(out: 0..1, in: 1..)} both directions. Comments are {@code
+ * //} to the end of the line and {@code /*} to {@code *}{@code /}.
  *
  * <p>The text becomes tokens ({@code Lexer}), a syntax tree ({@code Parser}) and a schema with ids
  * from 1 ({@code SchemaCompiler}). The errors of all three are reported together. {@code

@@ -79,7 +79,10 @@ public final class SchemaDiff {
         interfaces();
     }
 
-    /** A type with another key gets a new number, as do the edge types whose keys contain it. */
+    /**
+     * A type with another key gets a new number, as do the relationship types whose keys contain
+     * it.
+     */
     private Schemas.Plan plan() {
         nodes.replaceAll((_, type) ->
                 rekeyed.contains(type.number())
@@ -186,8 +189,8 @@ public final class SchemaDiff {
     }
 
     /**
-     * Checks a new edge type that requires edges, which existing nodes do not have. They have them
-     * if the new type only adds an end to a declaration.
+     * Checks a new relationship type that requires relationships, which existing nodes do not have.
+     * They have them if the new type only adds an end to a declaration.
      */
     private void needs(EdgeType requested, EdgeType added, boolean outgoing) {
         NodeType end = added.end(outgoing);
@@ -292,7 +295,8 @@ public final class SchemaDiff {
     }
 
     /**
-     * The same for an edge type, among those with the same ends. All node types are planned before.
+     * The same for a relationship type, among those with the same ends. All node types are planned
+     * before.
      */
     private Optional<EdgeType> before(EdgeType type) {
         return predecessors.computeIfAbsent(type.number(), _ -> predecessor(type));

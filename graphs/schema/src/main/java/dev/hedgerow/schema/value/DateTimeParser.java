@@ -49,7 +49,7 @@ final class DateTimeParser {
                     return new ParseResult.Good(date);
                 }
             } catch (DateTimeException _) {
-                return new ParseResult.Bad("is not a day of the calendar");
+                return new ParseResult.Bad("is not a date that exists");
             }
         }
         return new ParseResult.Bad("is not a date from 0001-01-01 to 9999-12-31", DATE_FORM);
@@ -67,17 +67,17 @@ final class DateTimeParser {
                 try {
                     return instant(parse(text));
                 } catch (DateTimeException _) {
-                    return new ParseResult.Bad("is not a time of the calendar and the clock");
+                    return new ParseResult.Bad("is not a valid date and time");
                 }
             }
             if (NO_OFFSET.matcher(text).matches()) {
                 return new ParseResult.Bad(
                         "has no offset from UTC",
-                        "add Z, or one such as +02:00; or give the load a zone in which this time occurs exactly once");
+                        "add Z or an offset such as +02:00, or load with a time zone in which this time occurs exactly once");
             }
         }
         return new ParseResult.Bad(
-                "is not a time as RFC 3339 writes it", "write it as 2026-01-31T12:00:00Z");
+                "is not an RFC 3339 timestamp", "write it as 2026-01-31T12:00:00Z");
     }
 
     private static Instant parse(String text) {

@@ -59,7 +59,9 @@ public final class JsonEncoder {
                     OpenValues.Period _,
                     OpenValues.Point _ ->
                     TaggedJson.write(value, safe);
-            default -> throw new IllegalArgumentException("no value: " + value.getClass());
+            default ->
+                    throw new IllegalArgumentException(
+                            "unsupported value type: " + value.getClass());
         };
     }
 

@@ -93,7 +93,7 @@ final class NumberParser {
         if (short_.scale() > type.scale()) {
             return new ParseResult.Bad(
                     "has more than %d digits after the point".formatted(type.scale()),
-                    "round it before");
+                    "round it first");
         }
         int before = short_.precision() - short_.scale();
         if (short_.signum() != 0 && before > type.precision() - type.scale()) {

@@ -90,7 +90,9 @@ final class OpenCodec {
                     Tuple.of(POINT, srid, Tuple.ofAll(coordinates));
             case Blob(byte[] bytes) -> Tuple.of(BYTES, bytes);
             case Vector(float[] components) -> Tuple.of(VECTOR, TupleConverter.bytes(components));
-            default -> throw new IllegalArgumentException("no value: " + value.getClass());
+            default ->
+                    throw new IllegalArgumentException(
+                            "unsupported value type: " + value.getClass());
         };
     }
 

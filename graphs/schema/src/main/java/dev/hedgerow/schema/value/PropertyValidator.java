@@ -139,7 +139,7 @@ public final class PropertyValidator {
             violations.accept(
                     new Violation(
                             place,
-                            "%s: %s is longer than the %d bytes of a value that is %s"
+                            "%s: %s exceeds the limit of %d bytes for a value that is %s"
                                     .formatted(
                                             property.name(),
                                             ValuePreview.of(value),
@@ -184,7 +184,7 @@ public final class PropertyValidator {
 
     private static String problem(RegularExpression rule, String text) {
         if (text.length() > CHECKED_MAX) {
-            return "is longer than the %d characters that a pattern is checked on"
+            return "exceeds the limit of %d characters for a @check pattern match"
                     .formatted(CHECKED_MAX);
         }
         var steps = new long[1];
@@ -208,7 +208,9 @@ public final class PropertyValidator {
             case Double number -> new BigDecimal(number.toString());
             case BigDecimal number -> number;
             case BigInteger number -> new BigDecimal(number);
-            default -> throw new IllegalArgumentException("no number: " + value.getClass());
+            default ->
+                    throw new IllegalArgumentException(
+                            "expected a number, got " + value.getClass());
         };
     }
 }

@@ -137,7 +137,7 @@ public final class TaggedJson {
             }
             case BigInteger number when number.bitLength() >= Long.SIZE ->
                     throw new IllegalArgumentException(
-                            "the decimal %.60s, because an open graph has integers of 64 bits"
+                            "the decimal %.60s, because open graphs store only 64-bit integers"
                                     .formatted(number));
             case BigDecimal number
                     when !Double.isFinite(number.doubleValue())

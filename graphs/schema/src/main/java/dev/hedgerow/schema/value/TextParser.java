@@ -30,7 +30,7 @@ public final class TextParser {
         }
         return JsonTree.isWellFormed(text)
                 ? new ParseResult.Good(text)
-                : new ParseResult.Bad("contains half of a surrogate pair");
+                : new ParseResult.Bad("contains an unpaired surrogate");
     }
 
     static ParseResult bool(Object raw) {
@@ -109,7 +109,7 @@ public final class TextParser {
         if (raw instanceof String text && (text.startsWith("{") || text.startsWith("["))) {
             var parsed = JsonTree.parse(text);
             if (parsed.isEmpty()) {
-                return new ParseResult.Bad("begins like JSON, but is not");
+                return new ParseResult.Bad("starts with { or [ but is not valid JSON");
             }
             tree = parsed.get().root();
         }

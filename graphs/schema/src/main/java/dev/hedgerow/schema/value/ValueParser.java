@@ -155,7 +155,7 @@ public final class ValueParser {
         for (int i = 0; i < dimensions; i++) {
             if (!Float.isFinite(components[i])) {
                 return new ParseResult.Bad(
-                        "has a component that is not a finite float: number " + i);
+                        "has a component that is not a finite float at index " + i);
             }
         }
         return new ParseResult.Good(new Vector(components));

@@ -204,13 +204,13 @@ class EvolutionTest {
                     active, inactive | active | checked: narrow Person.status: enum(active), before enum(active, inactive)
                     name: String @key | name: String @key @check("x") | checked: add @check "x" of Company.name
                     since: Date? | since: Date? @unique | checked: add @unique of WorksAt.since
-                    @card(0..1) | @card(1..1) | checked: allow 1..1 outgoing edges of WorksAt at each Person
+                    @card(0..1) | @card(1..1) | checked: allow 1..1 outgoing relationships of WorksAt at each Person
                     Person -> Company | Company -> Person | checked: remove the ends Person -> Company from WorksAt
-                    node Company | edge Likes: Person -> Company @card(1..) node Company | checked: allow 1.. outgoing edges of Likes at each Person
+                    node Company | edge Likes: Person -> Company @card(1..) node Company | checked: allow 1.. outgoing relationships of Likes at each Person
                     since: Date? | since: DateTime? | converting: convert WorksAt.since: DateTime?, before Date?
                     since: Date? | since: Date? @convert("since + duration(P)") | converting: convert WorksAt.since: Date?, before Date?, computed as since + duration(P)
                     since: Date? | since: Date? n: I32 @convert("1") | converting: add WorksAt.n: I32, computed as 1
-                    @card(0..1) | @multi | converting: give the edges of WorksAt new keys
+                    @card(0..1) | @multi | converting: give the relationships of WorksAt new keys
                     """)
     void stepThatIsNotAdditiveHasItsCategory(String old, @Nullable String now, String step) {
         assertThat(classified(PEOPLE.replace(old, now == null ? "" : now))).containsExactly(step);
@@ -229,7 +229,7 @@ class EvolutionTest {
                 .containsExactly(
                         "converting: convert Person.email: I64, before String",
                         "converting: change the key of Person to email",
-                        "converting: give the edges of WorksAt new keys");
+                        "converting: give the relationships of WorksAt new keys");
     }
 
     @Test

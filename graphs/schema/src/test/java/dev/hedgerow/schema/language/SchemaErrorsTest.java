@@ -120,16 +120,16 @@ class SchemaErrorsTest {
                                 """))
                 .extracting(Violation::toString)
                 .containsExactly(
-                        "bad.pg:2:9: there is no type `Strin` (did you mean `String`?)",
-                        "bad.pg:3:19: there is no property `aeg` (did you mean `age`?)",
+                        "bad.pg:2:9: unknown type `Strin` (did you mean `String`?)",
+                        "bad.pg:3:19: unknown property `aeg` (did you mean `age`?)",
                         "bad.pg:4:3: the property `age` is already declared in line 3 (choose another"
                                 + " name)",
                         "bad.pg:6:3: expected a property, a rule or `}`, found `9`",
-                        "bad.pg:8:23: there is no node type `Persn` (did you mean `Person`?)",
+                        "bad.pg:8:23: unknown node type `Persn` (did you mean `Person`?)",
                         "bad.pg:9:1: expected `interface`, `node` or `edge`, found `noed` (did you"
                                 + " mean `node`?)",
                         "bad.pg:12:11: the body of `City` is not closed (add `}`)",
-                        "bad.pg:12:20: there is no type `Person` (the types are String, Bool, I32,"
+                        "bad.pg:12:20: unknown type `Person` (the types are String, Bool, I32,"
                                 + " I64, U32, U64, F32, F64, Date, DateTime, Uuid, Json, Blob,"
                                 + " Decimal, Vector, enum)",
                         "bad.pg:12:27: `null` is a keyword of the schema language (write it in backticks)");
@@ -152,7 +152,7 @@ class SchemaErrorsTest {
         assertThat(Schemas.parse("many.pg", text.toString()).nodes()).hasSize(1_000);
         assertThat(violations(text + "node Last {}"))
                 .extracting(Violation::toString)
-                .containsExactly("bad.pg:1001:6: a schema has at most 1,000 types");
+                .containsExactly("bad.pg:1001:6: a schema must have at most 1,000 types");
     }
 
     @Test
@@ -164,7 +164,7 @@ class SchemaErrorsTest {
         assertThat(Schemas.parse("many.pg", text + "}").node(1).properties()).hasSize(500);
         assertThat(violations(text + "last: I32 }"))
                 .extracting(Violation::toString)
-                .containsExactly("bad.pg:1:6: a type has at most 500 properties");
+                .containsExactly("bad.pg:1:6: a type must have at most 500 properties");
     }
 
     @Test

@@ -15,7 +15,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Edge types with several ends, shared names, and names in backticks. */
+/** Relationship types with several ends, shared names, and names in backticks. */
 class SeveralEndsTest {
     private static final String NODES =
             """
@@ -96,10 +96,10 @@ class SeveralEndsTest {
                     R: Person -> Message; S: Person -> Message @rename_from("R"); rename edge Person:R:Post to Person:S:Post
                     R: Person -> Message; R: Person -> Message { n: I32? }; add Person:R:Comment.n: I32?
                     R: Person -> Message; R: Person -> Post; remove the ends Person -> Comment from R
-                    R: Post -> Person @card(1..); R: Message -> Person @card(1..); allow 1.. outgoing edges of Comment:R:Person at each Comment
+                    R: Post -> Person @card(1..); R: Message -> Person @card(1..); allow 1.. outgoing relationships of Comment:R:Person at each Comment
                     R: Person -> Message @card(0..1); R: Person -> Post @card(0..1) edge R: Person -> Comment @card(0..1); declare edge Person:R:Post as part of Person -> Post
-                    R: Person -> Post @card(0..1) edge R: Person -> Comment @card(0..1); R: Person -> Message @card(0..1); allow 0..1 outgoing edges of Person:R:Post at each Person
-                    R: Person -> Message @card(1..); R: Person -> Post @card(1..) edge R: Person -> Comment; allow 1.. outgoing edges of Person:R:Post at each Person
+                    R: Person -> Post @card(0..1) edge R: Person -> Comment @card(0..1); R: Person -> Message @card(0..1); allow 0..1 outgoing relationships of Person:R:Post at each Person
+                    R: Person -> Message @card(1..); R: Person -> Post @card(1..) edge R: Person -> Comment; allow 1.. outgoing relationships of Person:R:Post at each Person
                     """)
     void changeOfADeclarationIsPlannedForEachPair(String before, String after, String expected) {
         assertThat(plan("edge " + before, "edge " + after)).contains(expected);
@@ -112,7 +112,7 @@ class SeveralEndsTest {
                         .mapToObj("node N%d implements Message {}\n"::formatted)
                         .collect(Collectors.joining());
         assertThatThrownBy(() -> parse(nodes + "edge R: Message -> Message"))
-                .hasMessageContaining("each pair of ends counts as one");
+                .hasMessageContaining("each pair of source and target types as one");
     }
 
     @ParameterizedTest

@@ -112,7 +112,7 @@ class RowCheckTest {
         assertThat(bad(NOTE, Mode.WHOLE, "text", "a".repeat(5_000)))
                 .singleElement()
                 .asString()
-                .contains("longer than the 4096 characters");
+                .contains("exceeds the limit of 4096 characters");
     }
 
     @Test
@@ -121,12 +121,12 @@ class RowCheckTest {
         assertThat(good(PERSON, Mode.WHOLE, "name", "", "email", fits, "nick", fits)).hasSize(4);
         assertThat(bad(PERSON, Mode.WHOLE, "name", "", "email", fits + "z", "nick", fits + "z"))
                 .hasSize(2)
-                .allMatch(problem -> problem.contains("longer than the 1024 bytes"));
+                .allMatch(problem -> problem.contains("exceeds the limit of 1024 bytes"));
         assertThat(good(PLACE, Mode.WHOLE, "country", "x".repeat(1_000), "number", 1L)).hasSize(2);
         assertThat(bad(PLACE, Mode.WHOLE, "country", "x".repeat(1_021), "number", 1L))
                 .singleElement()
                 .asString()
-                .contains("the key of the Place has 1025 bytes; 1024 are allowed");
+                .contains("the key of the Place has 1025 bytes; the limit is 1024");
     }
 
     @Test
@@ -136,7 +136,7 @@ class RowCheckTest {
         assertThat(bad(PERSON, Mode.WHOLE, "email", "a@b", "name", "x".repeat(1_000_000)))
                 .singleElement()
                 .asString()
-                .contains("1,000,000 are allowed");
+                .contains("the limit is 1,000,000");
     }
 
     @Test
@@ -144,10 +144,12 @@ class RowCheckTest {
         assertThat(PLACE.key(List.of("de", "7"), "f:1"))
                 .isEqualTo(new RowCheck.Key(List.of("de", 7L)));
         assertThat(PLACE.key(List.of("de"), "f:1").toString())
-                .contains("the key of Place is (country, number); here are 1 values");
+                .contains(
+                        "the key of Place must have one value for each of (country, number), got 1 values");
         assertThat(PLACE.key(List.of("de", "x"), "f:1").toString()).contains("integer");
         assertThat(NOTE.key(List.of("abc"), "f:1")).isEqualTo(new RowCheck.Key(List.of("abc")));
-        assertThat(NOTE.key(List.of(""), "f:1").toString()).contains("name one by its id");
+        assertThat(NOTE.key(List.of(""), "f:1").toString())
+                .contains("must be identified by its id");
         assertThat(RowCheck.of(SCHEMA.edge(4)).key(List.of("e1"), "f:1"))
                 .isEqualTo(new RowCheck.Key(List.of("e1")));
         assertThat(PERSON.key(Arrays.asList((Object) 5L), "f:1").toString()).contains("a string");

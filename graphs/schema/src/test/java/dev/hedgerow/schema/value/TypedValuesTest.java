@@ -169,7 +169,8 @@ class TypedValuesTest {
         assertThat(refusal("DateTime", "2026-01-31T12:00:00")).contains("add Z");
         assertThat(refusal("DateTime", "2026-01-31")).contains("RFC 3339");
         assertThat(refusal("DateTime", "2026-01-31T12:00:00.0000001Z")).contains("microsecond");
-        assertThat(refusal("DateTime", "2026-01-31T23:59:60Z")).contains("calendar and the clock");
+        assertThat(refusal("DateTime", "2026-01-31T23:59:60Z"))
+                .contains("not a valid date and time");
         assertThat(refusal("DateTime", "9999-12-31T23:59:59-01:00")).contains("0001 to 9999");
     }
 
@@ -222,9 +223,9 @@ class TypedValuesTest {
         assertThat(typed("Json", "plain")).isEqualTo(new Json("\"plain\""));
         assertThat(typed("Json", 12L)).isEqualTo(new Json("12"));
         assertThat(typed("Json", new BigDecimal("1E+30"))).isEqualTo(new Json("1E+30"));
-        assertThat(refusal("Json", "{\"a\":1,\"a\":2}")).contains("begins like JSON");
-        assertThat(refusal("Json", "[1] 2")).contains("begins like JSON");
-        assertThat(refusal("Json", "[".repeat(10_000))).contains("begins like JSON");
+        assertThat(refusal("Json", "{\"a\":1,\"a\":2}")).contains("but is not valid JSON");
+        assertThat(refusal("Json", "[1] 2")).contains("but is not valid JSON");
+        assertThat(refusal("Json", "[".repeat(10_000))).contains("but is not valid JSON");
         Object deep = "x";
         for (int i = 0; i < 70; i++) {
             deep = List.of(deep);
@@ -245,8 +246,9 @@ class TypedValuesTest {
         assertThat(typed("Vector(2)", List.of(new BigDecimal("0.5"), 0.1))).isEqualTo(vector);
         assertThat(typed("Vector(2)", "[0.5, 0.1]")).isEqualTo(vector);
         assertThat(refusal("Vector(2)", List.of(1L))).contains("has 1 components; 2 are expected");
-        assertThat(refusal("Vector(2)", List.of(1L, "x"))).contains("number 1");
-        assertThat(refusal("Vector(2)", List.of(1L, new BigDecimal("1e99")))).contains("number 1");
+        assertThat(refusal("Vector(2)", List.of(1L, "x"))).contains("at index 1");
+        assertThat(refusal("Vector(2)", List.of(1L, new BigDecimal("1e99"))))
+                .contains("at index 1");
     }
 
     @Test

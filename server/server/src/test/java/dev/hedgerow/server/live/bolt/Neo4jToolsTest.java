@@ -175,12 +175,12 @@ final class Neo4jToolsTest {
             try (Transaction tx = session.beginTransaction()) {
                 rows(tx, use + "CREATE (:Lost)");
                 assertThatThrownBy(() -> rows(tx, "USE `%s` RETURN 1".formatted(graph)))
-                        .hasMessageContaining("a transaction has one database");
+                        .hasMessageContaining("a transaction is bound to one database");
             }
             try (Transaction tx = session.beginTransaction()) {
                 rows(tx, "RETURN 1");
                 assertThatThrownBy(() -> rows(tx, use + "CREATE (:A)"))
-                        .hasMessageContaining("a transaction has one database");
+                        .hasMessageContaining("a transaction is bound to one database");
             }
         }
 
@@ -364,7 +364,7 @@ final class Neo4jToolsTest {
                         admin.executableQuery("RETURN apoc.convert.toJson($b)")
                                 .withParameters(Map.of("b", new byte[] {1}))
                                 .execute())
-                .hasMessageContaining("cannot write bytes");
+                .hasMessageContaining("cannot convert bytes");
     }
 
     @Test

@@ -98,7 +98,7 @@ final class ProjectionRightsTest {
                         Map.of("cypher", NAMES)));
 
         assertThat(server.post("/v1/graphs/stored/queries/names/run", Map.of()).body())
-                .contains("has no projections");
+                .contains("cannot use graph projections");
     }
 
     @Test

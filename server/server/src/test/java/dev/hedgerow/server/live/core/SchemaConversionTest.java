@@ -79,10 +79,10 @@ class SchemaConversionTest {
                     1; toFloat(price); returns null for 1,50
                     2; 1 / (size(price) - 4); the expression fails
                     3; 0.125; more than 2 digits
-                    4; rand(); present time or chance
-                    5; datetime().year; present time or chance
+                    4; rand(); current time or random numbers
+                    5; datetime().year; current time or random numbers
                     6; COUNT { MATCH (n) }; other rows
-                    7; 1 AS x, 2; not one expression
+                    7; 1 AS x, 2; a single expression
                     8; prize; prize
                     9; nullIf(toFloat(price), 0); 'obstacles':0
                     """)

@@ -277,7 +277,7 @@ edge Near: Town -> Lake { why: String }
         assertThat(search("open", "text", "a", "model", "x").body())
                 .contains("no embedding model 'x'");
         assertThat(search("open", "vector", List.of(0, 0, 0, 0, 0, 0)).body())
-                .contains("invalid_request", "\"The coordinates");
+                .contains("invalid_request", "\"Vector coordinates");
         assertThat(search("typed", "text", "a", "types", List.of("Memo"), "textWeight", 0).body())
                 .contains("weight of 0");
         assertThat(search("typed", "text", "a", "limit", 201).body())
@@ -355,7 +355,7 @@ edge Near: Town -> Lake { why: String }
                         "`hedgerow.embed`: 'embedding'",
                         "another name for its vectors",
                         "`hedgerow.embed`: null",
-                        "hedgerow.embed is a string",
+                        "hedgerow.embed must be a string",
                         "`hedgerow.embed`: ''",
                         "embed must be a name")
                 .forEach((options, message) ->

@@ -454,7 +454,7 @@ class StoredQueryTest {
                         add ->
                                 assertThat(add)
                                         .isEqualTo(
-                                                "add: It uses Town.people, which it no longer finds"),
+                                                "add: It uses Town.people, which no longer exists"),
                         large ->
                                 assertThat(large)
                                         .startsWith("large: 2:5: Town has no property 'people'"),
