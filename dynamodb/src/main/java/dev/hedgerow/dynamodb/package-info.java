@@ -11,20 +11,19 @@
  * tables, backfills indexes and deletes data, in idempotent steps. Writers maintain a new index
  * from the transaction that requests it. Requests read it once the backfill is complete.
  *
- * <p>Stored format 1. Subspace 22, tables:
+ * <p>Stored format. Subspace 22, tables:
  *
  * <pre>
- *  ("table", name)                    (1, name, number, state, created in ms, keys, (index…), settings)
+ *  ("table", name)                    {name, id, state, created, keys, indexes}, and the settings
  *                                      keys: ((name, type)… of the partition, (name, type)… of the order)
- *                                      index: (name, number, global, keys, projection, (attribute…),
- *                                       state, throughput, vector?)
+ *                                      index: {name, number, global, keys, projection, attributes,
+ *                                             state, throughput, vector}
  *                                      throughput: (read units, write units, on-demand maximum of reads, of writes)
  *                                      vector: (attribute, dimensions, distance, ((name, type, partition key)…))
- *                                      settings: (throughput, requested encryption key?, on demand since ms,
- *                                       deletion protection, infrequent access, expiry, stream,
- *                                       recoverable since ms)
- *                                      expiry: () or (attribute, number, state, changed in ms)
- *                                      stream: () or (id, view, created in ms)
+ *                                      settings: {throughput, encryptionKey, onDemandSince, deletionProtection,
+ *                                                infrequentAccess, expiry, stream, recoverableSince}
+ *                                      expiry: (attribute, number, state, changed in ms)
+ *                                      stream: (id, view, created in ms)
  *  ("next id")                        (the number of the next table, stream or index)
  *  ("filled", table, number)          (the key of the last item that was added)
  *  ("counts", table)                  (counted in ms, ((number, items, bytes)…))

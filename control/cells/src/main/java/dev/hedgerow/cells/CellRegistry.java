@@ -4,6 +4,7 @@ import dev.hedgerow.kernel.Clock;
 import dev.hedgerow.kernel.Failure;
 import dev.hedgerow.kernel.HedgerowException;
 import dev.hedgerow.store.Key;
+import dev.hedgerow.store.NamedFields;
 import dev.hedgerow.store.Reader;
 import dev.hedgerow.store.Transaction;
 import dev.hedgerow.store.Tuple;
@@ -82,9 +83,11 @@ public final class CellRegistry {
     }
 
     private static Cell put(Transaction tx, Cell cell) {
-        tx.put(
-                Rows.SPACE.key("cell", cell.number()),
-                Tuple.record(List.of(cell.state().name(), cell.name(), cell.tier())));
+        NamedFields.NONE
+                .with("state", cell.state())
+                .with("name", cell.name())
+                .with("tier", cell.tier())
+                .update(tx, Rows.SPACE.key("cell", cell.number()));
         tx.add(VERSION, 1);
         return cell;
     }
@@ -93,9 +96,9 @@ public final class CellRegistry {
         return entry.record(row ->
                 new Cell(
                         Math.toIntExact(entry.key().tuple().number(1)),
-                        row.string(1),
-                        row.string(2),
-                        Cell.State.valueOf(row.string(0))));
+                        row.string("name"),
+                        row.string("tier"),
+                        Cell.State.valueOf(row.string("state"))));
     }
 
     /** The cells that are not removed, by number. */

@@ -6,22 +6,17 @@ import dev.hedgerow.kernel.GraphId;
 import dev.hedgerow.kernel.HedgerowException;
 import dev.hedgerow.store.Key;
 import dev.hedgerow.store.KeyRange;
+import dev.hedgerow.store.NamedFields;
 import dev.hedgerow.store.Reader;
 import dev.hedgerow.store.Transaction;
 import dev.hedgerow.store.Tuple;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
-import org.jspecify.annotations.Nullable;
 
-/**
- * Rows of placements: {@code (state, tenant, actor, name, parent, cell, epoch, destination, (nonce,
- * state, name[, successor]), changed)}, with null for what is absent. Indexes and counters are
- * functions of the rows.
- */
+/** Stores placements as named fields. Indexes and counters are functions of the rows. */
 final class PlacementRows {
     private PlacementRows() {}
 
@@ -71,7 +66,7 @@ final class PlacementRows {
                 counters(row),
                 key -> tx.add(key, -1),
                 key -> tx.add(key, 1));
-        tx.put(key(row.graph()), encode(row));
+        encode(row).update(tx, key(row.graph()));
         return row;
     }
 
@@ -131,52 +126,51 @@ final class PlacementRows {
         return keys;
     }
 
-    private static Tuple encode(Placement row) {
-        List<@Nullable Object> fields =
-                Arrays.asList(
-                        row.state().name(),
-                        row.tenant(),
-                        row.actor(),
-                        row.name(),
-                        row.parent().map(GraphId::value).orElse(null),
-                        row.cell(),
-                        row.epoch(),
-                        row.destination().orElse(null),
-                        row.claim().map(PlacementRows::encode).orElse(null),
-                        row.changed());
-        return Tuple.record(fields);
+    private static NamedFields encode(Placement row) {
+        Optional<Placement.Claim> claim = row.claim();
+        return NamedFields.NONE
+                .with("state", row.state())
+                .with("tenant", row.tenant())
+                .with("actor", row.actor())
+                .with("name", row.name())
+                .with("parent", row.parent().map(GraphId::value))
+                .with("cell", row.cell())
+                .with("epoch", row.epoch())
+                .with("destination", row.destination())
+                .with("claimNonce", claim.map(Placement.Claim::nonce))
+                .with("claimState", claim.map(Placement.Claim::state))
+                .with("claimName", claim.map(Placement.Claim::name))
+                .with(
+                        "claimSuccessor",
+                        claim.flatMap(Placement.Claim::successor).map(GraphId::value))
+                .with("changed", row.changed());
     }
 
     static Placement decode(Reader.Entry entry) {
         return entry.record(row -> decode(new GraphId(entry.key().tuple().string(1)), row));
     }
 
-    private static Placement decode(GraphId graph, Tuple row) {
+    private static Placement decode(GraphId graph, NamedFields row) {
         return new Placement(
                 graph,
-                row.string(1),
-                row.string(2),
-                row.string(3),
-                row.isNull(4) ? Optional.empty() : Optional.of(new GraphId(row.string(4))),
-                Math.toIntExact(row.number(5)),
-                Placement.State.valueOf(row.string(0)),
-                row.number(6),
-                row.isNull(7) ? Optional.empty() : Optional.of(Math.toIntExact(row.number(7))),
-                row.isNull(8) ? Optional.empty() : Optional.of(claim(row.tuple(8))),
-                row.number(9));
+                row.string("tenant"),
+                row.string("actor"),
+                row.string("name"),
+                row.find("parent", String.class).map(GraphId::new),
+                row.integer("cell"),
+                Placement.State.valueOf(row.string("state")),
+                row.number("epoch"),
+                row.findInteger("destination"),
+                row.find("claimNonce", Long.class).map(nonce -> claim(nonce, row)),
+                row.number("changed"));
     }
 
-    private static Tuple encode(Placement.Claim claim) {
-        Tuple row = Tuple.of(claim.nonce(), claim.state().name(), claim.name());
-        return claim.successor().map(id -> row.with(id.value())).orElse(row);
-    }
-
-    private static Placement.Claim claim(Tuple row) {
+    private static Placement.Claim claim(long nonce, NamedFields row) {
         return new Placement.Claim(
-                row.number(0),
-                Placement.State.valueOf(row.string(1)),
-                row.string(2),
-                row.size() > 3 ? Optional.of(new GraphId(row.string(3))) : Optional.empty());
+                nonce,
+                Placement.State.valueOf(row.string("claimState")),
+                row.string("claimName"),
+                row.find("claimSuccessor", String.class).map(GraphId::new));
     }
 
     static void checkQuota(Placements.Limits limits, Reader reader, Intent intent) {

@@ -7,7 +7,7 @@
  * <p>Keys in subspace 30 of the control cell:
  *
  * <pre>
- * ("cell", cell)                    (state, name, tier); never deleted
+ * ("cell", cell)                    {state, name, tier}; never deleted
  * ("report", cell)                  its last heartbeat, as JSON
  * ("invitation", cell)              (hash of the join secret, expiry, instance that used it)
  * ("replaced", instance)            its heartbeats are refused

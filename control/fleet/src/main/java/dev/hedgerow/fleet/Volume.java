@@ -7,7 +7,7 @@ import java.util.Optional;
 /**
  * A registered volume.
  *
- * @param instance the holder, while it is attaching or attached
+ * @param instance the holder, while it is attached
  * @param epoch grows with each start of a holder
  */
 public record Volume(

@@ -4,8 +4,7 @@ package dev.hedgerow.fleet;
 public enum VolumeState {
     /** No instance holds the volume. */
     AVAILABLE,
-    /** Only earlier builds wrote this state, between the steps of an attach. */
-    ATTACHING,
+
     ATTACHED,
     RETIRED;
 
@@ -13,7 +12,6 @@ public enum VolumeState {
     static final Transitions<VolumeState> TRANSITIONS =
             Transitions.of(VolumeState.class)
                     .from(AVAILABLE, ATTACHED)
-                    .from(ATTACHING, ATTACHED, RETIRED)
                     .from(ATTACHED, ATTACHED, RETIRED)
                     .build();
 }

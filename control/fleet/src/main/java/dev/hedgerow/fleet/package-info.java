@@ -6,14 +6,14 @@
  * {@link dev.hedgerow.fleet.Transitions} table defines the states of a row and the transitions
  * between them. The module {@code machines} attaches real disks; this one only records them.
  *
- * <p>Keys in subspace 17. A value is a tuple that begins with the number of its format:
+ * <p>Keys in subspace 17. Values are named fields:
  *
  * <pre>
  * ("instance", instance)                     the row of an instance
  * ("beat", instance)                         its last heartbeat, in no transaction's way
  * ("volume", volume)                         the row of a volume
  * ("space", volume)                          size and free bytes as last reported
- * ("instance-volume", instance, volume)      index: attaching or attached there
+ * ("instance-volume", instance, volume)      index: attached there
  * </pre>
  *
  * <p>The epoch of an instance is a fencing token (Burrows, "The Chubby Lock Service", OSDI 2006,

@@ -44,9 +44,7 @@ final class Invariants {
             Volume volume = VolumeRows.require(reader, new VolumeId(Keys.last(key)));
             volume.instance().ifPresent(by -> expected.add(Keys.instanceVolume(by, volume.id())));
             assertThat(volume.instance().isPresent())
-                    .isEqualTo(
-                            volume.state() == VolumeState.ATTACHING
-                                    || volume.state() == VolumeState.ATTACHED);
+                    .isEqualTo(volume.state() == VolumeState.ATTACHED);
         }
     }
 }

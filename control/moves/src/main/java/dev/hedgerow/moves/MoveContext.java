@@ -7,6 +7,7 @@ import dev.hedgerow.moves.Custody.Detail;
 import dev.hedgerow.moves.Custody.State;
 import dev.hedgerow.store.Key;
 import dev.hedgerow.store.KeyRange;
+import dev.hedgerow.store.NamedFields;
 import dev.hedgerow.store.Reader;
 import dev.hedgerow.store.Store;
 import dev.hedgerow.store.Subspace;
@@ -14,7 +15,6 @@ import dev.hedgerow.store.Transaction;
 import dev.hedgerow.store.Transfers;
 import dev.hedgerow.store.Tuple;
 import java.time.Duration;
-import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -43,36 +43,45 @@ record MoveContext(
         return reader.get(key(root)).map(entry -> entry.record(MoveContext::decode));
     }
 
-    private static Custody decode(Tuple row) {
-        State state = State.valueOf(row.string(2));
+    private static Custody decode(NamedFields row) {
+        State state = State.valueOf(row.string("state"));
         return new Custody(
-                Message.strings(row.tuple(0)),
-                row.number(1),
+                row.strings("graphs"),
+                row.number("epoch"),
                 state,
-                Math.toIntExact(row.number(3)),
-                Instant.ofEpochMilli(row.number(4)),
-                decode(state, row.tuple(5)));
+                row.integer("peer"),
+                row.time("since"),
+                decode(state, row));
     }
 
-    private static Detail decode(State state, Tuple detail) {
+    private static Detail decode(State state, NamedFields row) {
         return switch (state) {
-            case COPYING, SEALED -> new Detail.Sent(detail.number(0));
-            case IMPORTING, STAGED -> new Detail.Received(detail.number(0), detail.number(1));
+            case COPYING, SEALED -> new Detail.Sent(row.number("bytes"));
+            case IMPORTING, STAGED ->
+                    new Detail.Received(row.number("pages"), row.number("manifest"));
             case ACTIVE ->
-                    detail.size() == 0
-                            ? Detail.NONE
-                            : new Detail.AbortReason(detail.string(0), detail.string(1));
+                    row.has("failure")
+                            ? new Detail.AbortReason(row.string("failure"), row.string("message"))
+                            : Detail.NONE;
             case RELEASED, RETAINED, DROPPING, DROPPED, ABSENT, CLEARING -> Detail.NONE;
         };
     }
 
-    private static Tuple encode(Detail detail) {
+    private static NamedFields encode(Detail detail) {
+        NamedFields none =
+                NamedFields.NONE
+                        .with("bytes", null)
+                        .with("pages", null)
+                        .with("manifest", null)
+                        .with("failure", null)
+                        .with("message", null);
         return switch (detail) {
-            case Detail.None() -> Tuple.of();
-            case Detail.Sent(long bytes) -> Tuple.of(bytes);
+            case Detail.None() -> none;
+            case Detail.Sent(long bytes) -> none.with("bytes", bytes);
             case Detail.Received(long pages, long manifestNumber) ->
-                    Tuple.of(pages, manifestNumber);
-            case Detail.AbortReason(String failure, String message) -> Tuple.of(failure, message);
+                    none.with("pages", pages).with("manifest", manifestNumber);
+            case Detail.AbortReason(String failure, String message) ->
+                    none.with("failure", failure).with("message", message);
         };
     }
 
@@ -96,16 +105,13 @@ record MoveContext(
     }
 
     Custody put(Transaction tx, Custody row) {
-        tx.put(
-                key(row.root()),
-                Tuple.record(
-                        List.of(
-                                Tuple.ofAll(row.graphs()),
-                                row.epoch(),
-                                row.state().name(),
-                                row.peer(),
-                                row.since().toEpochMilli(),
-                                encode(row.detail()))));
+        encode(row.detail())
+                .with("graphs", row.graphs())
+                .with("epoch", row.epoch())
+                .with("state", row.state())
+                .with("peer", row.peer())
+                .with("since", row.since())
+                .update(tx, key(row.root()));
         Key pending = SPACE.key("pending", row.root());
         if (row.state() == State.ACTIVE || row.state() == State.ABSENT) {
             tx.delete(pending);

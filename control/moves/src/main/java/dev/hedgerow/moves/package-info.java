@@ -98,7 +98,7 @@
  * <p>Subspace 31:
  *
  * <pre>
- * ("custody", root)                   (graphs, epoch, state, peer, since, detail)
+ * ("custody", root)                   {graphs, epoch, state, peer, since}, and the fields of its Detail
  * ("pending", root)                   the row needs further steps
  * ("staged", root, number, offset)    a chunk of the staged manifest
  * ("root", graph)                     the root with which it has moved last

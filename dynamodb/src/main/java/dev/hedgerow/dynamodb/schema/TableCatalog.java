@@ -5,6 +5,7 @@ import dev.hedgerow.dynamodb.operation.Tags;
 import dev.hedgerow.kernel.CommitTimestamp;
 import dev.hedgerow.store.Key;
 import dev.hedgerow.store.KeyRange;
+import dev.hedgerow.store.NamedFields;
 import dev.hedgerow.store.Reader;
 import dev.hedgerow.store.Reader.Direction;
 import dev.hedgerow.store.Subspace;
@@ -73,7 +74,10 @@ public final class TableCatalog {
     }
 
     public static void put(Transaction tx, TableSchema table) {
-        tx.put(key(table.name()), TableSchemaCodec.encode(table));
+        Key key = key(table.name());
+        NamedFields stored =
+                tx.snapshot().get(key).map(Reader.Entry::fields).orElse(NamedFields.NONE);
+        tx.put(key, TableSchemaCodec.encode(table, stored));
     }
 
     /** Removes the row of a table with all related rows. */

@@ -5,8 +5,7 @@ import dev.hedgerow.dynamodb.schema.TableSchema.State;
 import dev.hedgerow.dynamodb.schema.VectorSchema.Distance;
 import dev.hedgerow.dynamodb.schema.VectorSchema.SearchAttribute;
 import dev.hedgerow.dynamodb.value.Type;
-import dev.hedgerow.kernel.Failure;
-import dev.hedgerow.kernel.HedgerowException;
+import dev.hedgerow.store.NamedFields;
 import dev.hedgerow.store.Tuple;
 import java.util.ArrayList;
 import java.util.List;
@@ -14,28 +13,42 @@ import java.util.Optional;
 
 /** Encodes the row of a table; see the package page. */
 final class TableSchemaCodec {
-    private static final int FORMAT = 2;
-
-    /** The place of the part that only vector indexes have. */
-    private static final int VECTOR = 8;
 
     private TableSchemaCodec() {}
 
     static Tuple encode(TableSchema table) {
-        return Tuple.of(
-                FORMAT,
-                table.name(),
-                table.id(),
-                table.state().name(),
-                table.createdMillis(),
-                encode(table.keys()),
-                Tuple.ofAll(table.indexes().stream().map(TableSchemaCodec::encode).toList()),
-                encode(table.settings()));
+        return encode(table, NamedFields.NONE);
     }
 
-    private static Tuple encode(IndexSchema index) {
-        Tuple row = encodeWithoutVector(index);
-        return index.vector().map(vector -> row.with((Object) encode(vector))).orElse(row);
+    /** Preserves the unknown fields of the stored table and of its indexes. */
+    static Tuple encode(TableSchema table, NamedFields stored) {
+        return stored.with("name", table.name())
+                .with("id", table.id())
+                .with("state", table.state())
+                .with("created", table.createdMillis())
+                .with("keys", encode(table.keys()))
+                .with(
+                        "indexes",
+                        table.indexes().stream().map(index -> encode(index, stored)).toList())
+                .withAll(encode(table.settings()))
+                .tuple();
+    }
+
+    private static Tuple encode(IndexSchema index, NamedFields table) {
+        return table.rows("indexes")
+                .filter(stored -> stored.number("number") == index.number())
+                .findFirst()
+                .orElse(NamedFields.NONE)
+                .with("name", index.name())
+                .with("number", index.number())
+                .withFlag("global", index.global())
+                .with("keys", encode(index.keys()))
+                .with("projection", index.projection())
+                .with("attributes", index.nonKeyAttributes())
+                .with("state", index.state())
+                .with("throughput", encode(index.throughput()))
+                .with("vector", index.vector().map(TableSchemaCodec::encode))
+                .tuple();
     }
 
     private static Tuple encode(VectorSchema vector) {
@@ -53,37 +66,24 @@ final class TableSchemaCodec {
                                 .toList()));
     }
 
-    private static Tuple encodeWithoutVector(IndexSchema index) {
-        return Tuple.of(
-                index.name(),
-                index.number(),
-                index.global(),
-                encode(index.keys()),
-                index.projection().name(),
-                Tuple.ofAll(index.nonKeyAttributes()),
-                index.state().name(),
-                encode(index.throughput()));
-    }
-
-    private static Tuple encode(TableSettings settings) {
-        Tuple expiry =
+    private static NamedFields encode(TableSettings settings) {
+        Optional<Tuple> expiry =
                 settings.expiry()
                         .map(e ->
                                 Tuple.of(
                                         e.attribute(),
                                         e.number(),
                                         e.state().name(),
-                                        e.changedMillis()))
-                        .orElse(Tuple.of());
-        return Tuple.of(
-                encode(settings.throughput()),
-                settings.encryptionKey().orElse(null),
-                settings.onDemandSince(),
-                settings.deletionProtection(),
-                settings.infrequentAccess(),
-                expiry,
-                settings.stream().map(TableSchemaCodec::encode).orElse(Tuple.of()),
-                settings.recoverableSince());
+                                        e.changedMillis()));
+        return NamedFields.NONE
+                .with("throughput", encode(settings.throughput()))
+                .with("encryptionKey", settings.encryptionKey())
+                .with("onDemandSince", settings.onDemandSince())
+                .withFlag("deletionProtection", settings.deletionProtection())
+                .withFlag("infrequentAccess", settings.infrequentAccess())
+                .with("expiry", expiry)
+                .with("stream", settings.stream().map(TableSchemaCodec::encode))
+                .with("recoverableSince", settings.recoverableSince());
     }
 
     private static Tuple encode(Throughput units) {
@@ -107,41 +107,30 @@ final class TableSchemaCodec {
                 attributes.stream().map(key -> Tuple.of(key.name(), key.type().name())).toList());
     }
 
-    static TableSchema decode(Tuple row) {
-        if (row.number(0) != FORMAT) {
-            throw HedgerowException.of(
-                    Failure.WRONG_STATE,
-                    "The row of a table has the format %d, which a newer release has written: upgrade this node"
-                            .formatted(row.number(0)));
-        }
-        var indexes = new ArrayList<IndexSchema>();
-        Tuple encoded = row.tuple(6);
-        for (int i = 0; i < encoded.size(); i++) {
-            indexes.add(index(encoded.tuple(i)));
-        }
+    static TableSchema decode(Tuple stored) {
+        var row = NamedFields.of(stored);
         return new TableSchema(
-                row.string(1),
-                row.number(2),
-                State.valueOf(row.string(3)),
-                row.number(4),
-                keys(row.tuple(5)),
-                List.copyOf(indexes),
-                settings(row.tuple(7)));
+                row.string("name"),
+                row.number("id"),
+                State.valueOf(row.string("state")),
+                row.number("created"),
+                keys(row.get("keys", Tuple.class)),
+                row.rows("indexes").map(TableSchemaCodec::index).toList(),
+                settings(row));
     }
 
-    private static IndexSchema index(Tuple index) {
+    private static IndexSchema index(NamedFields index) {
         return new IndexSchema(
-                index.string(0),
-                (int) index.number(1),
-                index.bool(2),
-                keys(index.tuple(3)),
+                index.string("name"),
+                (int) index.number("number"),
+                index.flag("global"),
+                keys(index.get("keys", Tuple.class)),
                 new IndexSchema.Projected(
-                        ProjectionType.valueOf(index.string(4)), strings(index.tuple(5))),
-                IndexSchema.State.valueOf(index.string(6)),
-                throughput(index.tuple(7)),
-                index.size() > VECTOR
-                        ? Optional.of(vector(index.tuple(VECTOR)))
-                        : Optional.empty());
+                        ProjectionType.valueOf(index.string("projection")),
+                        index.strings("attributes")),
+                IndexSchema.State.valueOf(index.string("state")),
+                throughput(index.get("throughput", Tuple.class)),
+                index.find("vector", Tuple.class).map(TableSchemaCodec::vector));
     }
 
     private static VectorSchema vector(Tuple row) {
@@ -158,18 +147,16 @@ final class TableSchemaCodec {
                 List.copyOf(search));
     }
 
-    private static TableSettings settings(Tuple row) {
-        Tuple expiry = row.tuple(5);
-        Tuple stream = row.tuple(6);
+    private static TableSettings settings(NamedFields row) {
         return new TableSettings(
-                throughput(row.tuple(0)),
-                row.number(2),
-                row.bool(3),
-                row.bool(4),
-                expiry.size() == 0 ? Optional.empty() : Optional.of(expiry(expiry)),
-                stream.size() == 0 ? Optional.empty() : Optional.of(stream(stream)),
-                row.number(7),
-                row.isNull(1) ? Optional.empty() : Optional.of(row.string(1)));
+                throughput(row.get("throughput", Tuple.class)),
+                row.number("onDemandSince"),
+                row.flag("deletionProtection"),
+                row.flag("infrequentAccess"),
+                row.find("expiry", Tuple.class).map(TableSchemaCodec::expiry),
+                row.find("stream", Tuple.class).map(TableSchemaCodec::stream),
+                row.number("recoverableSince"),
+                row.find("encryptionKey", String.class));
     }
 
     private static TimeToLive expiry(Tuple row) {
@@ -183,14 +170,6 @@ final class TableSchemaCodec {
     static StreamDefinition stream(Tuple row) {
         return new StreamDefinition(
                 row.number(0), StreamDefinition.View.valueOf(row.string(1)), row.number(2));
-    }
-
-    private static List<String> strings(Tuple tuple) {
-        var strings = new ArrayList<String>();
-        for (int i = 0; i < tuple.size(); i++) {
-            strings.add(tuple.string(i));
-        }
-        return strings;
     }
 
     static KeySchema keys(Tuple tuple) {

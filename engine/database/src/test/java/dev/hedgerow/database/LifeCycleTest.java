@@ -107,8 +107,7 @@ final class LifeCycleTest {
     void noTwoFilesDifferOnlyByCase() throws IOException {
         Path data = folder.resolve("data");
         Database.open(data).close();
-        // the lock of an earlier build
-        Files.write(data.resolve("store/lock"), new byte[0]);
+
         try (Database db = Database.open(data)) {
             db.createGraph("shop").run("CREATE (:Order)");
         }

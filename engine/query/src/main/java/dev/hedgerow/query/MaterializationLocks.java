@@ -7,14 +7,12 @@ import dev.hedgerow.kernel.GraphId;
 import dev.hedgerow.kernel.HedgerowException;
 import dev.hedgerow.kernel.Ids;
 import dev.hedgerow.kernel.OperationId;
+import dev.hedgerow.store.NamedFields;
 import dev.hedgerow.store.Reader;
 import dev.hedgerow.store.Store;
 import dev.hedgerow.store.Transaction;
-import dev.hedgerow.store.Tuple;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.Arrays;
-import java.util.List;
 import java.util.Optional;
 
 /**
@@ -88,7 +86,7 @@ public final class MaterializationLocks {
     /** Takes the lock away from its holder, even if the lease has not expired. */
     public void breakLock(GraphId graph) {
         store.transact(tx -> {
-            tx.put(QueryKeys.lock(graph), Tuple.record(List.of(row(tx, graph).fence())));
+            put(tx, graph, row(tx, graph).fence(), Optional.empty());
             return graph;
         });
     }
@@ -101,7 +99,7 @@ public final class MaterializationLocks {
     public static Optional<String> inherit(Transaction tx, GraphId graph, GraphId successor) {
         Row row = row(tx, graph);
         if (row.fence() > 0) {
-            tx.put(QueryKeys.lock(successor), Tuple.record(List.of(row.fence())));
+            put(tx, successor, row.fence(), Optional.empty());
         }
         return row.holding().map(Lease::holder);
     }
@@ -145,7 +143,7 @@ public final class MaterializationLocks {
         store.transact(tx -> {
             Row row = row(tx, claim.graph());
             if (row.fence() == claim.fence()) {
-                tx.put(QueryKeys.lock(claim.graph()), Tuple.record(List.of(row.fence())));
+                put(tx, claim.graph(), row.fence(), Optional.empty());
             }
             return claim;
         });
@@ -170,33 +168,38 @@ public final class MaterializationLocks {
 
     private static Row row(Reader reader, GraphId graph) {
         return reader.get(QueryKeys.lock(graph))
-                .map(entry ->
-                        entry.record(fields ->
-                                new Row(
-                                        fields.number(0),
-                                        fields.size() == 1
-                                                ? Optional.empty()
-                                                : Optional.of(
-                                                        new Lease(
-                                                                fields.string(1),
-                                                                fields.string(2),
-                                                                Instant.ofEpochMilli(
-                                                                        fields.number(3)),
-                                                                Instant.ofEpochMilli(
-                                                                        fields.number(4)))))))
+                .map(entry -> entry.record(MaterializationLocks::decode))
                 .orElseGet(() -> new Row(0, Optional.empty()));
     }
 
     private static void put(Transaction tx, LockClaim claim, Instant since, Instant until) {
-        tx.put(
-                QueryKeys.lock(claim.graph()),
-                Tuple.record(
-                        Arrays.asList(
-                                claim.fence(),
-                                claim.holder(),
-                                claim.token(),
-                                since.toEpochMilli(),
-                                until.toEpochMilli())));
+        put(
+                tx,
+                claim.graph(),
+                claim.fence(),
+                Optional.of(new Lease(claim.holder(), claim.token(), since, until)));
+    }
+
+    private static void put(Transaction tx, GraphId graph, long fence, Optional<Lease> lease) {
+        NamedFields.NONE
+                .with("fence", fence)
+                .with("holder", lease.map(Lease::holder))
+                .with("token", lease.map(Lease::token))
+                .with("since", lease.map(Lease::since))
+                .with("until", lease.map(Lease::until))
+                .update(tx, QueryKeys.lock(graph));
+    }
+
+    private static Row decode(NamedFields row) {
+        return new Row(
+                row.number("fence"),
+                row.find("holder", String.class)
+                        .map(holder ->
+                                new Lease(
+                                        holder,
+                                        row.string("token"),
+                                        row.time("since"),
+                                        row.time("until"))));
     }
 
     private Optional<LockView> held(GraphId graph, Row row) {

@@ -18,12 +18,11 @@ import dev.hedgerow.schema.NodeType;
 import dev.hedgerow.schema.OpenRow;
 import dev.hedgerow.store.Key;
 import dev.hedgerow.store.KeyRange;
+import dev.hedgerow.store.NamedFields;
 import dev.hedgerow.store.Reader;
 import dev.hedgerow.store.Store;
 import dev.hedgerow.store.Transaction;
-import dev.hedgerow.store.Tuple;
 import java.time.Instant;
-import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -129,37 +128,30 @@ public final class Releases {
         private final CommitTimestamp created;
         private final Release release;
 
-        Stored(Tuple fields, String branch) {
-            created = fields.stamp(0);
+        Stored(NamedFields row, String branch) {
+            created = row.stamp("branchCreated");
+            Optional<Release.Version> previous =
+                    row.find("previousCommit", CommitTimestamp.class)
+                            .map(commit ->
+                                    new Release.Version(commit, row.string("previousReason")));
             release =
                     new Release(
                             branch,
-                            version(fields, 3),
-                            fields.string(1),
-                            Instant.ofEpochMilli(fields.number(2)),
-                            fields.size() == 5
-                                    ? Optional.empty()
-                                    : Optional.of(version(fields, 5)));
+                            new Release.Version(row.stamp("commit"), row.string("reason")),
+                            row.string("actor"),
+                            row.time("since"),
+                            previous);
         }
 
-        private static Release.Version version(Tuple fields, int from) {
-            return new Release.Version(fields.stamp(from + 1), fields.string(from));
-        }
-
-        static Tuple row(Branch branch, Release release) {
-            var fields =
-                    new ArrayList<Object>(
-                            List.of(
-                                    branch.created(),
-                                    release.actor(),
-                                    release.since().toEpochMilli()));
-            add(fields, release.version());
-            release.previous().ifPresent(previous -> add(fields, previous));
-            return Tuple.record(fields);
-        }
-
-        private static void add(List<Object> fields, Release.Version version) {
-            fields.addAll(List.of(version.reason(), version.commit()));
+        static NamedFields row(Branch branch, Release release) {
+            return NamedFields.NONE
+                    .with("branchCreated", branch.created())
+                    .with("actor", release.actor())
+                    .with("since", release.since())
+                    .with("commit", release.version().commit())
+                    .with("reason", release.version().reason())
+                    .with("previousCommit", release.previous().map(Release.Version::commit))
+                    .with("previousReason", release.previous().map(Release.Version::reason));
         }
     }
 
@@ -241,7 +233,7 @@ public final class Releases {
     private static Release pin(Transaction tx, Graph open, Release release) {
         GraphId graph = open.id();
         String name = release.branch();
-        tx.put(QueryKeys.release(graph, name), Stored.row(open.branch(name), release));
+        Stored.row(open.branch(name), release).update(tx, QueryKeys.release(graph, name));
         // A timestamp beyond the retention must get its new protection before it loses the old one.
         // A rollback swaps two protections, so it needs a third name meanwhile.
         Key moving = QueryKeys.kept(graph, name, "moving");
@@ -325,13 +317,13 @@ public final class Releases {
     }
 
     /**
-     * Returns the rows of a graph that hold free text, with the positions of that text in their
-     * tuples: the reasons of releases, and the holder of the lock.
+     * Returns the rows of a graph that hold free text, with the names of those fields: the reasons
+     * of releases, and the holder of the lock.
      */
-    public static Map<KeyRange, List<Integer>> texts(GraphId graph) {
-        var texts = new LinkedHashMap<KeyRange, List<Integer>>();
-        texts.put(QueryKeys.releases(graph), List.of(4, 6));
-        texts.put(KeyRange.single(QueryKeys.lock(graph)), List.of(2));
+    public static Map<KeyRange, List<String>> texts(GraphId graph) {
+        var texts = new LinkedHashMap<KeyRange, List<String>>();
+        texts.put(QueryKeys.releases(graph), List.of("reason", "previousReason"));
+        texts.put(KeyRange.single(QueryKeys.lock(graph)), List.of("holder"));
         return texts;
     }
 

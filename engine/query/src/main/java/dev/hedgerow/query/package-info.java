@@ -7,11 +7,11 @@
  * release} keeps readers of a branch at one commit until the next promotion. {@link
  * dev.hedgerow.query.transaction} has the overview of transactions.
  *
- * <p>{@code QueryKeys} builds the keys of subspace 19: {@code ("release", graph, branch)} → {@code
- * (format, creation of the branch, actor, since, version, previous version if any)}, where a
- * version is {@code reason, commit}; {@code ("lock", graph)} → {@code (format, fence)} while the
- * materialization lock is free, else {@code (format, fence, holder, token, since, until)}. Times
- * are milliseconds since 1970. {@code ("kept", graph, branch, which)} only names a protection.
+ * <p>{@code QueryKeys} builds the keys of subspace 19: {@code ("release", graph, branch)} →
+ * {branchCreated, actor, since, commit, reason, previousCommit, previousReason}; {@code ("lock",
+ * graph)} → {fence}, and {holder, token, since, until} while the materialization lock is held.
+ * Times are milliseconds since 1970. {@code ("kept", graph, branch, which)} only names a
+ * protection.
  */
 @NullMarked
 package dev.hedgerow.query;

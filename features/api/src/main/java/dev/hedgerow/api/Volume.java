@@ -15,7 +15,7 @@ public record Volume(
         Optional<Long> sizeBytes,
         Optional<Long> usedBytes,
         String id,
-        @Constraint(oneOf = {"available", "attaching", "attached", "retired"}) String state,
+        @Constraint(oneOf = {"available", "attached", "retired"}) String state,
         String zone,
         String tier,
         long graphs,

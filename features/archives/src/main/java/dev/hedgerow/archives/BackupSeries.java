@@ -39,9 +39,9 @@ record BackupSeries(Egress.Archive archive, String directory) {
 
     /**
      * @param label what the chunk is a part of, or the text before it
-     * @param stored the size of its object; absent in the manifests of early builds
+     * @param stored the size of its object
      */
-    record Piece(String label, String sha256, Optional<Long> stored) {}
+    record Piece(String label, String sha256, long stored) {}
 
     /** The {@linkplain Fingerprints#ofDump fingerprint} of a graph, and the size of its dump. */
     record Dump(String fingerprint, long bytes) {}
@@ -49,7 +49,7 @@ record BackupSeries(Egress.Archive archive, String directory) {
     /**
      * @param number counts the backups of the owner
      * @param key the id of the key that names and encrypts its chunks
-     * @param sha256 of the pieces; absent in the manifests of early builds
+     * @param sha256 of the pieces
      * @param dump absent in the backup of a cell
      */
     record Manifest(
@@ -57,11 +57,11 @@ record BackupSeries(Egress.Archive archive, String directory) {
             long number,
             Optional<String> key,
             List<Piece> pieces,
-            Optional<String> sha256,
+            String sha256,
             Optional<Dump> dump) {
         static Manifest of(
                 long number, Optional<String> key, List<Piece> pieces, Optional<Dump> dump) {
-            return new Manifest(FORMAT, number, key, pieces, Optional.of(sum(pieces)), dump);
+            return new Manifest(FORMAT, number, key, pieces, sum(pieces), dump);
         }
 
         private static String sum(List<Piece> pieces) {
@@ -163,12 +163,9 @@ record BackupSeries(Egress.Archive archive, String directory) {
     }
 
     private String hint() {
-        return (directory.startsWith("graphs/")
-                        ? ". A cell backup can only be restored as a whole, with 'hedgerow backup fetch'"
-                        : "")
-                + (directory.matches(".*[!(].*")
-                        ? ". A backup under the unescaped name needs the build before 0.1.0 that wrote it"
-                        : "");
+        return directory.startsWith("graphs/")
+                ? ". A cell backup can only be restored as a whole, with 'hedgerow backup fetch'"
+                : "";
     }
 
     Manifest manifest(String backup) {
@@ -178,8 +175,7 @@ record BackupSeries(Egress.Archive archive, String directory) {
                             .readValue(manifests().readUncompressed(backup + JSON), Manifest.class);
             if (manifest.format() == FORMAT
                     && archive.keys().reads(manifest.key())
-                    && manifest.sha256().stream()
-                            .allMatch(sum -> sum.equals(Manifest.sum(manifest.pieces())))) {
+                    && Manifest.sum(manifest.pieces()).equals(manifest.sha256())) {
                 return manifest;
             }
         } catch (JacksonException _) {
@@ -248,7 +244,7 @@ record BackupSeries(Egress.Archive archive, String directory) {
         for (Piece piece : manifest.pieces()) {
             String name = archive.keys().name(manifest.key(), piece.sha256());
             long size = sizes.getOrDefault(name, 0L);
-            if (size == 0 || size != piece.stored().orElse(size)) {
+            if (size == 0 || size != piece.stored()) {
                 throw chunks.damaged(name);
             }
         }

@@ -90,8 +90,7 @@ final class BackupWriter {
         base = manifest.filter(each -> each.key().equals(keys.current()));
         base.map(Manifest::pieces)
                 .orElse(List.of())
-                .forEach(piece ->
-                        piece.stored().ifPresent(size -> recorded.put(piece.sha256(), size)));
+                .forEach(piece -> recorded.put(piece.sha256(), piece.stored()));
         present = chunks.sizes();
     }
 
@@ -111,8 +110,7 @@ final class BackupWriter {
             return false;
         }
         pieces.addAll(base.orElseThrow().pieces());
-        pieces.forEach(each ->
-                used.put(keys.name(keys.current(), each.sha256()), each.stored().orElseThrow()));
+        pieces.forEach(each -> used.put(keys.name(keys.current(), each.sha256()), each.stored()));
         bytes = dump.get().bytes();
         return true;
     }
@@ -120,7 +118,7 @@ final class BackupWriter {
     private boolean isReusable(Piece piece) {
         progress.accept(0);
         String name = keys.name(keys.current(), piece.sha256());
-        return piece.stored().filter(size -> size.equals(present.get(name))).isPresent()
+        return piece.stored() == present.getOrDefault(name, -1L)
                 && !((scrubsAll || hasTurn(piece.sha256())) && isDamaged(name, piece.sha256()));
     }
 
@@ -160,7 +158,7 @@ final class BackupWriter {
             }
             used.put(name, size);
         }
-        pieces.add(new Piece(label, sum, Optional.of(size)));
+        pieces.add(new Piece(label, sum, size));
     }
 
     private boolean isDamaged(String name, String sum) {

@@ -3,6 +3,7 @@ package dev.hedgerow.automation;
 import dev.hedgerow.core.event.EventType;
 import dev.hedgerow.kernel.CommitTimestamp;
 import dev.hedgerow.kernel.GraphId;
+import dev.hedgerow.operations.StoredJson;
 import dev.hedgerow.operations.Target;
 import dev.hedgerow.store.Key;
 import dev.hedgerow.store.KeyRange;
@@ -68,7 +69,16 @@ record Webhook(
         return JsonMapper.shared().readValue(row, Webhook.class);
     }
 
-    public byte[] encode() {
+    Key key() {
+        return SPACE.key(ROW, tenant, name);
+    }
+
+    /** Encodes this webhook with the unknown fields of a stored one. */
+    byte[] rewrite(byte[] stored) {
+        return StoredJson.rewrite(stored, encode(), row -> decode(row).encode());
+    }
+
+    private byte[] encode() {
         return JsonMapper.shared().writeValueAsBytes(this);
     }
 
@@ -133,7 +143,7 @@ record Webhook(
                 find(tx, tenant, name)
                         .filter(old -> old.graph.equals(graph) && old.branch.equals(branch))
                         .isPresent();
-        tx.put(SPACE.key(ROW, tenant, name), encode());
+        StoredJson.update(tx, key(), encode(), row -> decode(row).encode());
         if (!continues) {
             head.ifPresentOrElse(
                     commit -> tx.put(cursor(), Tuple.of(commit)), () -> tx.delete(cursor()));

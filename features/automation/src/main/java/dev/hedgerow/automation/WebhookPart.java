@@ -90,7 +90,11 @@ record WebhookPart(Operations operations, Outbox events, Secrets secrets, Allowe
                 webhooks(reader, graph)
                         .map(each ->
                                 Tuple.of(
-                                        each.withSecrets(secrets::open).encode(),
+                                        each.withSecrets(secrets::open)
+                                                .rewrite(
+                                                        reader.get(each.key())
+                                                                .orElseThrow()
+                                                                .value()),
                                         each.announced(reader).orElse(null)))
                         .toList());
     }
@@ -110,7 +114,8 @@ record WebhookPart(Operations operations, Outbox events, Secrets secrets, Allowe
             }
             sealed.add(
                     Tuple.of(
-                            webhook.withSecrets(secrets::seal).encode(), exported.tuple(i).get(1)));
+                            webhook.withSecrets(secrets::seal).rewrite(exported.tuple(i).bytes(0)),
+                            exported.tuple(i).get(1)));
         }
         return Tuple.ofAll(sealed);
     }
@@ -119,8 +124,10 @@ record WebhookPart(Operations operations, Outbox events, Secrets secrets, Allowe
     public void install(Transaction tx, CatalogEntry graph, Tuple accepted) {
         for (int i = 0; i < accepted.size(); i++) {
             Tuple row = accepted.tuple(i);
-            Webhook.decode(row.bytes(0))
-                    .put(tx, row.isNull(1) ? Optional.empty() : Optional.of(row.stamp(1)));
+            Webhook webhook = Webhook.decode(row.bytes(0));
+            webhook.put(tx, row.isNull(1) ? Optional.empty() : Optional.of(row.stamp(1)));
+            // The exported row also contains the unknown fields.
+            tx.put(webhook.key(), row.bytes(0));
         }
     }
 

@@ -9,11 +9,12 @@
  * <p>Keys of subspace 20:
  *
  * <pre>
- * 'access' / [32 B SHA-256 of the token]  (id, actor, tenant, right, issuer, created, expires or
- *                                         null, (graph…) or null, branch prefix or null)
+ * 'access' / [32 B SHA-256 of the token]  the named fields of an AccessToken
  * 'token' / tenant / id                   (hash)
- * 'key' / id                              (secret, name, (table…), (action…), issuer, created,
- *                                         expires or null)
+ * 'key' / id                              {secret, name, tables, actions, issuer, created, expires}
+ * 'user' / tenant / name                  {id, name, issuer, groups, created, signedIn, disabled, notBefore}
+ * 'policy-text' / tenant                  {version, text}
+ * 'policy-rules' / tenant                 {digest, rules as JSON}
  * 'once' / tenant                         location of idempotency keys; results are (SHA-256 of the action, result)
  * </pre>
  */

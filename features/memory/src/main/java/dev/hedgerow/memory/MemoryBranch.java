@@ -182,13 +182,8 @@ record MemoryBranch(Core core, Principal principal, Graph graph, String name, bo
         if (!missing.isEmpty()) {
             var _ =
                     CommitGuard.withoutProposal(() -> {
-                        core.cypher()
-                                .declare(
-                                        principal,
-                                        graph,
-                                        memory.name,
-                                        MemorySchema.outdated(schema),
-                                        missing);
+                        core.cypher().declare(principal, graph, memory.name, missing);
+
                         return true;
                     });
         }

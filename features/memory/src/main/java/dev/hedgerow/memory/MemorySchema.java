@@ -96,18 +96,8 @@ final class MemorySchema {
     /** What a schema lacks. The vector index needs a model. */
     static List<LabelRule> missing(Schema schema, boolean hasModel) {
         return Stream.concat(RULES.stream(), Stream.of(MEANING).filter(_ -> hasModel))
-                .filter(rule -> like(rule, schema).filter(own -> !isOutdated(own)).isEmpty())
+                .filter(rule -> like(rule, schema).isEmpty())
                 .toList();
-    }
-
-    /** The indexes that the {@link #missing} ones replace. */
-    static List<LabelRule> outdated(Schema schema) {
-        return schema.labelRules().stream().filter(MemorySchema::isOutdated).toList();
-    }
-
-    /** Earlier builds have indexed the texts with the analyzer for English. */
-    private static boolean isOutdated(LabelRule rule) {
-        return rule.name().equals("fact_words") && rule.subject().equals(FACT_TERMS.subject());
     }
 
     private static Optional<LabelRule> like(LabelRule wanted, Schema schema) {

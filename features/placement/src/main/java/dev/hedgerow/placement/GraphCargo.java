@@ -13,6 +13,7 @@ import dev.hedgerow.moves.Cargo;
 import dev.hedgerow.moves.Custody;
 import dev.hedgerow.operations.Operations;
 import dev.hedgerow.operations.Target;
+import dev.hedgerow.store.NamedFields;
 import dev.hedgerow.store.Reader;
 import dev.hedgerow.store.Transaction;
 import dev.hedgerow.store.Transfers;
@@ -71,7 +72,7 @@ record GraphCargo(Core core, Predicate<Custody> isObsolete) implements Cargo {
     Tuple rows(Reader reader, String graph) {
         CatalogEntry entry = entry(reader, graph);
         var state = new ArrayList<Tuple>();
-        state.add(Tuple.of(entry.tenant(), entry.name(), entry.created(), entry.actor()));
+        state.add(catalog().export(reader, entry.id()).tuple());
         states().forEach(part -> state.add(part.export(reader, entry)));
         return Tuple.ofAll(state);
     }
@@ -91,9 +92,7 @@ record GraphCargo(Core core, Predicate<Custody> isObsolete) implements Cargo {
     }
 
     private static CatalogEntry entry(String graph, Tuple state) {
-        Tuple row = state.tuple(0);
-        return new CatalogEntry(
-                new GraphId(graph), row.string(0), row.string(1), row.stamp(2), row.string(3));
+        return Graphs.decode(new GraphId(graph), NamedFields.of(state.tuple(0)));
     }
 
     @Override
@@ -121,7 +120,7 @@ record GraphCargo(Core core, Predicate<Custody> isObsolete) implements Cargo {
     @Override
     public void install(Transaction tx, String graph, Tuple accepted) {
         CatalogEntry entry = entry(graph, accepted);
-        catalog().adopt(tx, entry);
+        catalog().adopt(tx, entry.id(), NamedFields.of(accepted.tuple(0)));
         int position = 1;
         for (GraphPart.State part : states()) {
             part.install(tx, entry, accepted.tuple(position++));
@@ -143,7 +142,7 @@ record GraphCargo(Core core, Predicate<Custody> isObsolete) implements Cargo {
 
     @Override
     public void retain(Transaction tx, String graph, Tuple accepted, int source) {
-        catalog().retain(tx, entry(graph, accepted), source);
+        catalog().retain(tx, new GraphId(graph), NamedFields.of(accepted.tuple(0)), source);
     }
 
     private void removeParts(Transaction tx, CatalogEntry graph) {

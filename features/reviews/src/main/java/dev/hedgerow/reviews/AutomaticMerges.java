@@ -19,6 +19,7 @@ import dev.hedgerow.reviews.ChangeInterpreter.Interpretation;
 import dev.hedgerow.reviews.ReviewNotes.Amount;
 import dev.hedgerow.reviews.ReviewNotes.Rule;
 import dev.hedgerow.schema.Schema;
+import dev.hedgerow.store.NamedFields;
 import dev.hedgerow.store.Reader;
 import dev.hedgerow.store.Transaction;
 import java.util.List;
@@ -189,6 +190,10 @@ public final class AutomaticMerges {
         require(
                 rule(reader, graph, review.into()).equals(Optional.of(rule)),
                 "The rule has changed meanwhile: open the review again");
+        rule.unknownRestriction()
+                .ifPresent(name -> {
+                    throw new Declined(NamedFields.unsupported("The automatic merge rule", name));
+                });
         Optional<String> holder =
                 ReviewNotes.holdOf(reader, graph.id(), review.from(), review.into())
                         .map(ReviewNotes.Hold::actor);

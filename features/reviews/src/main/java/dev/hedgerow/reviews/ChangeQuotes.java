@@ -8,6 +8,7 @@ import dev.hedgerow.api.Excerpts;
 import dev.hedgerow.api.History;
 import dev.hedgerow.core.row.RowViews;
 import dev.hedgerow.graph.Change;
+import dev.hedgerow.store.NamedFields;
 import dev.hedgerow.store.Tuple;
 import java.util.List;
 import java.util.Optional;

@@ -4,10 +4,10 @@ import dev.hedgerow.graph.MergeRequest.Resolution;
 import dev.hedgerow.kernel.Failure;
 import dev.hedgerow.kernel.HedgerowException;
 import dev.hedgerow.reviews.StoredReview.Decision;
+import dev.hedgerow.store.NamedFields;
 import dev.hedgerow.store.Tuple;
 import java.math.BigDecimal;
 import java.math.BigInteger;
-import java.time.Instant;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -32,17 +32,25 @@ final class DecisionCodec {
     }
 
     private static Tuple row(Decision decision, String choice, @Nullable Object value) {
-        return Tuple.of(
-                decision.digest(), choice, value, decision.actor(), decision.at().toEpochMilli());
+        return NamedFields.NONE
+                .with("digest", decision.digest())
+                .with("choice", choice)
+                .with("value", value)
+                .with("actor", decision.actor())
+                .with("at", decision.at())
+                .tuple();
     }
 
-    static Decision decode(String conflict, Tuple row) {
+    static Decision decode(String conflict, Tuple stored) {
+        var row = NamedFields.of(stored);
         Resolution.Choice choice =
-                switch (row.string(1)) {
+                switch (row.string("choice")) {
                     case "ours" -> new Resolution.Ours();
                     case "theirs" -> new Resolution.Theirs();
                     case "base" -> new Resolution.Base();
-                    case "value" -> new Resolution.Value(decoded(row.get(2)));
+                    case "value" ->
+                            new Resolution.Value(
+                                    decoded(row.find("value", Object.class).orElse(null)));
                     default ->
                             throw HedgerowException.of(
                                     Failure.CORRUPT,
@@ -50,11 +58,7 @@ final class DecisionCodec {
                                             .formatted(conflict));
                 };
         return new Decision(
-                conflict,
-                row.string(0),
-                choice,
-                row.string(3),
-                Instant.ofEpochMilli(row.number(4)));
+                conflict, row.string("digest"), choice, row.string("actor"), row.time("at"));
     }
 
     private static @Nullable Object encoded(@Nullable Object raw) {

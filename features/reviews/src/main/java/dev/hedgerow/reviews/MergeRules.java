@@ -22,6 +22,9 @@ final class MergeRules {
     public static Optional<String> objection(
             Principal principal, Graph graph, StoredReview review, Effect effect) {
         Branch.Rules rules = graph.branch(review.into()).rules();
+        if (rules.unknownRestriction().isPresent()) {
+            return graph.branch(review.into()).unsupportedProtection();
+        }
         if (!rules.isProtected()
                 || Authorizer.allows(
                         principal,

@@ -5,6 +5,7 @@ import dev.hedgerow.api.Review;
 import dev.hedgerow.core.change.ChangedRow;
 import dev.hedgerow.graph.EntityKey;
 import dev.hedgerow.kernel.CommitTimestamp;
+import dev.hedgerow.store.NamedFields;
 import dev.hedgerow.store.Tuple;
 import java.time.Instant;
 import java.util.List;
@@ -134,11 +135,11 @@ record ReviewEvent(int id, NamedFields fields) {
 
     /** The rows that a leave-out has taken out of the commit of a standing branch. */
     Set<EntityKey> skipped() {
-        return fields.keys("skipped").orElse(Set.of());
+        return fields.find("skipped", Tuple.class).map(StoredKeys::decode).orElse(Set.of());
     }
 
     ReviewEvent withSkipped(Set<EntityKey> keys) {
-        return new ReviewEvent(id, fields.withKeys("skipped", keys));
+        return with("skipped", StoredKeys.encode(keys));
     }
 
     long count() {
@@ -183,7 +184,7 @@ record ReviewEvent(int id, NamedFields fields) {
 
     /** Tells a repeated leave-out from another one. */
     boolean isOfRequest(String digest) {
-        return digest.equals(fields.values().get("request"));
+        return fields.find("request", String.class).filter(digest::equals).isPresent();
     }
 
     ReviewEvent ofRequest(String digest) {

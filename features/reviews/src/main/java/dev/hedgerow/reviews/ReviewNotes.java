@@ -8,6 +8,7 @@ import dev.hedgerow.kernel.CommitTimestamp;
 import dev.hedgerow.kernel.GraphId;
 import dev.hedgerow.store.Key;
 import dev.hedgerow.store.KeyRange;
+import dev.hedgerow.store.NamedFields;
 import dev.hedgerow.store.Reader;
 import dev.hedgerow.store.Subspace;
 import dev.hedgerow.store.Transaction;
@@ -29,8 +30,7 @@ import java.util.stream.IntStream;
  * <pre>
  * 'not-automatic' graph review  why the rule has not merged it
  * 'held' graph branch target    who has returned, trimmed or rejected which review of the branch
- * 'merge-rule' graph branch     rows, deletions, both per hour, labels or null, who has set it,
- *                               (label, (property…))… to update, (type…) to attach
+ * 'merge-rule' graph branch     the named fields of a {@link Rule}
  * 'merge-usage' graph branch    (minute, rows, deletions)… of the last hour
  * 'merge-turn' graph branch     holder and end of the lease of {@link MergeTurns}
  * 'proposed' graph branch       the last commit of a standing branch that has asked for a review
@@ -81,14 +81,14 @@ final class ReviewNotes {
                                                 case RULE -> rule(row.tuple());
                                                 case USAGE -> usage(row.tuple());
 
-                                                default -> row.tuple().string(0);
+                                                default -> row.fields().string("reason");
                                             };
                                 }))
                 .toList();
     }
 
     static long redact(TextEraser eraser, GraphId graph, Predicate<String> isErased) {
-        return eraser.redact(Map.of(keys(NOT_AUTOMATIC, graph), List.of(0)), isErased);
+        return eraser.redact(Map.of(keys(NOT_AUTOMATIC, graph), List.of("reason")), isErased);
     }
 
     static Key turn(GraphId graph, String branch) {
@@ -159,18 +159,24 @@ final class ReviewNotes {
     }
 
     static Optional<String> notAutomatic(Reader reader, GraphId graph, String review) {
-        return text(reader, NOT_AUTOMATIC, graph, review);
+        return reader.get(SERVICE.key(NOT_AUTOMATIC, graph.value(), review))
+                .map(row -> row.fields().string("reason"));
     }
 
     static void putNotAutomatic(
             Transaction tx, GraphId graph, String review, Optional<String> reason) {
-        put(tx, NOT_AUTOMATIC, graph, review, reason.map(Tuple::of));
+        put(
+                tx,
+                NOT_AUTOMATIC,
+                graph,
+                review,
+                reason.map(each -> NamedFields.NONE.with("reason", each).tuple()));
     }
 
     /** A refusal, which keeps rules from merging any branch of the same name. */
     record Hold(String actor, String review) {
         static Hold of(Reader.Entry row) {
-            return new Hold(row.tuple().string(0), row.tuple().string(1));
+            return new Hold(row.fields().string("actor"), row.fields().string("review"));
         }
     }
 
@@ -188,9 +194,10 @@ final class ReviewNotes {
     }
 
     static void hold(Transaction tx, GraphId graph, StoredReview review, String actor) {
-        tx.put(
-                SERVICE.key(HELD, graph.value(), review.from(), review.into()),
-                Tuple.of(actor, review.id()));
+        NamedFields.NONE
+                .with("actor", actor)
+                .with("review", review.id())
+                .update(tx, SERVICE.key(HELD, graph.value(), review.from(), review.into()));
     }
 
     /**
@@ -203,10 +210,6 @@ final class ReviewNotes {
         } else {
             tx.delete(SERVICE.key(HELD, graph.value(), review.from(), review.into()));
         }
-    }
-
-    private static Optional<String> text(Reader reader, String kind, GraphId graph, String name) {
-        return reader.get(SERVICE.key(kind, graph.value(), name)).map(row -> row.tuple().string(0));
     }
 
     private static void put(
@@ -242,6 +245,7 @@ final class ReviewNotes {
      * @param updates by label or relationship type, the properties that may change
      * @param attach the types of relationships that may end at an existing node
      * @param actor who has set it
+     * @param unknownRestriction set by a newer release; the rule then merges nothing
      */
     record Rule(
             Amount perReview,
@@ -249,7 +253,8 @@ final class ReviewNotes {
             Optional<List<String>> labels,
             Map<String, List<String>> updates,
             List<String> attach,
-            String actor) {}
+            String actor,
+            Optional<String> unknownRestriction) {}
 
     static Optional<Rule> rule(Reader reader, GraphId graph, String branch) {
         return reader.get(SERVICE.key(RULE, graph.value(), branch)).map(row -> rule(row.tuple()));
@@ -260,47 +265,43 @@ final class ReviewNotes {
     }
 
     static void putRule(Transaction tx, GraphId graph, String branch, Optional<Rule> rule) {
-        put(
-                tx,
-                RULE,
-                graph,
-                branch,
-                rule.map(each ->
-                        Tuple.of(
-                                each.perReview().rows(),
-                                each.perReview().deletions(),
-                                each.perHour().rows(),
-                                each.perHour().deletions(),
-                                each.labels().map(Tuple::ofAll).orElse(null),
-                                each.actor(),
-                                Tuple.ofAll(
-                                        each.updates().entrySet().stream()
-                                                .map(of ->
-                                                        Tuple.of(
-                                                                of.getKey(),
-                                                                Tuple.ofAll(of.getValue())))
-                                                .toList()),
-                                Tuple.ofAll(each.attach()))));
+        Key key = SERVICE.key(RULE, graph.value(), branch);
+        rule.ifPresentOrElse(each -> encode(each).update(tx, key), () -> tx.delete(key));
     }
 
-    /** An older row ends after the actor, and allows neither updates nor attachments. */
-    private static Rule rule(Tuple row) {
+    private static NamedFields encode(Rule rule) {
+        List<Tuple> updates =
+                rule.updates().entrySet().stream()
+                        .map(each ->
+                                NamedFields.NONE
+                                        .with("label", each.getKey())
+                                        .with("properties", each.getValue())
+                                        .tuple())
+                        .toList();
+        return NamedFields.NONE
+                .with("rows", rule.perReview().rows())
+                .with("deletions", rule.perReview().deletions())
+                .with("rowsPerHour", rule.perHour().rows())
+                .with("deletionsPerHour", rule.perHour().deletions())
+                .with("labels", rule.labels())
+                .with("updates", updates)
+                .with("attach", rule.attach())
+                .with("actor", rule.actor());
+    }
+
+    private static Rule rule(Tuple stored) {
+        var row = NamedFields.of(stored);
         var updates = new TreeMap<String, List<String>>();
-        Tuple byLabel = row.size() > 6 ? row.tuple(6) : Tuple.of();
-        for (int i = 0; i < byLabel.size(); i++) {
-            updates.put(byLabel.tuple(i).string(0), names(byLabel.tuple(i).tuple(1)));
-        }
+        row.rows("updates")
+                .forEach(each -> updates.put(each.string("label"), each.strings("properties")));
         return new Rule(
-                new Amount(row.number(0), row.number(1)),
-                new Amount(row.number(2), row.number(3)),
-                row.isNull(4) ? Optional.empty() : Optional.of(names(row.tuple(4))),
+                new Amount(row.number("rows"), row.number("deletions")),
+                new Amount(row.number("rowsPerHour"), row.number("deletionsPerHour")),
+                row.findStrings("labels"),
                 updates,
-                row.size() > 7 ? names(row.tuple(7)) : List.of(),
-                row.string(5));
-    }
-
-    private static List<String> names(Tuple names) {
-        return names.elements().stream().map(String::valueOf).toList();
+                row.strings("attach"),
+                row.string("actor"),
+                row.unknownRestriction());
     }
 
     /**

@@ -22,6 +22,7 @@ import dev.hedgerow.reviews.StoredReview.End;
 import dev.hedgerow.reviews.StoredReview.State;
 import dev.hedgerow.store.Key;
 import dev.hedgerow.store.KeyRange;
+import dev.hedgerow.store.NamedFields;
 import dev.hedgerow.store.Reader;
 import dev.hedgerow.store.Subspace;
 import dev.hedgerow.store.Transaction;
@@ -225,9 +226,8 @@ final class ReviewStore {
                         .with("endedBy", end.map(End::actor).orElse(null))
                         .with("endedAt", end.map(End::at).orElse(null))
                         .with("merge", end.flatMap(End::commit).orElse(null));
-        review.part()
-                .map(part -> row.withKeys("without", part.without()))
-                .orElse(row)
+        row.with("without", review.part().map(part -> StoredKeys.encode(part.without())))
+                .appliedTo(tx, key(graph, review.id()))
                 .put(tx, SERVICE, key(graph, review.id()));
         Key open = open(graph, review.from(), review.into());
         if (review.state().isOpen()) {
@@ -588,6 +588,8 @@ final class ReviewStore {
                                         actor,
                                         row.time("endedAt"),
                                         row.find("merge", CommitTimestamp.class))),
-                row.keys("without").map(keys -> new MergeRequest.Part(commit, keys)));
+                row.find("without", Tuple.class)
+                        .map(StoredKeys::decode)
+                        .map(keys -> new MergeRequest.Part(commit, keys)));
     }
 }

@@ -216,7 +216,13 @@ final class RuleResource {
                                     .formatted(name));
                 });
         return new Rule(
-                new Amount(rows, deletions), perHour, labels, updates, attach, principal.actor());
+                new Amount(rows, deletions),
+                perHour,
+                labels,
+                updates,
+                attach,
+                principal.actor(),
+                Optional.empty());
     }
 
     /** In a typed graph, a name that the schema lacks is a mistake, and would allow nothing. */

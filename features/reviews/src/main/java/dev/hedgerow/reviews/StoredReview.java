@@ -7,6 +7,7 @@ import dev.hedgerow.graph.MergeRequest.Resolution;
 import dev.hedgerow.kernel.CommitTimestamp;
 import dev.hedgerow.kernel.Failure;
 import dev.hedgerow.kernel.HedgerowException;
+import dev.hedgerow.store.NamedFields;
 import java.time.Instant;
 import java.util.Map;
 import java.util.Optional;

@@ -8,6 +8,7 @@ import dev.hedgerow.kernel.HedgerowException;
 import dev.hedgerow.reviews.ReviewEvent.Kind;
 import dev.hedgerow.store.Key;
 import dev.hedgerow.store.KeyRange;
+import dev.hedgerow.store.NamedFields;
 import dev.hedgerow.store.Reader;
 import dev.hedgerow.store.Store;
 import dev.hedgerow.store.Subspace;

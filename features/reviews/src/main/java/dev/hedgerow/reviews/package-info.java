@@ -6,8 +6,8 @@
  * Timeline} stores its events. An open or returned review also has the key {@code (open-review,
  * graph, from, into)} with its id, so that two branches have at most one.
  *
- * <p>Key {@code (review-decision, graph, id, conflict)}; value {@code (digest of the conflict's
- * three values, choice, value or null, actor, time)}.
+ * <p>Key {@code (review-decision, graph, id, conflict)}; its fields are digest (of the conflict's
+ * three values), choice, value, actor and at.
  *
  * <p>{@link dev.hedgerow.reviews.StandingBranches} has the overview of the branches of agents,
  * whose reviews cover only a part of them.

@@ -26,6 +26,7 @@ import dev.hedgerow.store.Transaction;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.atomic.LongAdder;
@@ -164,10 +165,9 @@ final class SourceContext {
      *     quota
      */
     void checkMayCommit(Reader reader, Graph graph, boolean allowProtected) {
-        if (!allowProtected
-                && graph.findBranch(reader, Branch.MAIN)
-                        .filter(main -> main.rules().isProtected())
-                        .isPresent()) {
+        Optional<Branch> main = graph.findBranch(reader, Branch.MAIN);
+        main.ifPresent(Branch::requireSupportedProtection);
+        if (!allowProtected && main.filter(each -> each.rules().isProtected()).isPresent()) {
             throw HedgerowException.of(
                     Failure.FORBIDDEN,
                     "The branch main of %s is protected: add its source with --allow-protected"

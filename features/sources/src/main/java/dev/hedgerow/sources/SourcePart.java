@@ -127,7 +127,9 @@ record SourcePart(Core core) implements GraphPart, GraphPart.State, GraphPart.Ne
                 Tuple.of(
                         (Object)
                                 encode(
-                                        settings,
+                                        reader.get(SourceStore.SETTINGS.key(graph))
+                                                .orElseThrow()
+                                                .value(),
                                         password.isEmpty()
                                                 ? ""
                                                 : core.egress().secrets().open(password),
@@ -149,8 +151,10 @@ record SourcePart(Core core) implements GraphPart, GraphPart.State, GraphPart.Ne
                 .toList();
     }
 
-    private static byte[] encode(Settings old, String password, Optional<String> slot) {
-        return SourceStore.SETTINGS.encode(
+    private static byte[] encode(byte[] stored, String password, Optional<String> slot) {
+        Settings old = SourceStore.SETTINGS.decode(stored);
+        return SourceStore.SETTINGS.rewrite(
+                stored,
                 new Settings(
                         old.address(),
                         password,
@@ -173,7 +177,7 @@ record SourcePart(Core core) implements GraphPart, GraphPart.State, GraphPart.Ne
         return Tuple.of(
                         (Object)
                                 encode(
-                                        settings,
+                                        rows.bytes(0),
                                         settings.password().isEmpty()
                                                 ? ""
                                                 : core.egress().secrets().seal(settings.password()),
@@ -203,7 +207,7 @@ record SourcePart(Core core) implements GraphPart, GraphPart.State, GraphPart.Ne
                                         settings.address(),
                                         settings.password(),
                                         environment));
-        tx.put(SourceStore.SETTINGS.key(graph), encode(settings, settings.password(), slot));
+        tx.put(SourceStore.SETTINGS.key(graph), encode(rows.bytes(0), settings.password(), slot));
         if (slot.isPresent()) {
             tx.put(SourceStore.member(slot.get(), graph), Tuple.of());
             SourceStore.loseLog(

@@ -396,7 +396,10 @@ public final class SourceStore {
                                     .orElse(Set.of()));
             if (places.removeIf(isErased)) {
                 store.transact(tx -> {
-                    tx.rewrite(version.with(Optional.of(SKIPPED.encode(new Places(places)))));
+                    tx.rewrite(
+                            version.with(
+                                    version.value()
+                                            .map(row -> SKIPPED.rewrite(row, new Places(places)))));
                     return version;
                 });
             }

@@ -7,13 +7,13 @@ import dev.hedgerow.kernel.Environment;
 import dev.hedgerow.kernel.Ids;
 import dev.hedgerow.store.Key;
 import dev.hedgerow.store.KeyRange;
+import dev.hedgerow.store.NamedFields;
 import dev.hedgerow.store.Reader;
 import dev.hedgerow.store.Store;
 import dev.hedgerow.store.Subspace;
 import dev.hedgerow.store.Transaction;
 import dev.hedgerow.store.Tuple;
 import java.time.Instant;
-import java.util.ArrayList;
 import java.util.Base64;
 import java.util.List;
 import java.util.Locale;
@@ -30,6 +30,7 @@ import java.util.concurrent.atomic.AtomicReference;
  * #permission} compares again when the request reads.
  */
 public final class TableKeys {
+    private static final System.Logger LOG = System.getLogger(TableKeys.class.getName());
     private static final Subspace SERVICE = new Subspace(20, "service");
     static final String KEY = "key";
     private static final String ID = "AK";
@@ -151,7 +152,9 @@ public final class TableKeys {
                 }
                 // most requests read nothing for this
                 return !modified.stamp().isAfter(found.read())
-                        || now.get(row(found.key().id())).isPresent();
+                        || now.get(row(found.key().id()))
+                                .filter(TableKeys::isSupported)
+                                .isPresent();
             }
         };
     }
@@ -160,9 +163,12 @@ public final class TableKeys {
         try (var now = store.snapshot()) {
             Optional<Secret> found =
                     now.get(row(id))
+                            .filter(TableKeys::isSupported)
                             .map(entry ->
                                     new Secret(
-                                            decode(entry), entry.tuple().string(0), now.stamp()));
+                                            decode(entry),
+                                            entry.fields().string("secret"),
+                                            now.stamp()));
             // a key that changes after this read makes the cache invalid
             if (cache.keys().size() < KEPT_MAX && !cache.since().isAfter(now.stamp())) {
                 found.ifPresent(secret -> cache.keys().put(id, secret));
@@ -210,14 +216,15 @@ public final class TableKeys {
     void put(Transaction tx, String secret, TableKey key) {
         tx.put(
                 row(key.id()),
-                Tuple.of(
-                        secret,
-                        key.name(),
-                        Tuple.ofAll(key.tables()),
-                        Tuple.ofAll(key.actions()),
-                        key.issuer(),
-                        key.created().toEpochMilli(),
-                        key.expires().map(Instant::toEpochMilli).orElse(null)));
+                NamedFields.NONE
+                        .with("secret", secret)
+                        .with("name", key.name())
+                        .with("tables", key.tables())
+                        .with("actions", key.actions())
+                        .with("issuer", key.issuer())
+                        .with("created", key.created())
+                        .with("expires", key.expires())
+                        .tuple());
     }
 
     /** The keys after the id, in the order of creation. */
@@ -244,24 +251,25 @@ public final class TableKeys {
     }
 
     private static TableKey decode(Reader.Entry entry) {
-        Tuple row = entry.tuple();
+        NamedFields row = entry.fields();
         return new TableKey(
                 entry.key().tuple().string(1),
-                row.string(1),
-                strings(row.tuple(2)),
-                strings(row.tuple(3)),
-                row.string(4),
-                Instant.ofEpochMilli(row.number(5)),
-                row.isNull(6)
-                        ? Optional.empty()
-                        : Optional.of(Instant.ofEpochMilli(row.number(6))));
+                row.string("name"),
+                row.strings("tables"),
+                row.strings("actions"),
+                row.string("issuer"),
+                row.time("created"),
+                row.findTime("expires"));
     }
 
-    private static List<String> strings(Tuple tuple) {
-        var strings = new ArrayList<String>();
-        for (int i = 0; i < tuple.size(); i++) {
-            strings.add(tuple.string(i));
-        }
-        return strings;
+    /** Clients get DynamoDB's error for an invalid key, so the log explains the reason. */
+    private static boolean isSupported(Reader.Entry entry) {
+        Optional<String> restriction = entry.fields().unknownRestriction();
+        restriction.ifPresent(name ->
+                LOG.log(
+                        System.Logger.Level.WARNING,
+                        NamedFields.unsupported(
+                                "The access key " + entry.key().tuple().string(1), name)));
+        return restriction.isEmpty();
     }
 }

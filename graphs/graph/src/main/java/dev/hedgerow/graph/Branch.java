@@ -2,7 +2,10 @@ package dev.hedgerow.graph;
 
 import dev.hedgerow.kernel.Actors;
 import dev.hedgerow.kernel.CommitTimestamp;
+import dev.hedgerow.kernel.Failure;
 import dev.hedgerow.kernel.GraphId;
+import dev.hedgerow.kernel.HedgerowException;
+import dev.hedgerow.store.NamedFields;
 import dev.hedgerow.store.Transaction;
 import java.util.Optional;
 
@@ -35,6 +38,21 @@ public record Branch(
     /** Whose quotas it uses: the user of its actor, or a token without one (decision 0049). */
     public String payer() {
         return Actors.person(actor);
+    }
+
+    /** Explains why this release cannot enforce the branch's protection; empty if it can. */
+    public Optional<String> unsupportedProtection() {
+        return rules.unknownRestriction()
+                .map(each ->
+                        NamedFields.unsupported("The protected branch '%s'".formatted(name), each));
+    }
+
+    /** Throws FORBIDDEN if the protection has an unknown restriction. */
+    public void requireSupportedProtection() {
+        unsupportedProtection()
+                .ifPresent(reason -> {
+                    throw HedgerowException.of(Failure.FORBIDDEN, reason);
+                });
     }
 
     /**
@@ -84,15 +102,33 @@ public record Branch(
      * @param approvals how many other people must approve a review of it
      * @param admitsCreator whether its creator may commit despite the protection, until it has had
      *     rows
+     * @param unknownRestriction set by a newer release; the branch is then protected from all
+     *     callers
      */
     public record Rules(
             boolean isProtected,
             boolean allowsSelfMerge,
             boolean isPrivate,
             int approvals,
-            boolean admitsCreator) {
+            boolean admitsCreator,
+            Optional<String> unknownRestriction) {
         /** Every writer may change the branch. */
         public static final Rules NONE = open(false);
+
+        public Rules(
+                boolean isProtected,
+                boolean allowsSelfMerge,
+                boolean isPrivate,
+                int approvals,
+                boolean admitsCreator) {
+            this(
+                    isProtected,
+                    allowsSelfMerge,
+                    isPrivate,
+                    approvals,
+                    admitsCreator,
+                    Optional.empty());
+        }
 
         /** The rules of an unprotected branch. */
         public static Rules open(boolean isPrivate) {
@@ -106,7 +142,8 @@ public record Branch(
                     least.allowsSelfMerge && (allowsSelfMerge || !isProtected),
                     isPrivate,
                     Math.max(approvals, least.approvals),
-                    false);
+                    false,
+                    unknownRestriction);
         }
     }
 

@@ -10,6 +10,7 @@ import dev.hedgerow.kernel.GraphId;
 import dev.hedgerow.kernel.HedgerowException;
 import dev.hedgerow.store.Key;
 import dev.hedgerow.store.KeyRange;
+import dev.hedgerow.store.NamedFields;
 import dev.hedgerow.store.Reader;
 import dev.hedgerow.store.Reader.Entry;
 import dev.hedgerow.store.Store;
@@ -44,7 +45,7 @@ public final class DeletedGraphs {
         CatalogEntry entry = graphs.entry(tx, id);
 
         tx.delete(GraphKeys.name(entry.tenant(), entry.name()));
-        tx.put(Graphs.graphKey(id), Graphs.encode(entry, Optional.of(tx.stamp())));
+        Graphs.encode(entry).with(Graphs.REMOVED, tx.stamp()).update(tx, Graphs.graphKey(id));
         date(tx, entry, store.time());
         // Every write reads the row of its branch, so no write can follow the deletion.
         move(tx, GraphKeys.branches(id), name -> GraphKeys.hiddenBranch(id, name));
@@ -91,7 +92,7 @@ public final class DeletedGraphs {
     private static DeletedGraph deleted(Reader reader, Entry mark) {
         var id = new GraphId(mark.key().tuple().string(2));
         return new DeletedGraph(
-                Graphs.decode(id, reader.get(Graphs.graphKey(id)).orElseThrow().tuple()),
+                Graphs.decode(id, reader.get(Graphs.graphKey(id)).orElseThrow().fields()),
                 Instant.ofEpochMilli(mark.tuple().number(0)));
     }
 
@@ -130,7 +131,7 @@ public final class DeletedGraphs {
     public void abandonUnlisted(Transaction tx, CatalogEntry graph) {
         GraphId id = graph.id();
         tx.delete(GraphKeys.unlisted(id));
-        tx.put(Graphs.graphKey(id), Graphs.encode(graph, Optional.of(tx.stamp())));
+        Graphs.encode(graph).with(Graphs.REMOVED, tx.stamp()).update(tx, Graphs.graphKey(id));
         move(tx, GraphKeys.branches(id), name -> GraphKeys.hiddenBranch(id, name));
         tx.unprotect(GraphKeys.all(id));
     }
@@ -155,10 +156,11 @@ public final class DeletedGraphs {
         KeyRange keys = GraphKeys.all(id);
         try (var now = store.snapshot()) {
             if (now.get(Graphs.graphKey(id))
-                    .map(Entry::tuple)
+                    .map(Entry::fields)
                     .filter(row ->
-                            !row.isNull(4)
-                                    && now.get(GraphKeys.deleted(row.string(0), id)).isEmpty())
+                            row.has(Graphs.REMOVED)
+                                    && now.get(GraphKeys.deleted(row.string("tenant"), id))
+                                            .isEmpty())
                     .isEmpty()) {
                 throw HedgerowException.of(
                         Failure.WRONG_STATE,
@@ -192,8 +194,8 @@ public final class DeletedGraphs {
                 .map(row ->
                         new Stored(
                                 Graphs.decode(
-                                        new GraphId(row.key().tuple().string(1)), row.tuple()),
-                                !row.tuple().isNull(4)))
+                                        new GraphId(row.key().tuple().string(1)), row.fields()),
+                                row.fields().has(Graphs.REMOVED)))
                 .filter(each -> !each.isDeleted() || find(reader, each.entry()).isPresent());
     }
 
@@ -203,15 +205,15 @@ public final class DeletedGraphs {
      */
     public Optional<CommitTimestamp> deletion(Reader reader, GraphId id) {
         return reader.get(Graphs.graphKey(id))
-                .map(Entry::tuple)
-                .filter(row -> row.size() <= Graphs.CELL && !row.isNull(4))
-                .map(row -> row.stamp(4));
+                .map(Entry::fields)
+                .filter(row -> !row.has(Graphs.CELL) && row.has(Graphs.REMOVED))
+                .map(row -> row.stamp(Graphs.REMOVED));
     }
 
     /** Whether the graph exists or was deleted here, and has not moved away. */
     public boolean isOwned(Reader reader, GraphId id) {
         return reader.get(Graphs.graphKey(id))
-                .filter(row -> row.tuple().size() <= Graphs.CELL)
+                .filter(row -> !row.fields().has(Graphs.CELL))
                 .isPresent();
     }
 
@@ -220,18 +222,25 @@ public final class DeletedGraphs {
         CatalogEntry entry = graphs.entry(tx, id);
         tx.delete(GraphKeys.name(entry.tenant(), entry.name()));
         tx.put(GraphKeys.released(entry.tenant(), entry.name()), Tuple.of(id.value()));
-        retain(tx, entry, cell);
+        retain(tx, id, export(tx, id), cell);
+    }
+
+    /** Returns the catalog row of an existing graph, including unknown fields, for a move. */
+    public NamedFields export(Reader reader, GraphId id) {
+        return reader.get(Graphs.graphKey(id)).orElseThrow().fields();
     }
 
     /** Records a graph of another cell whose rows this one has, as {@link #release} leaves it. */
-    public void retain(Transaction tx, CatalogEntry entry, int cell) {
+    public void retain(Transaction tx, GraphId id, NamedFields exported, int cell) {
         tx.put(
-                Graphs.graphKey(entry.id()),
-                Graphs.encode(entry, Optional.of(tx.stamp())).with(cell));
+                Graphs.graphKey(id),
+                exported.with(Graphs.REMOVED, tx.stamp()).with(Graphs.CELL, cell).tuple());
     }
 
     /** Adds a graph whose rows have come from another cell. */
-    public void adopt(Transaction tx, CatalogEntry entry) {
+    public void adopt(Transaction tx, GraphId id, NamedFields exported) {
+        CatalogEntry entry = Graphs.decode(id, exported);
+        tx.put(Graphs.graphKey(id), exported.tuple());
         graphs.takeName(tx, entry, entry.name());
     }
 

@@ -34,6 +34,7 @@ import dev.hedgerow.schema.Schemas;
 import dev.hedgerow.schema.Vector;
 import dev.hedgerow.store.Key;
 import dev.hedgerow.store.KeyRange;
+import dev.hedgerow.store.NamedFields;
 import dev.hedgerow.store.Reader;
 import dev.hedgerow.store.Reader.Direction;
 import dev.hedgerow.store.Reader.Entry;
@@ -60,8 +61,11 @@ import java.util.stream.StreamSupport;
  * tenant, and an id is never reused. A method with a {@link Transaction} joins that transaction.
  */
 public final class Graphs {
-    /** The index of the catalog row's field that names the cell to which the graph has moved. */
-    static final int CELL = 5;
+    /** The catalog field that names the cell to which the graph has moved. */
+    static final String CELL = "cell";
+
+    /** The catalog field with the timestamp at which the graph was deleted or moved away. */
+    static final String REMOVED = "removed";
 
     /** How long a request that was routed before a move can still arrive. */
     private static final Duration ROUTED_MAX = Duration.ofMinutes(20);
@@ -151,7 +155,7 @@ public final class Graphs {
                 store.transact(tx -> {
                     createMain(tx, id, first, actor, Rules.NONE);
                     var mark = new CatalogEntry(id, tenant, name, tx.stamp(), actor);
-                    tx.put(GraphKeys.unlisted(id), encode(mark, Optional.empty()));
+                    tx.put(GraphKeys.unlisted(id), encode(mark).tuple());
                     return mark;
                 });
         return new Graph(context(id).quiet(), entry);
@@ -175,14 +179,8 @@ public final class Graphs {
         requireFree(tx, tenant, name);
 
         tx.put(GraphKeys.name(tenant, name), Tuple.of(id.value()));
-        if (created.isPresent()) {
-            tx.put(graphKey(id), Tuple.of(tenant, name, actor, created.get(), null));
-        } else {
-            tx.putVersionstamped(
-                    GraphKeys.GRAPH,
-                    GraphKeys.graph(id),
-                    Tuple.of(tenant, name, actor, Tuple.COMMIT_STAMP, null));
-        }
+        encode(new CatalogEntry(id, tenant, name, created.orElse(NamedFields.THIS_COMMIT), actor))
+                .put(tx, GraphKeys.GRAPH, graphKey(id));
     }
 
     /** Fails unless a new graph can have the name: INVALID_REQUEST, ALREADY_EXISTS. */
@@ -330,7 +328,7 @@ public final class Graphs {
         return reader.get(GraphKeys.released(tenant, name))
                 .filter(row -> row.stamp().instant().plus(ROUTED_MAX).isAfter(store.time()))
                 .map(row -> new GraphId(row.tuple().string(0)))
-                .filter(id -> reader.get(graphKey(id)).orElseThrow().tuple().size() > CELL);
+                .filter(id -> reader.get(graphKey(id)).orElseThrow().fields().has(CELL));
     }
 
     /** The number of stored rows that this server has checked or converted for schema changes. */
@@ -349,22 +347,22 @@ public final class Graphs {
     public Optional<CatalogEntry> find(GraphId id) {
         try (var now = store.snapshot()) {
             return now.get(graphKey(id))
-                    .map(Entry::tuple)
-                    .filter(row -> row.isNull(4))
+                    .map(Entry::fields)
+                    .filter(row -> !row.has(REMOVED))
                     .map(row -> decode(id, row));
         }
     }
 
     /** Returns the {@linkplain #entry(GraphId) entry} at the reader's timestamp. */
     public CatalogEntry entry(Reader reader, GraphId id) {
-        Optional<Tuple> found = reader.get(graphKey(id)).map(Entry::tuple);
-        if (found.isPresent() && found.get().size() > CELL) {
+        Optional<NamedFields> found = reader.get(graphKey(id)).map(Entry::fields);
+        if (found.isPresent() && found.get().has(CELL)) {
             throw HedgerowException.of(
                     Failure.MOVED,
                     "The graph %s has moved to another cell; try again".formatted(id),
-                    Map.of("cell", Math.toIntExact(found.get().number(CELL))));
+                    Map.of("cell", found.get().integer(CELL)));
         }
-        return found.filter(row -> row.isNull(4))
+        return found.filter(row -> !row.has(REMOVED))
                 .map(row -> decode(id, row))
                 .orElseThrow(() ->
                         HedgerowException.of(
@@ -381,7 +379,7 @@ public final class Graphs {
 
     /** The same at the reader's timestamp; empty if the graph was never in this store. */
     public Optional<CatalogEntry> lastEntry(Reader reader, GraphId id) {
-        return reader.get(graphKey(id)).map(row -> decode(id, row.tuple()));
+        return reader.get(graphKey(id)).map(row -> decode(id, row.fields()));
     }
 
     public Optional<Graph> find(String tenant, String name) {
@@ -450,7 +448,7 @@ public final class Graphs {
         tx.put(GraphKeys.name(entry.tenant(), name), Tuple.of(entry.id().value()));
         var named =
                 new CatalogEntry(entry.id(), entry.tenant(), name, entry.created(), entry.actor());
-        tx.put(graphKey(entry.id()), encode(named, Optional.empty()));
+        encode(named).update(tx, graphKey(entry.id()));
         return named;
     }
 
@@ -546,13 +544,25 @@ public final class Graphs {
         return Key.of(GraphKeys.GRAPH, GraphKeys.graph(id));
     }
 
-    static Tuple encode(CatalogEntry entry, Optional<CommitTimestamp> deleted) {
-        return Tuple.of(
-                entry.tenant(), entry.name(), entry.actor(), entry.created(), deleted.orElse(null));
+    /** Encodes a graph that exists in this cell. */
+    static NamedFields encode(CatalogEntry entry) {
+        return NamedFields.NONE
+                .with("tenant", entry.tenant())
+                .with("name", entry.name())
+                .with("actor", entry.actor())
+                .with("created", entry.created())
+                .with(REMOVED, null)
+                .with(CELL, null);
     }
 
-    static CatalogEntry decode(GraphId id, Tuple row) {
-        return new CatalogEntry(id, row.string(0), row.string(1), row.stamp(3), row.string(2));
+    /** Decodes a {@linkplain DeletedGraphs#export catalog row}. */
+    public static CatalogEntry decode(GraphId id, NamedFields row) {
+        return new CatalogEntry(
+                id,
+                row.string("tenant"),
+                row.string("name"),
+                row.stamp("created"),
+                row.string("actor"));
     }
 
     /**

@@ -30,9 +30,7 @@ public final class UnlistedGraphs {
         GraphId id = dump.rows.id();
         ((StagedDump) dump.rows)
                 .publishUnlisted(created ->
-                        Graphs.encode(
-                                new CatalogEntry(id, tenant, name, created, actor),
-                                Optional.empty()));
+                        Graphs.encode(new CatalogEntry(id, tenant, name, created, actor)).tuple());
     }
 
     /** Reverts a branch of an unlisted dump, like {@link Graph#revertTo}, even a protected one. */
@@ -51,11 +49,11 @@ public final class UnlistedGraphs {
         var missing = new ArrayList<String>();
         for (Reader.Entry row : tx.stream(GraphKeys.branches(replaced))) {
             String name = row.key().tuple().string(2);
-            Branch.Rules current = BranchRecord.decode(name, row.tuple()).rules();
+            BranchRecord current = BranchRecord.decode(name, row.tuple());
             Optional<BranchRecord> restored = BranchRecord.find(tx.snapshot(), unlisted, name);
             if (restored.isPresent()) {
                 protectLike(tx, unlisted, restored.get(), current);
-            } else if (current.isProtected()) {
+            } else if (current.rules().isProtected()) {
                 missing.add(name);
             }
         }
@@ -65,7 +63,8 @@ public final class UnlistedGraphs {
     }
 
     private static void protectLike(
-            Transaction tx, GraphId graph, BranchRecord branch, Branch.Rules current) {
+            Transaction tx, GraphId graph, BranchRecord branch, BranchRecord replaced) {
+        Branch.Rules current = replaced.rules();
         var rules =
                 new Branch.Rules(
                         current.isProtected(),
@@ -74,15 +73,16 @@ public final class UnlistedGraphs {
                         current.approvals(),
                         // otherwise an empty backup would reopen a protected main for its creator
                         false);
-        if (!rules.equals(branch.rules())) {
-            tx.put(GraphKeys.branch(graph, branch.name()), branch.withRules(rules).value(false));
+        BranchRecord next = branch.withRules(rules).withRestrictionsOf(replaced);
+        if (!next.equals(branch)) {
+            tx.put(GraphKeys.branch(graph, branch.name()), next.value(false));
         }
     }
 
     /** The first page of the unlisted graphs, with their future names. */
     public static List<CatalogEntry> list(Reader reader) {
         return reader.scan(GraphKeys.unlisted(), Reader.PAGE, Reader.Direction.ASCENDING).stream()
-                .map(row -> Graphs.decode(new GraphId(row.key().tuple().string(1)), row.tuple()))
+                .map(row -> Graphs.decode(new GraphId(row.key().tuple().string(1)), row.fields()))
                 .toList();
     }
 

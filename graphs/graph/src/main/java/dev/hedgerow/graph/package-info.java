@@ -22,14 +22,14 @@
  * that the log lists as changed. A merge that does not fit into a transaction uses a bulk load
  * ({@code BulkMerge}), as a large load does.
  *
- * <p>Subspace 18, format 1. Types, properties and constraints are stored by number. The number of a
- * branch is never reused, and main is 0. The key of a node is a tuple of its key properties, or its
- * generated id.
+ * <p>Subspace 18. Braces denote named fields. Types, properties and constraints are stored by
+ * number. The number of a branch is never reused, and main is 0. The key of a node is a tuple of
+ * its key properties, or its generated id.
  *
  * <pre>
  * 'name' tenant name                         graph id
  * 'released' tenant name                     id of the graph that has moved away under this name
- * 'graph' graph                              tenant, name, actor, created, deleted or null, cell if moved
+ * 'graph' graph                              {tenant, name, actor, created, removed, cell if moved}
  * 'deleted' tenant graph                     when a graph was deleted that can be undeleted
  * 'unlisted' graph                           as 'graph', while a restored graph has no name yet
  * graph 'v' version                          schema, as {@code Schemas.encode}
@@ -37,10 +37,9 @@
  * graph 'vn' 0                               the newest indexed schema version, next number of a type
  * graph 'vn' type                            next numbers of a property and a rule, bit set of dropped properties
  * graph 'vo' type digest number              number: it was given to a PartOrigin with this SHA-256; type is 0 for a type
- * graph 'b' name                             number, schema version, actor, created,
- *                                            (base, parent) as (number, name, up to which stamp); () for main,
- *                                            whether it is protected, allows self-merges, is private,
- *                                            pending schema version or 0, optionally: has a source, approvals, admits its creator
+ * graph 'b' name                             {number, schema, actor, created, base, parent, protected,
+ *                                            selfMerge, private, approvals, admitsCreator, pendingSchema,
+ *                                            hasSource}; base and parent are (number, name, up to which stamp)
  * graph 'bc'                                 number of the next branch
  * graph 'bt', graph 'bt' actor               counter: named branches
  * graph 'bu' actor                           counter: detached branches
@@ -63,7 +62,7 @@
  * graph 'el' generation                      hash codes of the texts of that batch
  * graph 'es' erasure                         what an erasure removes, until it ends
  * graph 'er' erasure kind                    counter: the versions that it has removed
- * graph 'g' name                             a tag: the row of a branch, then commit and message
+ * graph 'g' name                             a tag: the fields of a branch, and {commit, message}
  * graph 'gc', graph 'gc' actor               number of tags
  * graph 't'                                  home of idempotency keys
  * graph branch 'n' type key…                 node: byte 01, then the row's tuple; or byte 02, and the

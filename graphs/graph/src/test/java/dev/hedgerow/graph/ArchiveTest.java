@@ -91,7 +91,7 @@ class ArchiveTest {
             byte[] dump =
                     file(
                             List.of(
-                                    "{\"hedgerowDump\":4,\"graph\":\"g\",\"at\":\"%s\"}"
+                                    "{\"hedgerowDump\":11,\"graph\":\"g\",\"at\":\"%s\"}"
                                             .formatted(tomorrow)));
 
             assertThatThrownBy(() -> test.loadDump("copy", dump))

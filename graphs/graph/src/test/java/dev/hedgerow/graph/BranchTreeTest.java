@@ -412,7 +412,7 @@ final class BranchTreeTest {
     }
 
     @Test
-    void branchOfAnEarlierBuildIsRefused() {
+    void positionalBranchRowIsRejected() {
         CommitTimestamp head = graph.head(Branch.MAIN);
         Tuple ancestors = Tuple.of(BranchRecord.MAIN, Branch.MAIN, head);
         test.store.transact(tx -> {
@@ -425,8 +425,8 @@ final class BranchTreeTest {
         assertThatThrownBy(() -> test.state("old"))
                 .isInstanceOfSatisfying(
                         HedgerowException.class,
-                        e -> assertThat(e.failure()).isEqualTo(Failure.WRONG_STATE))
-                .hasMessageContaining("build before 0.1.0");
+                        e -> assertThat(e.failure()).isEqualTo(Failure.CORRUPT))
+                .hasMessageContaining("must consist of named fields");
     }
 
     /**

@@ -101,7 +101,7 @@ public final class Backups {
      */
     public static Backup verify(Path folder) {
         Backup backup = BackupManifest.read(folder);
-        StoreFolder.checkFormat(backup.format(), "The backup in " + folder);
+        DataFormat.check(backup.format(), "The backup in " + folder);
         try {
             for (StoredFile expected : backup.files()) {
                 Path file = files(folder).resolve(expected.name());
@@ -168,7 +168,7 @@ public final class Backups {
 
     private static Backup restore(Path folder, Path target, Consumer<Path> conversion) {
         Backup backup = BackupManifest.read(folder);
-        StoreFolder.checkFormat(backup.format(), "The backup in " + folder);
+        DataFormat.check(backup.format(), "The backup in " + folder);
         StoreFolder.makeEmpty(target);
         StoreFolder.beginRestore(target);
         try {

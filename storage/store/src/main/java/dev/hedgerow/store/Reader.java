@@ -92,15 +92,19 @@ public interface Reader {
             return Tuple.decode(value);
         }
 
+        /** The value, decoded as named fields. */
+        public NamedFields fields() {
+            return NamedFields.of(tuple());
+        }
+
         /**
-         * Decodes the value as a {@linkplain Tuple#record record}, and applies the function to its
-         * fields.
+         * Applies a decoder to the {@link #fields}.
          *
          * @throws HedgerowException CORRUPT with the key if the value is not such a record
          */
-        public <T> T record(Function<Tuple, T> fromFields) {
+        public <T> T record(Function<NamedFields, T> fromFields) {
             try {
-                return fromFields.apply(tuple().fields());
+                return fromFields.apply(fields());
             } catch (IllegalArgumentException
                     | IllegalStateException
                     | IndexOutOfBoundsException

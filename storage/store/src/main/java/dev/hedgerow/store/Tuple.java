@@ -25,7 +25,6 @@ public final class Tuple implements Comparable<Tuple> {
      */
     public static final Object COMMIT_STAMP = CommitStamp.HERE;
 
-    private static final long RECORD_FORMAT = 1;
     private static final Tuple EMPTY = new Tuple(new Object[0]);
 
     private final @Nullable Object[] elements;
@@ -46,21 +45,6 @@ public final class Tuple implements Comparable<Tuple> {
 
     public static Tuple ofAll(List<? extends @Nullable Object> elements) {
         return normal(elements.toArray());
-    }
-
-    /** Returns a format number followed by the fields, which {@link Reader.Entry#record} reads. */
-    public static Tuple record(List<? extends @Nullable Object> fields) {
-        return of(RECORD_FORMAT).with(ofAll(fields));
-    }
-
-    /**
-     * Returns the fields of a record, or throws {@link IllegalStateException} for another format.
-     */
-    Tuple fields() {
-        if (number(0) != RECORD_FORMAT) {
-            throw new IllegalStateException("format " + number(0));
-        }
-        return from(1);
     }
 
     /** Normalizes the elements in place, and returns a tuple that owns the array. */

@@ -37,7 +37,11 @@
  * <p>A {@link Backup} is a directory with a copy of all files and a manifest with their checksums,
  * which is written last. {@link Backups} verifies and restores it.
  *
- * <p>Stored format 10. The file {@code FORMAT} in the directory names it:
+ * <p>Metadata records are {@link dev.hedgerow.store.NamedFields}; the overviews of all layers write
+ * them in braces.
+ *
+ * <p>Stored format 11 ({@link dev.hedgerow.store.DataFormat}). The file {@code FORMAT} in the
+ * directory names it:
  *
  * <pre>
  * 00 'applied'                                        [8 B index][8 B stamp]   with every entry

@@ -7,7 +7,6 @@ import dev.hedgerow.disk.Batch;
 import dev.hedgerow.kernel.Environment;
 import dev.hedgerow.kernel.Failure;
 import dev.hedgerow.kernel.HedgerowException;
-import dev.hedgerow.store.backup.StoreFolder;
 import dev.hedgerow.store.log.StorageFormat;
 import dev.hedgerow.store.storage.RocksStorage;
 import java.io.IOException;
@@ -57,8 +56,8 @@ final class FormatTest {
     void encodingsOfFormatSixAreUnchanged() throws IOException {
         unpack("store-format-6.zip");
         assertRefused(6);
-        setFormat(StoreFolder.FORMAT);
-        Files.writeString(folder.resolve("FORMAT"), "hedgerow store " + StoreFolder.FORMAT + "\n");
+        setFormat(DataFormat.CURRENT);
+        Files.writeString(folder.resolve("FORMAT"), "hedgerow store " + DataFormat.CURRENT + "\n");
         try (var storage = new RocksStorage(folder, StoreOptions.Memory.DEFAULT.storage())) {
             assertThat(storage.read(StorageFormat.STRETCHES)).isPresent();
         }
@@ -94,7 +93,7 @@ final class FormatTest {
     }
 
     @ParameterizedTest
-    @ValueSource(ints = {StoreFolder.FORMAT - 1, StoreFolder.FORMAT + 1})
+    @ValueSource(ints = {DataFormat.CURRENT - 1, DataFormat.CURRENT + 1})
     void otherFormatIsRefusedAndNothingIsTouched(int format) throws IOException {
         Stores.open(folder, environment).close();
         setFormat(format);
@@ -108,7 +107,7 @@ final class FormatTest {
     private void assertRefused(int format) {
         assertThatThrownBy(() -> Stores.open(folder, environment))
                 .hasMessageContaining(
-                        "has format %d, and this release reads format 10".formatted(format))
+                        "has format %d, but this release reads format 11".formatted(format))
                 .isInstanceOfSatisfying(
                         HedgerowException.class,
                         e -> assertThat(e.failure()).isEqualTo(Failure.INVALID_CONFIGURATION));

@@ -115,19 +115,25 @@ final class TupleTest {
 
     /** Stored rows of fleets, releases and locks have this form. */
     @Test
-    void recordBeginsWithItsFormat() {
+    void recordAlternatesNamesAndValues() {
         var key = Key.of(new Subspace(100, "test"), Tuple.of("a"));
-        byte[] value = Tuple.record(List.of("active", 7)).encode();
+        byte[] value =
+                NamedFields.NONE
+                        .with("state", "active")
+                        .with("absent", null)
+                        .with("epoch", 7)
+                        .tuple()
+                        .encode();
 
-        assertThat(value).isEqualTo(Tuple.of(1, "active", 7).encode());
+        assertThat(value).isEqualTo(Tuple.of("state", "active", "epoch", 7).encode());
         var entry = new Reader.Entry(key, value, CommitTimestamp.MAX);
-        assertThat(entry.<Long>record(fields -> fields.number(1))).isEqualTo(7);
-        var later = new Reader.Entry(key, Tuple.of(2, "a").encode(), CommitTimestamp.MAX);
-        assertThatThrownBy(() -> later.<String>record(fields -> fields.string(0)))
+        assertThat(entry.<Long>record(fields -> fields.number("epoch"))).isEqualTo(7);
+        var positional = new Reader.Entry(key, Tuple.of(2, "a").encode(), CommitTimestamp.MAX);
+        assertThatThrownBy(() -> positional.<String>record(fields -> fields.string("state")))
                 .isInstanceOfSatisfying(
                         HedgerowException.class,
                         e -> assertThat(e.failure()).isEqualTo(Failure.CORRUPT))
-                .hasMessageContaining("format 2");
+                .hasMessageContaining("must consist of named fields");
     }
 
     @Test

@@ -8,19 +8,16 @@ import dev.hedgerow.kernel.Failure;
 import dev.hedgerow.kernel.HedgerowException;
 import dev.hedgerow.kernel.InstanceId;
 import dev.hedgerow.kernel.Page;
+import dev.hedgerow.store.NamedFields;
 import dev.hedgerow.store.Reader;
 import dev.hedgerow.store.Transaction;
 import dev.hedgerow.store.Tuple;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
-import java.util.List;
 import java.util.Optional;
 
-/**
- * Encodes the rows of instances: {@code (state, epoch, incarnation, address, zone, tier, graphs,
- * bytes, memory, (label, value, ...))}. A heartbeat is stored as milliseconds since 1970.
- */
+/** Stores instances and their heartbeats as named fields. */
 public final class InstanceRows {
     private InstanceRows() {}
 
@@ -60,16 +57,16 @@ public final class InstanceRows {
 
     public static Instance put(Transaction tx, Instance instance) {
 
-        tx.put(Keys.instance(instance.id()), Tuple.record(fields(instance)));
+        fields(instance).update(tx, Keys.instance(instance.id()));
 
         return instance;
     }
 
     public static void beat(Transaction tx, InstanceId id, Instant at) {
-        tx.put(Keys.beat(id), Tuple.record(List.of(at.toEpochMilli())));
+        tx.put(Keys.beat(id), NamedFields.NONE.with("at", at).tuple());
     }
 
-    private static List<Object> fields(Instance instance) {
+    private static NamedFields fields(Instance instance) {
         InstanceSpec spec = instance.spec();
         var labels = new ArrayList<String>();
         spec.labels()
@@ -77,25 +74,24 @@ public final class InstanceRows {
                     labels.add(name);
                     labels.add(value);
                 });
-        return List.of(
-                RegistryRowCodec.name(instance.state()),
-                instance.epoch(),
-                instance.incarnation(),
-                spec.address(),
-                spec.zone(),
-                spec.tier(),
-                spec.capacity().graphs(),
-                spec.capacity().bytes(),
-                spec.capacity().memoryBytes(),
-                Tuple.ofAll(labels));
+        return NamedFields.NONE
+                .with("state", RegistryRowCodec.name(instance.state()))
+                .with("epoch", instance.epoch())
+                .with("incarnation", instance.incarnation())
+                .with("address", spec.address())
+                .with("zone", spec.zone())
+                .with("tier", spec.tier())
+                .with("graphs", spec.capacity().graphs())
+                .with("bytes", spec.capacity().bytes())
+                .with("memoryBytes", spec.capacity().memoryBytes())
+                .with("labels", labels);
     }
 
     private static Instance instance(Reader reader, Reader.Entry entry) {
         var id = new InstanceId(Keys.last(entry.key()));
         Instant beat =
                 reader.get(Keys.beat(id))
-                        .map(found -> found.record(fields -> fields.number(0)))
-                        .map(Instant::ofEpochMilli)
+                        .map(found -> found.record(fields -> fields.time("at")))
                         .orElse(Instant.EPOCH);
         return instance(entry, beat);
     }
@@ -106,21 +102,28 @@ public final class InstanceRows {
                 new Instance(
                         id,
                         spec(fields),
-                        RegistryRowCodec.state(InstanceState.class, fields.string(0)),
-                        fields.number(1),
-                        fields.string(2),
+                        RegistryRowCodec.state(InstanceState.class, fields.string("state")),
+                        fields.number("epoch"),
+                        fields.string("incarnation"),
                         beat));
     }
 
-    private static InstanceSpec spec(Tuple fields) {
+    private static InstanceSpec spec(NamedFields fields) {
         var capacity =
-                new Capacity(Math.toIntExact(fields.number(6)), fields.number(7), fields.number(8));
-        Tuple flat = fields.tuple(9);
+                new Capacity(
+                        Math.toIntExact(fields.number("graphs")),
+                        fields.number("bytes"),
+                        fields.number("memoryBytes"));
+        Tuple flat = fields.get("labels", Tuple.class);
         var labels = new LinkedHashMap<String, String>();
         for (int i = 0; i < flat.size(); i += 2) {
             labels.put(flat.string(i), flat.string(i + 1));
         }
         return new InstanceSpec(
-                fields.string(3), fields.string(4), fields.string(5), capacity, labels);
+                fields.string("address"),
+                fields.string("zone"),
+                fields.string("tier"),
+                capacity,
+                labels);
     }
 }

@@ -31,10 +31,6 @@ public final class RegistryRowCodec {
         return Enum.valueOf(states, name.toUpperCase(Locale.ROOT));
     }
 
-    static Optional<String> optional(Tuple fields, int index) {
-        return fields.isNull(index) ? Optional.empty() : Optional.of(fields.string(index));
-    }
-
     /** One page of a range. The token is the text after which the next page begins. */
     public static <T> Page<T> page(
             Reader reader,

@@ -9,19 +9,14 @@ import dev.hedgerow.kernel.HedgerowException;
 import dev.hedgerow.kernel.InstanceId;
 import dev.hedgerow.kernel.Page;
 import dev.hedgerow.kernel.VolumeId;
+import dev.hedgerow.store.NamedFields;
 import dev.hedgerow.store.Reader;
 import dev.hedgerow.store.Transaction;
-import dev.hedgerow.store.Tuple;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
-import org.jspecify.annotations.Nullable;
 
-/**
- * Rows of volumes: {@code (state, unused, epoch, instance or null, unused, zone, tier, provider)};
- * a space is {@code (bytes, free bytes)}.
- */
+/** Stores volumes and their free space as named fields. */
 public final class VolumeRows {
     private VolumeRows() {}
 
@@ -79,43 +74,48 @@ public final class VolumeRows {
                 .ifPresent(now ->
                         tx.put(Keys.instanceVolume(now, volume.id()), RegistryRowCodec.NOTHING));
 
-        tx.put(Keys.volume(volume.id()), Tuple.record(fields(volume)));
+        fields(volume).update(tx, Keys.volume(volume.id()));
         return volume;
     }
 
     public static Optional<VolumeSpace> space(Reader reader, VolumeId id) {
         return reader.get(Keys.space(id))
                 .map(entry ->
-                        entry.record(
-                                fields -> new VolumeSpace(fields.number(0), fields.number(1))));
+                        entry.record(fields ->
+                                new VolumeSpace(
+                                        fields.number("bytes"), fields.number("freeBytes"))));
     }
 
     public static void space(Transaction tx, VolumeId id, VolumeSpace space) {
-        tx.put(Keys.space(id), Tuple.record(List.of(space.bytes(), space.freeBytes())));
+        tx.put(
+                Keys.space(id),
+                NamedFields.NONE
+                        .with("bytes", space.bytes())
+                        .with("freeBytes", space.freeBytes())
+                        .tuple());
     }
 
-    private static List<@Nullable Object> fields(Volume volume) {
-        return Arrays.asList(
-                RegistryRowCodec.name(volume.state()),
-                null,
-                volume.epoch(),
-                volume.instance().map(InstanceId::value).orElse(null),
-                null,
-                volume.spec().zone(),
-                volume.spec().tier(),
-                volume.spec().provider());
+    private static NamedFields fields(Volume volume) {
+        return NamedFields.NONE
+                .with("state", RegistryRowCodec.name(volume.state()))
+                .with("epoch", volume.epoch())
+                .with("instance", volume.instance().map(InstanceId::value))
+                .with("zone", volume.spec().zone())
+                .with("tier", volume.spec().tier())
+                .with("provider", volume.spec().provider());
     }
 
     private static Volume volume(Reader.Entry entry) {
         return entry.record(fields -> volume(Keys.last(entry.key()), fields));
     }
 
-    private static Volume volume(String id, Tuple fields) {
+    private static Volume volume(String id, NamedFields fields) {
         return new Volume(
                 new VolumeId(id),
-                new VolumeSpec(fields.string(5), fields.string(6), fields.string(7)),
-                RegistryRowCodec.state(VolumeState.class, fields.string(0)),
-                RegistryRowCodec.optional(fields, 3).map(InstanceId::new),
-                fields.number(2));
+                new VolumeSpec(
+                        fields.string("zone"), fields.string("tier"), fields.string("provider")),
+                RegistryRowCodec.state(VolumeState.class, fields.string("state")),
+                fields.find("instance", String.class).map(InstanceId::new),
+                fields.number("epoch"));
     }
 }

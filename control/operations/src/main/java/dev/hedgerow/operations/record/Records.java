@@ -7,6 +7,7 @@ import dev.hedgerow.kernel.OperationId;
 import dev.hedgerow.operations.Event;
 import dev.hedgerow.operations.Operation;
 import dev.hedgerow.operations.OperationError;
+import dev.hedgerow.operations.StoredJson;
 import dev.hedgerow.store.Key;
 import dev.hedgerow.store.Reader;
 import dev.hedgerow.store.Transaction;
@@ -81,7 +82,11 @@ public final class Records {
     }
 
     private static void put(Transaction transaction, Map<Key, Tuple> old, Operation operation) {
-        transaction.put(Keys.record(operation.id()), OperationCodec.encode(operation));
+        StoredJson.update(
+                transaction,
+                Keys.record(operation.id()),
+                OperationCodec.encode(operation),
+                stored -> OperationCodec.encode(OperationCodec.decode(operation.id(), stored)));
         Map<Key, Tuple> index = IndexKeys.of(operation);
         index.forEach((key, value) -> {
             if (!value.equals(old.get(key))) {

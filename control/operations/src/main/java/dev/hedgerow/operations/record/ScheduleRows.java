@@ -3,6 +3,7 @@ package dev.hedgerow.operations.record;
 import dev.hedgerow.kernel.Failure;
 import dev.hedgerow.kernel.HedgerowException;
 import dev.hedgerow.operations.Schedule;
+import dev.hedgerow.operations.StoredJson;
 import dev.hedgerow.store.Key;
 import dev.hedgerow.store.Reader;
 import dev.hedgerow.store.Reader.Entry;
@@ -36,7 +37,11 @@ public final class ScheduleRows {
         find(transaction, schedule.name())
                 .flatMap(ScheduleRows::turn)
                 .ifPresent(transaction::delete);
-        transaction.put(Keys.schedule(schedule.name()), Json.bytes(schedule));
+        StoredJson.update(
+                transaction,
+                Keys.schedule(schedule.name()),
+                Json.bytes(schedule),
+                stored -> Json.bytes(Json.read("schedule", stored, Schedule.class)));
         turn(schedule).ifPresent(key -> transaction.put(key, Tuple.of()));
         return schedule;
     }

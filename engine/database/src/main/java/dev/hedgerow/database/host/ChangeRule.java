@@ -73,16 +73,11 @@ public final class ChangeRule implements OperationType<ChangeRule.Request> {
         return branch;
     }
 
-    /** Drops and adds rules as one commit, unless that is done. It fails like {@link #apply}. */
-    public void declare(
-            Access access,
-            Graph graph,
-            String branch,
-            List<LabelRule> dropped,
-            List<LabelRule> added) {
+    /** Adds rules as one commit, unless that is done. It fails like {@link #apply}. */
+    public void declare(Access access, Graph graph, String branch, List<LabelRule> added) {
+
         var edits = new ArrayList<RuleEdit>();
-        dropped.forEach(
-                rule -> edits.add(new RuleEdit(null, rule.name(), rule.kind().isIndex(), true)));
+
         added.forEach(
                 rule -> edits.add(new RuleEdit(rule, rule.name(), rule.kind().isIndex(), true)));
         var _ = apply(access, graph, new ViewAddress.Head(branch), edits);

@@ -9,6 +9,7 @@ import dev.hedgerow.kernel.GraphId;
 import dev.hedgerow.store.Key;
 import dev.hedgerow.store.KeyRange;
 import dev.hedgerow.store.LostCommits;
+import dev.hedgerow.store.NamedFields;
 import dev.hedgerow.store.Reader;
 import dev.hedgerow.store.Store;
 import dev.hedgerow.store.Subspace;
@@ -130,8 +131,7 @@ public final class Copies {
     public static void recordSeries(Transaction tx, GraphId graph, String directory) {
         tx.put(
                 SERVICE.key("copy", graph.value(), DUMP, directory),
-                Tuple.of(
-                        "backups below %s in the archive location, the last".formatted(directory)));
+                encode("backups below %s in the archive location, the last".formatted(directory)));
     }
 
     public static KeyRange keys(GraphId graph) {
@@ -142,10 +142,7 @@ public final class Copies {
     static void inherit(Transaction tx, GraphId replaced, GraphId successor) {
         for (Reader.Entry row : tx.stream(keys(replaced))) {
             Tuple key = Tuple.of("copy", successor.value()).with(row.key().tuple().from(2));
-            // the second field is the time of a record that was inherited
-            tx.put(
-                    Key.of(SERVICE, key),
-                    row.tuple().size() > 1 ? row.tuple() : row.tuple().with(row.stamp()));
+            tx.put(Key.of(SERVICE, key), row.fields().with("at", recordedAt(row)).tuple());
         }
     }
 
@@ -164,7 +161,16 @@ public final class Copies {
         tx.putVersionstamped(
                 SERVICE,
                 Tuple.of("copy", source.value(), kind, Tuple.COMMIT_STAMP),
-                Tuple.of(detail));
+                encode(detail));
+    }
+
+    private static Tuple encode(String detail) {
+        return NamedFields.NONE.with("detail", detail).tuple();
+    }
+
+    /** Only an inherited record stores its time. */
+    private static CommitTimestamp recordedAt(Reader.Entry row) {
+        return row.fields().find("at", CommitTimestamp.class).orElse(row.stamp());
     }
 
     private static Stream<String> recorded(Reader now, CatalogEntry graph, String kind) {
@@ -173,12 +179,8 @@ public final class Copies {
                 .map(row ->
                         "%s at %s"
                                 .formatted(
-                                        row.tuple().string(0),
-                                        (row.tuple().size() > 1
-                                                        ? row.tuple().stamp(1)
-                                                        : row.stamp())
-                                                .instant()
-                                                .truncatedTo(ChronoUnit.SECONDS)));
+                                        row.fields().string("detail"),
+                                        recordedAt(row).instant().truncatedTo(ChronoUnit.SECONDS)));
     }
 
     /**

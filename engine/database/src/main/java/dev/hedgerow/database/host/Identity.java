@@ -151,8 +151,7 @@ public record Identity(InstanceId instance, VolumeId volume, long incarnation, l
                             new InstanceId(words[0]),
                             new VolumeId(words[1]),
                             Long.parseLong(words[2]),
-                            // Earlier builds wrote no epoch.
-                            words.length > 3 ? Long.parseLong(words[3]) : 0));
+                            Long.parseLong(words[3])));
         } catch (IOException | RuntimeException e) {
             throw HedgerowException.causedBy(
                     e, Failure.CORRUPT, "The file %s is corrupt".formatted(file));

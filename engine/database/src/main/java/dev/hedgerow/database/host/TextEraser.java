@@ -3,6 +3,7 @@ package dev.hedgerow.database.host;
 import dev.hedgerow.kernel.CommitTimestamp;
 import dev.hedgerow.store.Key;
 import dev.hedgerow.store.KeyRange;
+import dev.hedgerow.store.NamedFields;
 import dev.hedgerow.store.Store;
 import dev.hedgerow.store.Store.Version;
 import dev.hedgerow.store.Transaction;
@@ -17,7 +18,6 @@ import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
-import org.jspecify.annotations.Nullable;
 
 /** Erases versions of the rows of a {@link GraphPart}, or what they say about erased data. */
 public final class TextEraser {
@@ -36,25 +36,20 @@ public final class TextEraser {
         this.upTo = upTo;
     }
 
-    /** The row without the texts at these positions that are erased. */
-    private static Tuple redacted(Tuple stored, List<Integer> texts, Predicate<String> isErased) {
-        var fields = new ArrayList<@Nullable Object>(stored.elements());
-        for (int field : texts) {
-            if (field < fields.size()
-                    && fields.get(field) instanceof String text
-                    && isErased.test(text)) {
-                fields.set(field, "[erased]");
-            }
+    private static Tuple redacted(Tuple stored, List<String> texts, Predicate<String> isErased) {
+        var row = NamedFields.of(stored);
+        for (String name : texts) {
+            row = row.erased(name, isErased);
         }
-        return Tuple.ofAll(fields);
+        return row.tuple();
     }
 
     /**
-     * Replaces erased texts in rows that are tuples. Returns the number of versions.
+     * Replaces erased strings in {@link NamedFields}. Returns the number of versions.
      *
-     * @param texts the positions of free text in the rows of each range
+     * @param texts the names of the free-text fields in the rows of each range
      */
-    public long redact(Map<KeyRange, List<Integer>> texts, Predicate<String> isErased) {
+    public long redact(Map<KeyRange, List<String>> texts, Predicate<String> isErased) {
         long count = 0;
         for (var each : texts.entrySet()) {
             count += rewrite(each.getKey(), row -> redacted(row, each.getValue(), isErased));

@@ -5,6 +5,7 @@ import dev.hedgerow.kernel.Actors;
 import dev.hedgerow.kernel.Digests;
 import dev.hedgerow.kernel.GraphId;
 import dev.hedgerow.kernel.ValueMap;
+import dev.hedgerow.store.NamedFields;
 import dev.hedgerow.store.Tuple;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -13,7 +14,6 @@ import java.util.List;
 import java.util.NavigableSet;
 import java.util.Optional;
 import java.util.TreeSet;
-import java.util.function.Function;
 import java.util.stream.Stream;
 
 /**
@@ -36,7 +36,6 @@ public record AccessToken(
         Optional<Instant> expires,
         String account,
         Optional<Owner> owner) {
-    private static final String MEMORY = "memory";
 
     /**
      * The user whose grants a credential has, as far as its right and scope go.
@@ -132,24 +131,14 @@ public record AccessToken(
         return String.join(", ", parts);
     }
 
-    /** The same token for the successor of one of its graphs; empty if it lacks that graph. */
-    Optional<AccessToken> transferred(GraphId replaced, GraphId successor) {
-        NavigableSet<GraphId> ids = new TreeSet<>(scope.graphs().orElseGet(TreeSet::new));
-        if (!ids.remove(replaced)) {
+    /** Rewrites a stored token for the successor of a graph; empty if it lacks that graph. */
+    static Optional<Tuple> transferred(NamedFields row, GraphId replaced, GraphId successor) {
+        var ids = new TreeSet<>(row.strings("graphs"));
+        if (!ids.remove(replaced.value())) {
             return Optional.empty();
         }
-        ids.add(successor);
-        var next =
-                new Scope(
-                        Optional.of(ids),
-                        scope.patterns(),
-                        scope.branches(),
-                        scope.queries(),
-                        scope.memoryOnly(),
-                        scope.memoryScope());
-        return Optional.of(
-                new AccessToken(
-                        id, name, tenant, right, next, issuer, created, expires, account, owner));
+        ids.add(successor.value());
+        return Optional.of(row.with("graphs", ids).tuple());
     }
 
     Grant grant() {
@@ -184,83 +173,72 @@ public record AccessToken(
     }
 
     Tuple encode() {
-        return Tuple.of(
-                id,
-                name,
-                tenant,
-                right.name(),
-                issuer,
-                created.toEpochMilli(),
-                expires.map(Instant::toEpochMilli).orElse(null),
-                scope.graphs().map(AccessToken::encode).orElse(null),
-                scope.branches().orElse(null),
-                // A server that does not know the last field then allows the token nothing.
-                scope.memoryOnly()
-                        ? Tuple.of()
-                        : scope.queries().map(names -> Tuple.of(names.toArray())).orElse(null),
-                Tuple.ofAll(scope.patterns()),
-                account,
-                owner.map(user ->
-                                Tuple.of(
-                                        user.kind().name(),
-                                        user.id(),
-                                        user.name(),
-                                        Tuple.ofAll(user.groups())))
-                        .orElse(null),
-                scope.memoryOnly() ? MEMORY : null,
-                scope.memoryScope().orElse(null));
+        return NamedFields.NONE
+                .with("id", id)
+                .with("name", name)
+                .with("tenant", tenant)
+                .with("right", right)
+                .with("issuer", issuer)
+                .with("created", created)
+                .with("expires", expires)
+                .with("account", account)
+                .with(
+                        "graphs",
+                        scope.graphs().map(ids -> ids.stream().map(GraphId::value).toList()))
+                .with("patterns", scope.patterns())
+                .with("branches", scope.branches())
+                .with("queries", scope.queries())
+                .withFlag("memoryOnly", scope.memoryOnly())
+                .with("memoryScope", scope.memoryScope())
+                .with("ownerKind", owner.map(Owner::kind))
+                .with("ownerId", owner.map(Owner::id))
+                .with("ownerName", owner.map(Owner::name))
+                .with("ownerGroups", owner.map(Owner::groups))
+                .tuple();
     }
 
-    /** Older rows end before the account, the owner, or the limit to a memory. */
-    static AccessToken decode(Tuple row) {
-        boolean memoryOnly = row.size() > 13 && !row.isNull(13);
+    /** Decodes a token to act on its behalf. Throws UNAUTHENTICATED for an unknown restriction. */
+    static AccessToken decodeForUse(Tuple stored) {
+        AccessToken token = decode(stored);
+        NamedFields.of(stored)
+                .unknownRestriction()
+                .ifPresent(name -> {
+                    throw AccessTokens.unauthenticated(
+                            NamedFields.unsupported("The access token " + token.id(), name));
+                });
+        return token;
+    }
+
+    /** Decodes a token to list or revoke it. */
+    static AccessToken decode(Tuple stored) {
+        var row = NamedFields.of(stored);
         var scope =
                 new Scope(
-                        row.isNull(7)
-                                ? Optional.empty()
-                                : Optional.of(set(row.tuple(7), GraphId::new)),
-                        texts(row.tuple(10)),
-                        row.isNull(8) ? Optional.empty() : Optional.of(row.string(8)),
-                        row.isNull(9) || memoryOnly
-                                ? Optional.empty()
-                                : Optional.of(set(row.tuple(9), name -> name)),
-                        memoryOnly,
-                        row.size() <= 14 || row.isNull(14)
-                                ? Optional.empty()
-                                : Optional.of(row.string(14)));
-        Optional<Tuple> owner =
-                row.size() <= 12 || row.isNull(12) ? Optional.empty() : Optional.of(row.tuple(12));
+                        row.findStrings("graphs")
+                                .map(ids -> new TreeSet<>(ids.stream().map(GraphId::new).toList())),
+                        row.strings("patterns"),
+                        row.find("branches", String.class),
+                        row.findStrings("queries").map(TreeSet::new),
+                        row.flag("memoryOnly"),
+                        row.find("memoryScope", String.class));
+        Optional<Owner> owner =
+                row.find("ownerId", String.class)
+                        .map(id ->
+                                new Owner(
+                                        Principal.Kind.valueOf(row.string("ownerKind")),
+                                        id,
+                                        row.string("ownerName"),
+                                        row.strings("ownerGroups")));
         return new AccessToken(
-                row.string(0),
-                row.string(1),
-                row.string(2),
-                AccessLevel.valueOf(row.string(3)),
+                row.string("id"),
+                row.string("name"),
+                row.string("tenant"),
+                AccessLevel.valueOf(row.string("right")),
                 scope,
-                row.string(4),
-                Instant.ofEpochMilli(row.number(5)),
-                row.isNull(6) ? Optional.empty() : Optional.of(Instant.ofEpochMilli(row.number(6))),
-                row.string(row.size() > 11 ? 11 : 0),
-                owner.map(user ->
-                        new Owner(
-                                Principal.Kind.valueOf(user.string(0)),
-                                user.string(1),
-                                user.string(2),
-                                texts(user.tuple(3)))));
-    }
-
-    static List<String> texts(Tuple texts) {
-        return texts.elements().stream().map(String::valueOf).toList();
-    }
-
-    private static Tuple encode(NavigableSet<GraphId> graphs) {
-        return Tuple.of(graphs.stream().map(GraphId::value).toArray());
-    }
-
-    private static <T> NavigableSet<T> set(Tuple texts, Function<String, T> element) {
-        var set = new TreeSet<T>();
-        for (int i = 0; i < texts.size(); i++) {
-            set.add(element.apply(texts.string(i)));
-        }
-        return set;
+                row.string("issuer"),
+                row.time("created"),
+                row.findTime("expires"),
+                row.string("account"),
+                owner);
     }
 }

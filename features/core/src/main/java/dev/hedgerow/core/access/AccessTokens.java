@@ -12,6 +12,7 @@ import dev.hedgerow.kernel.HedgerowException;
 import dev.hedgerow.kernel.Ids;
 import dev.hedgerow.store.Key;
 import dev.hedgerow.store.KeyRange;
+import dev.hedgerow.store.NamedFields;
 import dev.hedgerow.store.Reader;
 import dev.hedgerow.store.Store;
 import dev.hedgerow.store.Subspace;
@@ -192,7 +193,7 @@ public final class AccessTokens {
                                     isJwt(secret) && verify(new Jwt(secret, address))
                                             ? rows.get(key)
                                             : Optional.empty())
-                            .map(AccessToken::decode)
+                            .map(AccessToken::decodeForUse)
                             .orElseThrow(() ->
                                     isJwt(secret)
                                             ? rejectedJwt(
@@ -264,6 +265,7 @@ public final class AccessTokens {
 
     public boolean isValid(String secret) {
         return rows.get(key(secret))
+                .filter(row -> NamedFields.of(row).unknownRestriction().isEmpty())
                 .map(AccessToken::decode)
                 .filter(token -> !hasExpired(token))
                 .isPresent();
@@ -338,7 +340,7 @@ public final class AccessTokens {
 
     /** The token or session of a caller. */
     public Optional<AccessToken> of(Principal principal) {
-        return rows.get(key(principal)).map(AccessToken::decode);
+        return rows.get(key(principal)).map(AccessToken::decodeForUse);
     }
 
     /**
@@ -352,7 +354,7 @@ public final class AccessTokens {
         Permissions.requireGrants(
                 principal,
                 read.apply(key(principal))
-                        .map(AccessToken::decode)
+                        .map(AccessToken::decodeForUse)
                         .filter(each -> !hasExpired(each))
                         .map(token -> grants(read, token)));
     }
@@ -372,7 +374,7 @@ public final class AccessTokens {
         Permissions.requireGrants(
                 principal,
                 read.apply(key(principal))
-                        .map(AccessToken::decode)
+                        .map(AccessToken::decodeForUse)
                         .filter(token -> isSession || !hasExpired(token))
                         .map(token -> grants(read, token))
                         .or(() ->
@@ -474,9 +476,13 @@ public final class AccessTokens {
     }
 
     public Optional<AccessToken> find(Reader reader, String tenant, String id) {
+        return row(reader, tenant, id).map(AccessToken::decode);
+    }
+
+    static Optional<Tuple> row(Reader reader, String tenant, String id) {
         return reader.get(byId(tenant, id))
                 .flatMap(entry -> reader.get(SERVICE.key("access", entry.tuple().bytes(0))))
-                .map(entry -> AccessToken.decode(entry.tuple()));
+                .map(Reader.Entry::tuple);
     }
 
     /**
@@ -498,14 +504,13 @@ public final class AccessTokens {
     private static boolean transfer(
             Transaction tx, Reader.Entry index, GraphId replaced, GraphId successor) {
         Key key = SERVICE.key("access", index.tuple().bytes(0));
-        Optional<AccessToken> next =
+        Optional<Tuple> next =
                 tx.snapshot()
                         .get(key)
-                        .flatMap(row ->
-                                AccessToken.decode(row.tuple()).transferred(replaced, successor));
+                        .flatMap(row -> AccessToken.transferred(row.fields(), replaced, successor));
         next.ifPresent(token -> {
             var _ = tx.get(key);
-            TokenCache.replace(tx, key, token.encode());
+            TokenCache.replace(tx, key, token);
         });
         return next.isPresent();
     }

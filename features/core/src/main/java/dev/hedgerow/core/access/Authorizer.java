@@ -576,6 +576,7 @@ public final class Authorizer {
     }
 
     void checkProtection(Principal principal, String what, Graph graph, Optional<Branch> branch) {
+        branch.ifPresent(Branch::requireSupportedProtection);
         if (branch.isPresent() && !mayCommit(principal, graph, branch.get())) {
             String name = branch.get().name();
             throw refuse(
@@ -606,6 +607,9 @@ public final class Authorizer {
     }
 
     private static boolean mayCommit(Principal principal, Graph graph, Branch branch) {
+        if (branch.rules().unknownRestriction().isPresent()) {
+            return false;
+        }
         return !branch.rules().isProtected()
                 || (allows(principal, Privilege.ADMINISTER, graph.entry(), branch)
                         && (branch.rules().approvals() == 0

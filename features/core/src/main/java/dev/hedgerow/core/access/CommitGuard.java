@@ -85,7 +85,12 @@ public record CommitGuard(
 
     /** The same for the merge of a review, which is how a protected branch gets its commits. */
     public Consumer<Transaction> ofReview() {
-        return ofSchema().andThen(tx -> tokens.requireNotRevoked(tx.snapshot(), principal));
+        return ofSchema()
+                .andThen(tx -> {
+                    tokens.requireNotRevoked(tx.snapshot(), principal);
+                    graph.findBranch(tx.snapshot(), branch)
+                            .ifPresent(Branch::requireSupportedProtection);
+                });
     }
 
     /** The commit may change the schema only if the caller may. */

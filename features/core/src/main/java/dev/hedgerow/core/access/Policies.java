@@ -4,8 +4,11 @@ import com.github.benmanes.caffeine.cache.Cache;
 import com.github.benmanes.caffeine.cache.Caffeine;
 import dev.hedgerow.kernel.CacheBudget;
 import dev.hedgerow.kernel.Digests;
+import dev.hedgerow.kernel.Failure;
 import dev.hedgerow.kernel.HeapSize;
+import dev.hedgerow.kernel.HedgerowException;
 import dev.hedgerow.store.Key;
+import dev.hedgerow.store.NamedFields;
 import dev.hedgerow.store.Reader;
 import dev.hedgerow.store.Subspace;
 import dev.hedgerow.store.Transaction;
@@ -43,7 +46,8 @@ public final class Policies {
                     .executor(Runnable::run)
                     .build();
 
-    private record Parsed(String digest, Policy policy, int bytes) {}
+    private record Parsed(
+            String digest, Policy policy, int bytes, Optional<String> unknownRestriction) {}
 
     private record Holder(String digest, String user, List<String> groups) {}
 
@@ -58,11 +62,11 @@ public final class Policies {
 
     public static Stored read(Reader reader, String tenant) {
         return reader.get(SERVICE.key("policy-text", tenant))
-                .map(Reader.Entry::tuple)
+                .map(Reader.Entry::fields)
                 .map(row ->
                         new Stored(
-                                row.number(0),
-                                row.string(1),
+                                row.number("version"),
+                                row.string("text"),
                                 parse(
                                                 reader.get(SERVICE.key("policy-rules", tenant))
                                                         .orElseThrow()
@@ -74,20 +78,30 @@ public final class Policies {
     public static void put(Transaction tx, String tenant, Stored next) {
         String json = JsonMapper.shared().writeValueAsString(next.policy());
         String digest = HexFormat.of().formatHex(Digests.sha256(json));
-        tx.put(SERVICE.key("policy-text", tenant), Tuple.of(next.version(), next.text()));
-        TokenCache.replace(tx, SERVICE.key("policy-rules", tenant), Tuple.of(digest, json));
+        NamedFields.NONE
+                .with("version", next.version())
+                .with("text", next.text())
+                .update(tx, SERVICE.key("policy-text", tenant));
+        // The rules are compiled from the text, so new ones replace them with all their
+        // restrictions.
+        TokenCache.replace(
+                tx,
+                SERVICE.key("policy-rules", tenant),
+                NamedFields.NONE.with("digest", digest).with("rules", json).tuple());
         TokenCache.replace(tx, SERVICE.key("policy", tenant), Tuple.of(digest));
     }
 
-    private static Parsed parse(Tuple row) {
-        Policy policy = JsonMapper.shared().readValue(row.string(1), Policy.class);
+    private static Parsed parse(Tuple stored) {
+        var row = NamedFields.of(stored);
+        Policy policy = JsonMapper.shared().readValue(row.string("rules"), Policy.class);
         long bytes =
                 HeapSize.of(policy.groups())
                         + policy.rules().stream()
                                 .mapToLong(
                                         rule -> HeapSize.of(rule.group()) + heapBytes(rule.grant()))
                                 .sum();
-        return new Parsed(row.string(0), policy, CacheBudget.weight(bytes));
+        return new Parsed(
+                row.string("digest"), policy, CacheBudget.weight(bytes), row.unknownRestriction());
     }
 
     private static long heapBytes(Grant grant) {
@@ -110,6 +124,13 @@ public final class Policies {
                                 parse(
                                         read.apply(SERVICE.key("policy-rules", tenant))
                                                 .orElseThrow()));
+        policy.unknownRestriction()
+                .ifPresent(name -> {
+                    throw HedgerowException.of(
+                            Failure.FORBIDDEN,
+                            NamedFields.unsupported(
+                                    "The access policy of the tenant " + tenant, name));
+                });
         parsed.put(policy.digest(), policy);
         return policy;
     }

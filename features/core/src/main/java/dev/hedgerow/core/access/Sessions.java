@@ -81,7 +81,8 @@ public final class Sessions {
         Instant now = environment.clock().instant();
         return store.transact(tx -> {
             AccessToken token =
-                    tokens.find(tx, principal.tenant(), principal.credential().id())
+                    AccessTokens.row(tx, principal.tenant(), principal.credential().id())
+                            .map(AccessToken::decodeForUse)
                             .orElseThrow(() ->
                                     AccessTokens.unauthenticated(
                                             "Cannot start a session: %s is not a valid access token"

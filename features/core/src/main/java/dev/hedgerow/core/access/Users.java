@@ -3,6 +3,7 @@ package dev.hedgerow.core.access;
 import dev.hedgerow.kernel.Digests;
 import dev.hedgerow.store.Key;
 import dev.hedgerow.store.KeyRange;
+import dev.hedgerow.store.NamedFields;
 import dev.hedgerow.store.Reader;
 import dev.hedgerow.store.Subspace;
 import dev.hedgerow.store.Transaction;
@@ -106,15 +107,17 @@ public final class Users {
 
     public static void put(Transaction tx, String tenant, User user) {
         Tuple row =
-                Tuple.of(
-                        user.id(),
-                        user.name(),
-                        user.issuer().orElse(null),
-                        Tuple.ofAll(user.groups()),
-                        user.created().toEpochMilli(),
-                        user.signedIn().map(Instant::toEpochMilli).orElse(null),
-                        user.isDisabled(),
-                        user.notBefore().toEpochMilli());
+                NamedFields.NONE
+                        .with("id", user.id())
+                        .with("name", user.name())
+                        .with("issuer", user.issuer())
+                        .with("groups", user.groups())
+                        .with("created", user.created())
+                        .with("signedIn", user.signedIn())
+                        .withFlag("disabled", user.isDisabled())
+                        .with("notBefore", user.notBefore())
+                        .appliedTo(tx, key(tenant, user.name()))
+                        .tuple();
         TokenCache.replace(tx, key(tenant, user.name()), row);
         tx.put(taken(tenant, user.name()), Tuple.of());
         tx.put(SERVICE.key("user-id", user.id()), Tuple.of(user.name()));
@@ -143,15 +146,16 @@ public final class Users {
                         .isPresent();
     }
 
-    static User decode(Tuple row) {
+    static User decode(Tuple stored) {
+        var row = NamedFields.of(stored);
         return new User(
-                row.string(0),
-                row.string(1),
-                row.isNull(2) ? Optional.empty() : Optional.of(row.string(2)),
-                AccessToken.texts(row.tuple(3)),
-                Instant.ofEpochMilli(row.number(4)),
-                row.isNull(5) ? Optional.empty() : Optional.of(Instant.ofEpochMilli(row.number(5))),
-                row.bool(6),
-                Instant.ofEpochMilli(row.number(7)));
+                row.string("id"),
+                row.string("name"),
+                row.find("issuer", String.class),
+                row.strings("groups"),
+                row.time("created"),
+                row.findTime("signedIn"),
+                row.flag("disabled"),
+                row.time("notBefore"));
     }
 }

@@ -10,6 +10,7 @@ import dev.hedgerow.graph.Graphs;
 import dev.hedgerow.kernel.GraphId;
 import dev.hedgerow.store.Key;
 import dev.hedgerow.store.KeyRange;
+import dev.hedgerow.store.NamedFields;
 import dev.hedgerow.store.Reader;
 import dev.hedgerow.store.Store;
 import dev.hedgerow.store.Subspace;
@@ -27,7 +28,7 @@ import java.util.stream.Stream;
  *
  * <pre>
  * 'caption' graph label           the property that names its nodes
- * 'lifetime' graph prefix         time to live in seconds or null, whether the merge deletes the branch or null
+ * 'lifetime' graph prefix         {ttlSeconds, deleteOnMerge}
  * 'branch-lifetime' graph branch  the same for one branch
  *
  * 'standing' graph branch         the agent whose memory the branch is
@@ -162,11 +163,11 @@ public final class GraphSettings implements GraphPart {
     public static void putDefault(
             Transaction tx, GraphId graph, String prefix, Optional<Lifetime> lifetime) {
         Key key = SERVICE.key(DEFAULT, graph.value(), prefix);
-        lifetime.ifPresentOrElse(each -> tx.put(key, encode(each)), () -> tx.delete(key));
+        lifetime.ifPresentOrElse(each -> encode(each).update(tx, key), () -> tx.delete(key));
     }
 
     public static void putOwn(Transaction tx, GraphId graph, String branch, Lifetime lifetime) {
-        tx.put(SERVICE.key(OWN, graph.value(), branch), encode(lifetime));
+        encode(lifetime).update(tx, SERVICE.key(OWN, graph.value(), branch));
     }
 
     /**
@@ -197,16 +198,18 @@ public final class GraphSettings implements GraphPart {
     /**
      * @throws HedgerowException INVALID_REQUEST
      */
-    public static Tuple encode(Lifetime lifetime) {
+    public static NamedFields encode(Lifetime lifetime) {
         if (lifetime.ttlSeconds().filter(ttl -> ttl < 1 || ttl > TTL_MAX).isPresent()) {
             throw Call.invalid("A time to live must be between 1 second and 10 years");
         }
-        return Tuple.of(lifetime.ttlSeconds().orElse(null), lifetime.deleteOnMerge().orElse(null));
+        return NamedFields.NONE
+                .with("ttlSeconds", lifetime.ttlSeconds())
+                .with("deleteOnMerge", lifetime.deleteOnMerge());
     }
 
-    private static Lifetime decode(Tuple row) {
+    private static Lifetime decode(Tuple stored) {
+        var row = NamedFields.of(stored);
         return new Lifetime(
-                row.isNull(0) ? Optional.empty() : Optional.of(Math.toIntExact(row.number(0))),
-                row.isNull(1) ? Optional.empty() : Optional.of(row.bool(1)));
+                row.findInteger("ttlSeconds"), row.find("deleteOnMerge", Boolean.class));
     }
 }

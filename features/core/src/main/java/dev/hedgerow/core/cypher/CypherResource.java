@@ -254,14 +254,10 @@ public final class CypherResource {
         }
     }
 
-    /** Drops and adds rules of a branch as one commit, with the rights of the caller. */
-    public void declare(
-            Principal principal,
-            Graph graph,
-            String branch,
-            List<LabelRule> dropped,
-            List<LabelRule> added) {
-        engine.changeRule().declare(databases.access(principal), graph, branch, dropped, added);
+    /** Adds rules to a branch as one commit, with the rights of the caller. */
+    public void declare(Principal principal, Graph graph, String branch, List<LabelRule> added) {
+
+        engine.changeRule().declare(databases.access(principal), graph, branch, added);
     }
 
     private Graph open(Principal principal, String graph) {

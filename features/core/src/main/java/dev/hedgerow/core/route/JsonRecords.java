@@ -1,5 +1,6 @@
 package dev.hedgerow.core.route;
 
+import dev.hedgerow.operations.StoredJson;
 import dev.hedgerow.store.Key;
 import dev.hedgerow.store.KeyRange;
 import dev.hedgerow.store.Reader;
@@ -45,12 +46,21 @@ public record JsonRecords<T>(Subspace space, String name, Class<T> type) {
         return JsonMapper.shared().readValue(stored, type);
     }
 
-    public byte[] encode(T value) {
+    /** Encodes a value with the unknown fields of a stored record. */
+    public byte[] rewrite(byte[] stored, T value) {
+        return StoredJson.rewrite(stored, encode(value), this::roundTrip);
+    }
+
+    private byte[] roundTrip(byte[] stored) {
+        return encode(decode(stored));
+    }
+
+    private byte[] encode(T value) {
         return JsonMapper.shared().writeValueAsBytes(value);
     }
 
     public T put(Transaction tx, String id, T value) {
-        tx.put(key(id), encode(value));
+        StoredJson.update(tx, key(id), encode(value), this::roundTrip);
         return value;
     }
 

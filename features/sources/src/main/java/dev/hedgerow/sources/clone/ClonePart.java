@@ -62,9 +62,8 @@ record ClonePart(Core core) implements GraphPart, GraphPart.State, Staleness.Ups
 
     @Override
     public Tuple export(Reader reader, CatalogEntry graph) {
-        return Clone.ALL
-                .find(reader, graph.id().value())
-                .map(each -> encode(each, core.egress().secrets()::open))
+        return reader.get(Clone.ALL.key(graph.id().value()))
+                .map(row -> encode(row.value(), core.egress().secrets()::open))
                 .orElse(Tuple.of());
     }
 
@@ -72,12 +71,15 @@ record ClonePart(Core core) implements GraphPart, GraphPart.State, Staleness.Ups
     public Tuple accept(Reader reader, CatalogEntry graph, Tuple exported) {
         return exported.size() == 0
                 ? exported
-                : encode(Clone.ALL.decode(exported.bytes(0)), core.egress().secrets()::seal);
+                : encode(exported.bytes(0), core.egress().secrets()::seal);
     }
 
-    private static Tuple encode(Clone clone, UnaryOperator<String> token) {
+    private static Tuple encode(byte[] stored, UnaryOperator<String> token) {
+        Clone clone = Clone.ALL.decode(stored);
         return Tuple.of(
-                (Object) Clone.ALL.encode(clone.at(clone.address(), clone.token().map(token))));
+                (Object)
+                        Clone.ALL.rewrite(
+                                stored, clone.at(clone.address(), clone.token().map(token))));
     }
 
     @Override

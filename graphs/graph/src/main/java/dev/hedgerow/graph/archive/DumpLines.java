@@ -3,6 +3,7 @@ package dev.hedgerow.graph.archive;
 import dev.hedgerow.kernel.CommitTimestamp;
 import dev.hedgerow.kernel.Failure;
 import dev.hedgerow.kernel.HedgerowException;
+import dev.hedgerow.store.DataFormat;
 import dev.hedgerow.store.Tuple;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
@@ -22,7 +23,7 @@ import java.util.zip.InflaterInputStream;
 
 /** The lines of a dump, as the package page specifies them. */
 final class DumpLines {
-    private static final int FORMAT = 4;
+
     private static final int PAGE_BYTES = 512 << 10;
 
     /** A page ends with the record that fills it, which can be as large as a value of the store. */
@@ -52,7 +53,7 @@ final class DumpLines {
             byte[] header =
                     ascii(
                             "{\"hedgerowDump\":%d,\"graph\":\"%s\",\"at\":\"%s\"}"
-                                    .formatted(FORMAT, graph, at));
+                                    .formatted(DataFormat.CURRENT, graph, at));
             crc.update(header);
             lines.accept(header);
         }
@@ -124,11 +125,10 @@ final class DumpLines {
             if (!header.matches()) {
                 throw refusal("expected a dump header");
             }
-            if (Integer.parseInt(header.group(1)) != FORMAT) {
-                throw refusal(
-                        "it has format %s, and this release reads format %d; load it with the release that wrote it"
-                                .formatted(header.group(1), FORMAT));
-            }
+            DataFormat.mismatch(Integer.parseInt(header.group(1)), "it")
+                    .ifPresent(reason -> {
+                        throw refusal(reason);
+                    });
             crc.update(text.getBytes(StandardCharsets.US_ASCII));
             return CommitTimestamp.parse(header.group(2))
                     .orElseThrow(() -> refusal("its timestamp is damaged"));

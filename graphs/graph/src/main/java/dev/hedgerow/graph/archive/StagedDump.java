@@ -124,8 +124,7 @@ public final class StagedDump extends StagedGraph {
             throw input.refusal("the branch main or the retention setting is missing");
         }
         if (!hasHashKey) {
-            throw input.refusal(
-                    "it is from a build before 0.1.0, and has no key for id(); load an export of that graph instead");
+            throw input.refusal("it lacks the hash key of the graph");
         }
     }
 

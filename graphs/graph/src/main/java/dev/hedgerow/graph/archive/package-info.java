@@ -6,7 +6,7 @@
  * records in base64. Each checksum is the CRC-32C of the header and all inflated pages so far.
  *
  * <pre>
- * {"hedgerowDump":4,"graph":"shop","at":"co_…"}
+ * {"hedgerowDump":11,"graph":"shop","at":"co_…"}
  * {"page":1,"crc32c":…,"data":"…"}
  * {"pages":1,"crc32c":…}
  *

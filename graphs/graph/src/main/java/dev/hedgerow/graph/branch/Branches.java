@@ -322,6 +322,7 @@ public final class Branches {
     public void protect(
             Transaction tx, String name, boolean protect, boolean selfMerge, int approvals) {
         BranchRecord branch = BranchRecord.read(tx, graphContext.id(), name);
+        branch.branch().requireSupportedProtection();
         var rules =
                 new Branch.Rules(protect, selfMerge, branch.rules().isPrivate(), approvals, false);
         tx.put(GraphKeys.branch(graphContext.id(), name), branch.withRules(rules).value(false));

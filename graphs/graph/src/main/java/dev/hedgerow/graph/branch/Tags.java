@@ -13,6 +13,7 @@ import dev.hedgerow.kernel.Failure;
 import dev.hedgerow.kernel.HedgerowException;
 import dev.hedgerow.store.Key;
 import dev.hedgerow.store.KeyRange;
+import dev.hedgerow.store.NamedFields;
 import dev.hedgerow.store.Reader;
 import dev.hedgerow.store.Transaction;
 import dev.hedgerow.store.Tuple;
@@ -43,11 +44,13 @@ public final class Tags {
                     "Tag limit reached (%,d per graph, %,d per actor): delete some first"
                             .formatted(quota.graph(), quota.actor()));
         }
-        Tuple tagged = Tuple.of(forked.state().head(), message);
+        Tuple tagged =
+                NamedFields.of(forked.branch().value(true))
+                        .with(BranchRecord.TAG_COMMIT, forked.state().head())
+                        .with(BranchRecord.TAG_MESSAGE, message)
+                        .tuple();
         tx.putVersionstamped(
-                GraphKeys.GRAPH,
-                GraphKeys.tagTuple(context.id(), request.name()),
-                forked.branch().value(true).with(tagged));
+                GraphKeys.GRAPH, GraphKeys.tagTuple(context.id(), request.name()), tagged);
     }
 
     private static long count(Transaction tx, Key counter, int delta) {
@@ -96,12 +99,12 @@ public final class Tags {
 
     private static Tag decode(Reader.Entry row) {
         BranchRecord fork = BranchRecord.ofTag(row);
-        Tuple value = row.tuple();
+        NamedFields value = row.fields();
         return new Tag(
                 fork.name(),
-                value.stamp(value.size() - 2),
+                value.stamp(BranchRecord.TAG_COMMIT),
                 fork.created(),
                 fork.actor(),
-                value.string(value.size() - 1));
+                value.string(BranchRecord.TAG_MESSAGE));
     }
 }

@@ -3,6 +3,7 @@ package dev.hedgerow.graph.erase;
 import dev.hedgerow.graph.Segment;
 import dev.hedgerow.graph.storage.BranchKeys;
 import dev.hedgerow.graph.storage.BranchOverlay;
+import dev.hedgerow.graph.storage.BranchRecord;
 import dev.hedgerow.graph.storage.GraphContext;
 import dev.hedgerow.graph.storage.GraphKeys;
 import dev.hedgerow.graph.storage.Ref;
@@ -11,6 +12,7 @@ import dev.hedgerow.kernel.CommitTimestamp;
 import dev.hedgerow.schema.EntityType;
 import dev.hedgerow.store.Key;
 import dev.hedgerow.store.KeyRange;
+import dev.hedgerow.store.NamedFields;
 import dev.hedgerow.store.Store.Version;
 import dev.hedgerow.store.Tuple;
 import java.util.ArrayList;
@@ -18,7 +20,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.LongConsumer;
 import java.util.function.Predicate;
-import java.util.stream.IntStream;
 import java.util.stream.StreamSupport;
 import org.jspecify.annotations.Nullable;
 
@@ -91,15 +92,12 @@ final class ScrubPass {
         }
     }
 
-    /** The message of a tag is the last element of its row. */
     private void scrubTags() {
         for (Version version : versions(GraphKeys.tags(graph.id()))) {
-            Tuple tag = version.value().map(Tuple::decode).orElse(null);
-            if (tag != null && traces.isNamedIn(tag.string(tag.size() - 1))) {
-                var elements = new ArrayList<@Nullable Object>();
-                IntStream.range(0, tag.size() - 1).forEach(i -> elements.add(tag.get(i)));
-                elements.add(LogScrubber.ERASED);
-                rewrite("tag messages", version, Optional.of(Tuple.ofAll(elements).encode()));
+            NamedFields tag = version.value().map(Tuple::decode).map(NamedFields::of).orElse(null);
+            if (tag != null && traces.isNamedIn(tag.string(BranchRecord.TAG_MESSAGE))) {
+                Tuple erased = tag.with(BranchRecord.TAG_MESSAGE, LogScrubber.ERASED).tuple();
+                rewrite("tag messages", version, Optional.of(erased.encode()));
             }
         }
     }

@@ -7,11 +7,14 @@ import dev.hedgerow.kernel.Failure;
 import dev.hedgerow.kernel.GraphId;
 import dev.hedgerow.kernel.HedgerowException;
 import dev.hedgerow.store.KeyRange;
+import dev.hedgerow.store.NamedFields;
 import dev.hedgerow.store.Reader;
 import dev.hedgerow.store.Tuple;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -22,6 +25,7 @@ import org.jspecify.annotations.Nullable;
  * @param pendingVersion the schema that a running change will commit; 0 for none
  * @param hasSource whether a source can own types, so that other graphs' writers need not read
  *     which
+ * @param unknown the fields of newer releases, which a rewrite preserves
  */
 public record BranchRecord(
         String name,
@@ -32,9 +36,34 @@ public record BranchRecord(
         Optional<Fork> fork,
         Branch.Rules rules,
         int pendingVersion,
-        boolean hasSource) {
+        boolean hasSource,
+        NamedFields unknown) {
 
     public static final long MAIN = 0;
+
+    public static final String TAG_COMMIT = "commit";
+    public static final String TAG_MESSAGE = "message";
+
+    /**
+     * Includes the fields of tags, so that a deleted tag leaves no message that erasure would miss.
+     */
+    private static final Set<String> KNOWN =
+            Set.of(
+                    "number",
+                    "schema",
+                    "actor",
+                    "created",
+                    "base",
+                    "parent",
+                    "protected",
+                    "selfMerge",
+                    "private",
+                    "approvals",
+                    "admitsCreator",
+                    "pendingSchema",
+                    "hasSource",
+                    TAG_COMMIT,
+                    TAG_MESSAGE);
 
     /** An ancestor, visible up to a timestamp. */
     public record Ancestor(long branch, String name, CommitTimestamp upTo) {
@@ -78,7 +107,7 @@ public record BranchRecord(
             CommitTimestamp created,
             Optional<Fork> fork,
             Branch.Rules rules) {
-        this(name, number, schemaVersion, actor, created, fork, rules, 0, false);
+        this(name, number, schemaVersion, actor, created, fork, rules, 0, false, NamedFields.NONE);
     }
 
     public Branch branch() {
@@ -110,86 +139,120 @@ public record BranchRecord(
                 next,
                 rules,
                 pendingVersion,
-                hasSource);
+                hasSource,
+                unknown);
     }
 
     public BranchRecord withPending(int version) {
         return new BranchRecord(
-                name, number, schemaVersion, actor, created, fork, rules, version, hasSource);
+                name,
+                number,
+                schemaVersion,
+                actor,
+                created,
+                fork,
+                rules,
+                version,
+                hasSource,
+                unknown);
     }
 
     /** The same branch with another schema version, and none pending. */
     public BranchRecord withSchema(int version) {
-        return new BranchRecord(name, number, version, actor, created, fork, rules, 0, hasSource);
+        return new BranchRecord(
+                name, number, version, actor, created, fork, rules, 0, hasSource, unknown);
     }
 
     public BranchRecord withSource(boolean has) {
         return new BranchRecord(
-                name, number, schemaVersion, actor, created, fork, rules, pendingVersion, has);
+                name,
+                number,
+                schemaVersion,
+                actor,
+                created,
+                fork,
+                rules,
+                pendingVersion,
+                has,
+                unknown);
     }
 
     /** The same branch with other rules. */
     public BranchRecord withRules(Branch.Rules next) {
         return new BranchRecord(
-                name, number, schemaVersion, actor, created, fork, next, pendingVersion, hasSource);
+                name,
+                number,
+                schemaVersion,
+                actor,
+                created,
+                fork,
+                next,
+                pendingVersion,
+                hasSource,
+                unknown);
     }
 
-    /** The stored value. For a new branch, the commit fills in the timestamp of the creation. */
+    /** Replaces the unknown restrictions with those of another branch. */
+    public BranchRecord withRestrictionsOf(BranchRecord other) {
+        Predicate<String> isRestriction = field -> field.startsWith(NamedFields.RESTRICTION);
+        return decode(
+                name,
+                NamedFields.of(value(false))
+                        .select(isRestriction.negate())
+                        .withAll(other.unknown.select(isRestriction))
+                        .tuple());
+    }
+
+    /**
+     * The stored value. Every commit decodes it, so defaults are omitted. For a new branch, the
+     * commit fills in the creation timestamp.
+     */
     public Tuple value(boolean fresh) {
-        Tuple forks =
-                fork.map(each -> Tuple.of(each.base().encode(), each.parent().encode()))
-                        .orElse(Tuple.of());
-        Tuple row =
-                Tuple.of(
-                        number,
-                        schemaVersion,
-                        actor,
-                        fresh ? Tuple.COMMIT_STAMP : created,
-                        forks,
-                        rules.isProtected(),
-                        rules.allowsSelfMerge(),
-                        rules.isPrivate(),
-                        pendingVersion);
-        if (rules.admitsCreator()) {
-            return row.with(hasSource, rules.approvals(), true);
-        }
-        return rules.approvals() > 0
-                ? row.with(hasSource, rules.approvals())
-                : hasSource ? row.with(true) : row;
+        return NamedFields.NONE
+                .with("number", number)
+                .with("schema", schemaVersion)
+                .with("actor", actor)
+                .with("created", fresh ? Tuple.COMMIT_STAMP : created)
+                .with("base", fork.map(each -> each.base().encode()))
+                .with("parent", fork.map(each -> each.parent().encode()))
+                .withFlag("protected", rules.isProtected())
+                .withFlag("selfMerge", rules.allowsSelfMerge())
+                .withFlag("private", rules.isPrivate())
+                .with("approvals", rules.approvals() == 0 ? null : rules.approvals())
+                .withFlag("admitsCreator", rules.admitsCreator())
+                .with("pendingSchema", pendingVersion == 0 ? null : pendingVersion)
+                .withFlag("hasSource", hasSource)
+                .withAll(unknown)
+                .tuple();
     }
 
     public static BranchRecord decode(String name, Tuple value) {
-        // a tag has its commit there
-        boolean isBranch = value.size() > 9 && value.get(9) instanceof Boolean;
-
+        var row = NamedFields.of(value);
+        NamedFields unknown = row.select(field -> !KNOWN.contains(field));
+        Optional<String> restriction = unknown.unknownRestriction();
+        Optional<Fork> fork =
+                row.find("base", Tuple.class)
+                        .map(base ->
+                                new Fork(
+                                        Ancestor.decode(base),
+                                        Ancestor.decode(row.get("parent", Tuple.class))));
         return new BranchRecord(
                 name,
-                value.number(0),
-                Math.toIntExact(value.number(1)),
-                value.string(2),
-                value.stamp(3),
-                fork(name, value.tuple(4)),
+                row.number("number"),
+                row.integer("schema"),
+                row.string("actor"),
+                row.stamp("created"),
+                fork,
                 new Branch.Rules(
-                        value.bool(5),
-                        value.bool(6),
-                        value.bool(7),
-                        isBranch && value.size() > 10 ? Math.toIntExact(value.number(10)) : 0,
-                        isBranch && value.size() > 11 && value.bool(11)),
-                Math.toIntExact(value.number(8)),
-                isBranch && value.bool(9));
-    }
-
-    private static Optional<Fork> fork(String name, Tuple stored) {
-        if (stored.size() == 0) {
-            return Optional.empty();
-        }
-        if (!(stored.get(0) instanceof Tuple base)) {
-            throw HedgerowException.of(
-                    Failure.WRONG_STATE,
-                    "The branch or tag '%s' is from a build before 0.1.0: merge or export it with that build, and fork the graph to go on with main"
-                            .formatted(name));
-        }
-        return Optional.of(new Fork(Ancestor.decode(base), Ancestor.decode(stored.tuple(1))));
+                        row.flag("protected") || restriction.isPresent(),
+                        row.flag("selfMerge"),
+                        row.flag("private"),
+                        row.findInteger("approvals").orElse(0),
+                        row.flag("admitsCreator"),
+                        restriction),
+                row.findInteger("pendingSchema").orElse(0),
+                row.flag("hasSource"),
+                unknown);
     }
 
     /** Reads the branch, or fails with BRANCH_NOT_FOUND; with WRONG_STATE for a tag. */

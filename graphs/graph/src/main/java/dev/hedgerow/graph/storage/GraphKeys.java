@@ -212,8 +212,8 @@ public final class GraphKeys {
         if (row.isEmpty()) {
             var _ = scope(reader, graph);
             throw HedgerowException.of(
-                    Failure.WRONG_STATE,
-                    "The graph %s is from a build before 0.1.0, and has no key for id(): fork it, or load its export into a new graph"
+                    Failure.CORRUPT,
+                    "The graph %s has no key for id(): fork it, or restore a backup"
                             .formatted(graph));
         }
         return new HashKey(row.get().tuple().number(0), row.get().tuple().number(1));

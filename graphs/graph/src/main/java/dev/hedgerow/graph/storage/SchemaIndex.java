@@ -32,8 +32,8 @@ import java.util.stream.Stream;
  * has the numbers that are taken, the parts that some version has dropped, and the numbers that
  * each {@link PartOrigin} was given.
  *
- * <p>The transaction that writes a version also indexes it. Versions that the index lacks, the
- * first one and those of earlier builds, are indexed in memory until then. Not thread-safe.
+ * <p>The transaction that writes a version also indexes it. The first version is indexed in memory
+ * until then. Not thread-safe.
  */
 final class SchemaIndex {
     /** In place of a type, the graph; in place of a property, the type. */

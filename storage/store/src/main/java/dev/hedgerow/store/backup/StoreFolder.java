@@ -7,6 +7,7 @@ import dev.hedgerow.kernel.DurableFiles;
 import dev.hedgerow.kernel.Failure;
 import dev.hedgerow.kernel.HedgerowException;
 import dev.hedgerow.kernel.Platform;
+import dev.hedgerow.store.DataFormat;
 import dev.hedgerow.store.log.StorageFormat;
 import dev.hedgerow.store.storage.RocksStorage;
 import java.io.IOException;
@@ -20,8 +21,6 @@ import java.util.stream.Stream;
  * {@code REPLICA} marks the store of a cluster member. Backups do not contain it.
  */
 public final class StoreFolder {
-    /** The only format that this release reads and writes. It covers the rows of all layers. */
-    public static final int FORMAT = 10;
 
     private static final String FORMAT_FILE = RocksStorage.MARK;
     private static final String RESTORING_FILE = "RESTORING";
@@ -48,7 +47,7 @@ public final class StoreFolder {
     public static void checkFormat(Path folder) {
         Path file = folder.resolve(FORMAT_FILE);
         if (Files.exists(file)) {
-            checkFormat(format(file), "The data in " + folder);
+            DataFormat.check(format(file), "The data in " + folder);
         }
     }
 
@@ -83,21 +82,11 @@ public final class StoreFolder {
                 Failure.CORRUPT, "%s does not say which format it has".formatted(file));
     }
 
-    /** Refuses data of a format that this release does not know. */
-    public static void checkFormat(int format, String what) {
-        if (format != FORMAT) {
-            throw HedgerowException.of(
-                    Failure.INVALID_CONFIGURATION,
-                    "%s has format %d, and this release reads format %d; start the release that wrote it"
-                            .formatted(what, format, FORMAT));
-        }
-    }
-
     /** Writes the format file, unless it exists. */
     public static void mark(Path folder) {
         Path file = folder.resolve(FORMAT_FILE);
         if (!Files.exists(file)) {
-            write(folder, FORMAT_FILE, LINE + FORMAT + "\n");
+            write(folder, FORMAT_FILE, LINE + DataFormat.CURRENT + "\n");
         }
     }
 

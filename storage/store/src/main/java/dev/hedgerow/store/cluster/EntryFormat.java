@@ -8,15 +8,11 @@ import dev.hedgerow.store.log.EntryLog.Versioned;
 import dev.hedgerow.store.log.MessageReader;
 import dev.hedgerow.store.log.MessageWriter;
 import dev.hedgerow.store.log.TransactionId;
-import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /** The form of an entry in the replicated log. */
 final class EntryFormat {
     private static final int FORMAT = 2;
-
-    /** The same without intents. */
-    private static final int FORMAT_MIN = 1;
 
     /** In place of the format: the leader of the entry's term has released its lease. */
     private static final int RELEASE = 0;
@@ -56,7 +52,7 @@ final class EntryFormat {
     static Entry read(byte[] message) {
         var in = new MessageReader(message);
         int format = in.integer();
-        if (format < FORMAT_MIN || format > FORMAT) {
+        if (format != FORMAT) {
             throw new IllegalStateException(
                     "This release cannot read log entries of format %d".formatted(format));
         }
@@ -65,8 +61,8 @@ final class EntryFormat {
                 in.stamp(),
                 in.all(each -> new Versioned(each.key(), each.stamp(), each.bytes())),
                 in.all(new Commits()::read),
-                format == FORMAT_MIN ? List.of() : in.all(each -> Intent.decode(each.bytes())),
-                format == FORMAT_MIN ? List.of() : in.all(MessageReader::key));
+                in.all(each -> Intent.decode(each.bytes())),
+                in.all(MessageReader::key));
     }
 
     /**

@@ -4,7 +4,7 @@ import dev.hedgerow.consensus.LogPosition;
 import dev.hedgerow.disk.Batch;
 import dev.hedgerow.disk.Storage;
 import dev.hedgerow.kernel.CommitTimestamp;
-import dev.hedgerow.store.backup.StoreFolder;
+import dev.hedgerow.store.DataFormat;
 import dev.hedgerow.store.log.EntryLog.Position;
 import dev.hedgerow.store.log.StorageFormat;
 import java.nio.ByteBuffer;
@@ -46,12 +46,12 @@ public record StoredPosition(Position entry, LogPosition log) {
     static void checkFormat(Storage storage) {
         Optional<Integer> found =
                 storage.read(StorageFormat.FORMAT).map(bytes -> ByteBuffer.wrap(bytes).getInt());
-        found.ifPresent(format -> StoreFolder.checkFormat(format, "The data"));
+        found.ifPresent(format -> DataFormat.check(format, "The data"));
         if (found.isEmpty()) {
             var batch = new Batch();
             batch.put(
                     StorageFormat.FORMAT,
-                    ByteBuffer.allocate(Integer.BYTES).putInt(StoreFolder.FORMAT).array());
+                    ByteBuffer.allocate(Integer.BYTES).putInt(DataFormat.CURRENT).array());
             storage.write(batch);
         }
     }

@@ -138,10 +138,7 @@ public final class RocksStorage implements Storage {
         try {
             taken = FolderLock.take(folder, LOCK);
             lock = taken;
-            if (DurableFiles.names(folder).containsAll(List.of("lock", "LOCK"))) {
-                // an earlier build has left it
-                Files.delete(folder.resolve("lock"));
-            }
+
             files = Files.getFileStore(folder);
             staged = folder.resolve("staged");
             DurableFiles.discard(staged);

@@ -2,6 +2,7 @@ package dev.hedgerow.store.transfer;
 
 import dev.hedgerow.kernel.Failure;
 import dev.hedgerow.kernel.HedgerowException;
+import dev.hedgerow.store.DataFormat;
 import dev.hedgerow.store.Store;
 import dev.hedgerow.store.log.EntryLog;
 import dev.hedgerow.store.log.MessageReader;
@@ -13,7 +14,6 @@ import java.util.zip.CRC32C;
 
 /** Encodes and verifies pages of versions. */
 final class PageFormat {
-    private static final int FORMAT = 1;
 
     private PageFormat() {}
 
@@ -22,7 +22,7 @@ final class PageFormat {
         byte[] page =
                 new MessageWriter()
                         .number(0)
-                        .number(FORMAT)
+                        .number(DataFormat.CURRENT)
                         .all(
                                 versions,
                                 (out, each) ->
@@ -43,11 +43,7 @@ final class PageFormat {
         if (page.length < 3 * Integer.BYTES || in.integer() != checksum(page)) {
             throw HedgerowException.of(Failure.CORRUPT, "A page of the graph has a wrong checksum");
         }
-        if (in.integer() != FORMAT) {
-            throw HedgerowException.of(
-                    Failure.WRONG_STATE,
-                    "A newer release has written a page of the graph: upgrade this cell");
-        }
+        DataFormat.check(in.integer(), "A page of the graph");
         return in.all(each -> new EntryLog.Versioned(each.key(), each.stamp(), each.bytes()));
     }
 

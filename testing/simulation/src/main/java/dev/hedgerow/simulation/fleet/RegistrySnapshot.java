@@ -5,6 +5,7 @@ import dev.hedgerow.fleet.VolumeState;
 import dev.hedgerow.kernel.CommitTimestamp;
 import dev.hedgerow.simulation.InvariantViolation;
 import dev.hedgerow.store.KeyRange;
+import dev.hedgerow.store.NamedFields;
 import dev.hedgerow.store.Reader;
 import dev.hedgerow.store.Subspace;
 import dev.hedgerow.store.Transaction;
@@ -41,7 +42,7 @@ record RegistrySnapshot(
     record Volume(VolumeState state, long epoch, Optional<String> instance) {
 
         boolean isLive() {
-            return List.of(VolumeState.ATTACHING, VolumeState.ATTACHED).contains(state);
+            return state == VolumeState.ATTACHED;
         }
     }
 
@@ -102,51 +103,49 @@ record RegistrySnapshot(
         Tuple key = entry.key().tuple();
         String id = String.valueOf(key.get(key.size() - 1));
         switch (key.string(0)) {
-            case "instance" -> instances.put(id, instance(entry.tuple()));
-            case "volume" -> volumes.put(id, volume(entry.tuple()));
-            case "placement" -> placements.put(id, placement(entry.tuple(), entry.stamp()));
+            case "instance" -> instances.put(id, instance(entry.fields()));
+            case "volume" -> volumes.put(id, volume(entry.fields()));
+            case "placement" -> placements.put(id, placement(entry.fields(), entry.stamp()));
             case "cell" ->
                     cells.put(
                             key.number(1),
-                            new Cell(entry.tuple().string(1), entry.tuple().string(3)));
+                            new Cell(
+                                    entry.fields().string("state"), entry.fields().string("tier")));
             case "beat", "space", "report", "tier", "topology", "deleted-graphs" -> {}
             case "slots", "graphs" -> counters.put(key.toString(), Transaction.counter(entry));
             default -> index.add(key.toString());
         }
     }
 
-    private static <S extends Enum<S>> S state(Class<S> states, Tuple row) {
-        return Enum.valueOf(states, row.string(1).toUpperCase(Locale.ROOT));
+    private static <S extends Enum<S>> S state(Class<S> states, NamedFields row) {
+        return Enum.valueOf(states, row.string("state").toUpperCase(Locale.ROOT));
     }
 
-    private static Optional<String> text(Tuple row, int index) {
-        return row.isNull(index) ? Optional.empty() : Optional.of(row.string(index));
+    private static Instance instance(NamedFields row) {
+        return new Instance(state(InstanceState.class, row), row.number("epoch"));
     }
 
-    private static Optional<Long> number(Tuple row, int index) {
-        return row.isNull(index) ? Optional.empty() : Optional.of(row.number(index));
+    private static Volume volume(NamedFields row) {
+        return new Volume(
+                state(VolumeState.class, row),
+                row.number("epoch"),
+                row.find("instance", String.class));
     }
 
-    private static Instance instance(Tuple row) {
-        return new Instance(state(InstanceState.class, row), row.number(2));
-    }
-
-    private static Volume volume(Tuple row) {
-        return new Volume(state(VolumeState.class, row), row.number(3), text(row, 4));
-    }
-
-    private static Placement placement(Tuple row, CommitTimestamp written) {
+    private static Placement placement(NamedFields row, CommitTimestamp written) {
         return new Placement(
-                row.string(1),
-                row.string(2),
-                row.string(3),
-                row.string(4),
-                text(row, 5),
-                row.number(6),
-                row.number(7),
-                number(row, 8),
-                row.isNull(9) ? Optional.empty() : Optional.of(row.tuple(9)),
-                row.number(10),
+                row.string("state"),
+                row.string("tenant"),
+                row.string("actor"),
+                row.string("name"),
+                row.find("parent", String.class),
+                row.number("cell"),
+                row.number("epoch"),
+                row.find("destination", Long.class),
+                row.find("claimNonce", Long.class)
+                        .map(nonce ->
+                                Tuple.of(nonce, row.string("claimState"), row.string("claimName"))),
+                row.number("changed"),
                 written);
     }
 

@@ -263,13 +263,12 @@ final class RecallTest extends MemoryFixture {
     }
 
     @Test
-    void memoryOfAnEarlierBuildIsReadAndGetsItsRules() {
+    void handmadeMemoryIsReadAndGetsItsRules() {
         var old = new LiveMemory(() -> server, "old");
         ok(server.post("/v1/graphs", Map.of("name", "old")));
         Stream.of(
                         "CREATE CONSTRAINT entity_name FOR (e:Entity) REQUIRE e.name IS UNIQUE",
                         "CREATE INDEX fact_text FOR (f:Fact) ON f.text",
-                        "CREATE FULLTEXT INDEX fact_words FOR (f:Fact) ON EACH [f.text] OPTIONS {indexConfig: {`fulltext.analyzer`: 'english'}}",
                         "CREATE (:Fact {text: 'Will edits pyproject.toml.'})-[:ABOUT]->(:Entity {name: 'Will'})")
                 .forEach(cypher -> ok(old.person("POST", "/query", Map.of("cypher", cypher))));
         ok(old.person("PUT", "/branches/main", Map.of("protected", true)));
@@ -283,9 +282,7 @@ final class RecallTest extends MemoryFixture {
         first.publish();
         ok(old.read(waiting.id()).merge());
         assertThat(second.recall(Map.of("about", List.of("Will")))).hasSize(2);
-        assertThat(old.column("SHOW INDEXES YIELD name"))
-                .contains("fact_terms")
-                .doesNotContain("fact_words");
+        assertThat(old.column("SHOW INDEXES YIELD name")).contains("fact_terms");
     }
 
     @Test
