@@ -43,4 +43,6 @@ def pages(root):
             shown.append(package["_open.open"])
         if shown:
             text = "\n\n".join(f"::: {each.path}" for each in sorted(shown, key=lambda each: each.is_class))
+            if name == "graph":
+                text += "\n    options: {inherited_members: true, show_bases: false, members_order: alphabetical}"
             yield TITLES.get(name, name.capitalize()), f"python/{name}.md", text

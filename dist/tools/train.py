@@ -50,7 +50,7 @@ def use(graph: hedgerow.Graph) -> None:
         graph.query("MATCH (p:Item {id: $id}) RETURN p.name", {"id": i})
     with graph.branch() as draft:
         draft.query("MATCH (p:Item {id: 1}) SET p.name = 'one'")
-    graph.commits()
+    graph.log()
 
 
 def load(graph: hedgerow.Graph) -> None:

@@ -85,6 +85,7 @@ def test_device_flow_waits_and_its_token_is_renewed(tmp_path: Path) -> None:
         server.shutdown()
     assert forms[-1]["refresh_token"] == ["r"]
 
+
 @pytest.mark.parametrize(("context", "is_kept"), [({"credential": "jwt"}, True), ({}, False)])
 def test_context_decides_whether_a_rejection_keeps_its_message(
     tmp_path: Path, context: dict[str, str], is_kept: bool

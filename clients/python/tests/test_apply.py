@@ -19,12 +19,12 @@ def test_apply_runs_each_migration_once_and_reports_failures(
     (tmp_path / "1_add.cypher").write_text("CREATE (:A)")
     (tmp_path / ".DS_Store").write_bytes(b"\xff")
 
-    (plan,) = db.plan_apply("applied*", tmp_path)
+    (plan,) = db.apply("applied*", tmp_path, dry_run=True)
     assert (plan.graphs, plan.steps) == (("applied",), ("1_add.cypher", "store 'none'"))
     assert [db.apply("applied*", tmp_path).wait().output["changed"] for _ in range(2)] == [1, 0]
 
     (tmp_path / "1_add.cypher").write_text("CREATE (:B)")
-    assert db.plan_apply("applied", tmp_path)[0].refusals
+    assert db.apply("applied", tmp_path, dry_run=True)[0].refusals
     with pytest.raises(OperationError) as raised:
         db.apply("applied", tmp_path).wait()
     assert raised.value.operation.output["failures"][0]["graphs"] == ["applied"]

@@ -38,7 +38,7 @@ def test_several_local_nodes_are_not_guessed(
     monkeypatch.setenv("HOME", str(tmp_path))
     monkeypatch.chdir(tmp_path)
 
-    with pytest.raises(hedgerow.InvalidRequestError, match="Several nodes run.*HEDGEROW_URL"):
+    with pytest.raises(hedgerow.InvalidRequestError, match="Several servers run.*HEDGEROW_URL"):
         hedgerow.connect()
     for number in (1, 2):
         member = json.loads((files / f"{number}.json").read_text()) | {"cluster": "c"}
@@ -72,7 +72,7 @@ def test_wrong_token(node: Node) -> None:
 def test_wrong_address(node: Node, tmp_path: Path) -> None:
     with pytest.raises(hedgerow.UnavailableError, match="No server answers at http://127.0.0.1:1 "):
         hedgerow.connect("http://127.0.0.1:1", token="x")
-    with pytest.raises(hedgerow.InvalidRequestError, match="'localhost:7420' is not the URL"):
+    with pytest.raises(hedgerow.InvalidRequestError, match="Invalid server URL 'localhost:7420'"):
         hedgerow.connect("localhost:7420")
     with pytest.raises(hedgerow.UnavailableError, match="No server runs on the data directory"):
         hedgerow.connect(data=tmp_path)
@@ -185,7 +185,7 @@ def test_write_whose_response_is_lost_happens_once(node: Node, shop: Graph) -> N
 
     assert len(writes) == 2
     assert result.replayed
-    assert shop.commits(limit=1)[0].commit == result.commit
+    assert shop.log(limit=1)[0].commit == result.commit
     assert shop.info().counts["Customer"] == 1
 
 
@@ -201,8 +201,10 @@ def test_lost_write_without_repetition_says_that_its_outcome_is_unknown(
         db.graph(shop.name).query("CREATE (:Customer {id_: 'a'})")
 
     assert caught.value.took_effect is None
-    assert caught.value.key
-    again = shop.query("CREATE (:Customer {id_: 'a'})", key=caught.value.key)
+    assert caught.value.idempotency_key
+    again = shop.query(
+        "CREATE (:Customer {id_: 'a'})", idempotency_key=caught.value.idempotency_key
+    )
     assert again.replayed
 
 
@@ -244,4 +246,4 @@ def test_load_continues_after_the_node_was_killed(node: Node, shop: Graph) -> No
 
     assert killed.is_set()
     assert shop.info().counts["Customer"] == 3_000
-    assert [each.commit for each in shop.commits()].count(commit.commit) == 1
+    assert [each.commit for each in shop.log()].count(commit.commit) == 1

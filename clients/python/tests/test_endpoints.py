@@ -1,4 +1,4 @@
-"""Every endpoint of the node has a method, unless a reason is listed.
+"""Every endpoint of the server has a method, unless a reason is listed.
 
 The client builds its paths from segments. So an endpoint counts as covered if one public function,
 with the private functions that it calls, spells its HTTP method and all its constant segments.
@@ -17,19 +17,20 @@ OPENAPI = "server/server/src/main/resources/dev/hedgerow/server/openapi/openapi.
 
 # By the reason. `Client.request` reaches all of them.
 WITHOUT_METHOD = {
-    "for the console": "beginSession endSession checkQuery compare slowQueries",
+    "for the console": "beginSession endSession checkQuery compare listSlowQueries",
     "`branches` has the parent of each branch": "showBranchTree",
     "only `hedgerow import` writes skipped rows to a file": "skippedImportRows",
     "for the commands that serve an agent": "brief checkMerge",
-    "for nodes that join a cluster": "joinCluster",
+    "for servers that join a cluster": "joinCluster",
     "an operator's task, which has a command": """
         changeLeader changeRetention checksumMember createJoinToken listInstances
         listRanges listVolumes moveRange removeMember renameGraph retryOperation showLock version
+        backUpLocally
         deleteOidc setOidc showOidc
     """,
     "programs use tables through boto3": "useTables createKey listKeys revokeKey",
     "`query` and `load` do the same": "mutate",
-    "`commits` and `diff` show the same changes": "feed",
+    "`log` and `diff` show the same changes": "feed",
 }
 
 
@@ -60,11 +61,14 @@ def methods() -> Iterator[set[str]]:
     sources = ROOT / "clients/python/src/hedgerow"
     # the transport has the functions that page through lists and download files
     shared = functions(ast.parse((sources / "_transport.py").read_text(encoding="utf-8")).body)
-    for file in (*sources.glob("[a-z]*.py"), sources / "_loads.py"):
+    base_module = ast.parse((sources / "_graph_base.py").read_text(encoding="utf-8"))
+    (graph_base,) = (each for each in base_module.body if isinstance(each, ast.ClassDef))
+    for file in (*sources.glob("[a-z]*.py"), *sources.glob("_graph_*.py"), sources / "_loads.py"):
         module = ast.parse(file.read_text(encoding="utf-8"))
         classes = [each for each in module.body if isinstance(each, ast.ClassDef)]
+        inherited = functions(graph_base.body) if "graph" in file.name else {}
         for own in (functions(each.body) for each in (module, *classes)):
-            visible = functions(module.body) | own
+            visible = functions(module.body) | inherited | own
             private = shared | {name: each for name, each in visible.items() if name[0] == "_"}
             base = words(own["__init__"], private) if "__init__" in own else set()
             yield from (base | words(each, private) for name, each in own.items() if name[0] != "_")

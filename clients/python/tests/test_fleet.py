@@ -34,12 +34,12 @@ def test_operator_adds_fills_drains_and_removes_a_cell(tmp_path: Path) -> None:
             assert fleet.set_tier("gold", tenants=["default"]).tenants == ("default",)
             assert fleet.cordon("control").state == "cordoned"
             with pytest.raises(hedgerow.HedgerowError, match="cannot be drained"):
-                fleet.plan(drain="east")
+                fleet.drain("east", dry_run=True)
             fleet.uncordon("control")
-            assert [each.graphs for each in fleet.plan(drain="east")] == [1]
+            assert [each.graphs for each in fleet.drain("east", dry_run=True)] == [1]
             fleet.drain("east").wait()
             fleet.rebalance().wait()
-            fleet.reconcile().wait()
+            fleet.reconcile(dry_run=True).wait()
             assert fleet.remove_cell("east").state == "removed"
             assert [each.graphs for each in fleet.cells()] == [1]
             assert shop.info().name == "shop"
@@ -76,7 +76,7 @@ def test_operator_upgrades_a_cluster_and_rotates_a_key(tmp_path: Path) -> None:
             cluster = db.fleet.cluster()
             (member,) = cluster.members
             assert db.fleet.upgrade_cluster().format == cluster.format
-            first = db.fleet.rotate_key(member.node)
-            assert db.fleet.rotate_key(member.node) == first + 1
+            first = db.fleet.rotate_key(member.id)
+            assert db.fleet.rotate_key(member.id) == first + 1
     finally:
         node.kill()

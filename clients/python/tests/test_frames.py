@@ -145,7 +145,7 @@ def test_open_graph_takes_labels_and_types_from_the_names(db: hedgerow.Client) -
 
     commit = graph.load(nodes, edges, keys={odd: odd}, message="all")
 
-    assert (commit.read, commit.commit) == (7, graph.commits()[0].commit)
+    assert (commit.read, commit.commit) == (7, graph.log()[0].commit)
     assert not graph.load(nodes, edges, keys={odd: odd}).counts
     assert graph.query(PEOPLE).rows == [({"id": 1, "age": 30, "name": "Ada"},), ({"id": 2},)]
     found = graph.query(
@@ -163,10 +163,10 @@ def test_modes_of_an_open_graph(db: hedgerow.Client) -> None:
     twice = {"KNOWS": [{"from": 1, "to": 2}] * 2}
     graph.load({"Person": [{"id": 1, "a": 1}, {"id": 2, "a": 1}]}, twice, mode="insert")
 
-    preview = graph.load({"Person": [{"id": 3}]}, preview=True)
+    preview = graph.load({"Person": [{"id": 3}]}, dry_run=True)
     graph.load({"Person": [{"id": 1, "b": 2}]}, mode="replace")
 
-    assert (preview.preview, [each.op for each in preview.diff]) == (True, ["insert"])
+    assert (preview.dry_run, [each.op for each in preview.diff]) == (True, ["insert"])
     assert graph.query(PEOPLE).rows == [({"id": 1, "b": 2},), ({"id": 2, "a": 1},)]
     assert graph.query("MATCH ()-[e:KNOWS]->() RETURN count(e)").scalar() == 2
     one, edge = {"Person": [{"id": 1}]}, [{"from": 1, "to": 9}]
@@ -180,7 +180,7 @@ def test_modes_of_an_open_graph(db: hedgerow.Client) -> None:
         ({"Log": [{"text": "a"}]}, {"R": edge}, {}, "without a key for Log"),
         (one | {"Town": [{"id": 1}]}, {"R": edge}, {}, "name them like 'Person:R:Town'"),
     ]
-    head = graph.commits()[0].commit
+    head = graph.log()[0].commit
     for nodes, edges, options, message in refused:
         with pytest.raises(hedgerow.HedgerowError, match=message):
             graph.load(nodes, edges, **options)
@@ -227,14 +227,14 @@ def test_open_sync_has_counts_by_label_and_dictionaries_keep_what_they_lack(
 def test_large_open_load_is_one_commit(db: hedgerow.Client) -> None:
     graph = new(db)
     nodes = {"Person": pandas.DataFrame({"id": range(400), "text": "t" * 10_000})}
-    before = len(graph.commits())
+    before = len(graph.log())
 
     with pytest.raises(hedgerow.InvalidDataError):
         graph.load(nodes, {"R": [{"from": 0, "to": -1}]})
-    first, again = (graph.load(nodes, mode="merge", key="once") for _ in range(2))
+    first, again = (graph.load(nodes, mode="merge", idempotency_key="once") for _ in range(2))
 
     assert (first.read, again.commit, again.replayed) == (400, first.commit, True)
-    assert (len(graph.commits()), len(graph.branches())) == (before + 1, 1)
+    assert (len(graph.log()), len(graph.branches())) == (before + 1, 1)
 
 
 def test_no_message_names_the_stored_types(db: hedgerow.Client) -> None:
@@ -419,8 +419,8 @@ def test_zone_of_a_load_gives_local_times_their_instants(db: hedgerow.Client) ->
     winter, summer = datetime(2026, 1, 1), datetime(2026, 7, 1)
     days = pandas.DataFrame({"at": [winter, summer], "text": ["2026-01-01T00:00:00", None]})
     edges = [{"from": winter, "to": summer}]
-    graph.load({"Day": days}, {"NEXT": edges}, zone="Europe/Berlin")
-    graph.load({"Day": [{"at": winter, "more": [summer]}]}, zone=ZoneInfo("Europe/Berlin"))
+    graph.load({"Day": days}, {"NEXT": edges}, time_zone="Europe/Berlin")
+    graph.load({"Day": [{"at": winter, "more": [summer]}]}, time_zone=ZoneInfo("Europe/Berlin"))
     first, second = (
         each.replace(tzinfo=timezone(timedelta(hours=hours)))
         for each, hours in ((winter, 1), (summer, 2))
@@ -429,7 +429,7 @@ def test_zone_of_a_load_gives_local_times_their_instants(db: hedgerow.Client) ->
     assert found[0] == (first, "2026-01-01T00:00:00", [second], second)
     for skipped_or_repeated in (datetime(2026, 3, 29, 2, 30), datetime(2026, 10, 25, 2, 30)):
         with pytest.raises(hedgerow.InvalidDataError, match="no offset from UTC"):
-            graph.load({"Day": [{"at": skipped_or_repeated}]}, zone="Europe/Berlin")
+            graph.load({"Day": [{"at": skipped_or_repeated}]}, time_zone="Europe/Berlin")
     for target, zone in ((graph, "Mars"), (new(db), "UTC")):
         with pytest.raises(hedgerow.InvalidRequestError, match="zone"):
-            target.load({"Day": days}, zone=zone)
+            target.load({"Day": days}, time_zone=zone)

@@ -32,7 +32,7 @@ def test_branch_is_merged_after_a_preview(shop: Graph) -> None:
     assert difference.changes[0].before is not None
     assert "visits: 1 → 2" in difference._repr_html_()
     assert shop.query("MATCH (c) RETURN c.visits", merged_with="draft").scalar() == 2
-    preview = shop.preview_merge("draft")
+    preview = shop.merge("draft", dry_run=True)
     assert str(preview) == "draft into main: 1 Customer updated, no conflicts"
     merged = shop.merge("draft", message="done")
     assert (merged.counts, _visits(shop)) == (preview.counts, 2)
@@ -55,7 +55,7 @@ def test_merge_conflict_is_settled(shop: Graph) -> None:
     assert "Customer[a]: both branches changed visits (ours 3, theirs 2, base 1)" in str(
         caught.value
     )
-    assert "<td" in shop.preview_merge("draft")._repr_html_()
+    assert "<td" in shop.merge("draft", dry_run=True)._repr_html_()
 
     shop.merge("draft", resolutions=[conflict.take("theirs")])
     assert _visits(shop) == 2

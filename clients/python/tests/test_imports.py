@@ -89,7 +89,7 @@ def test_imports_behave_as_the_table_says(
 def test_preview_writes_nothing_and_a_review_lists_dataset_changes(db: hedgerow.Client) -> None:
     frames = {"towns": [{"id": 1, "name": "Bon"}, {"id": 2, "name": "Kiel"}]}
     with pytest.raises(hedgerow.NotFoundError):
-        db.import_frames("previewed", frames, preview=True)
+        db.import_frames("previewed", frames, dry_run=True)
     with pytest.raises(TypeError, match="synk"):
         db.import_frames("previewed", frames, synk=True)  # type: ignore[call-arg]
     db.import_frames("previewed", frames, dataset="atlas")
@@ -97,7 +97,7 @@ def test_preview_writes_nothing_and_a_review_lists_dataset_changes(db: hedgerow.
     graph.query("MATCH (t {id: 1}) SET t.name = 'Bonn'")
     head = graph.info().commit
 
-    preview = db.import_frames("previewed", frames, dataset="atlas", overwrite=True, preview=True)
+    preview = db.import_frames("previewed", frames, dataset="atlas", overwrite=True, dry_run=True)
 
     assert "manual edits overwritten: 1 row" in repr(preview)
     assert [each.commit for each in graph.branches()] == [head]

@@ -62,7 +62,7 @@ def test_branch_is_merged_at_the_end_and_discarded_by_an_exception(shop: hedgero
         pass
 
     assert draft.merged
-    assert [(each.commit, each.message) for each in shop.commits(limit=1)] == [
+    assert [(each.commit, each.message) for each in shop.log(limit=1)] == [
         (draft.merged.commit, "Ada")
     ]
     assert shop.query(NAMES).column("id") == ["ada", "bob"]
@@ -234,8 +234,8 @@ def test_tables_show_captions(db: hedgerow.Client, schema: str | None) -> None:
     assert "(User 1)-[RATED]→(Film The Pier)" in repr(graph.query("MATCH ()-[r]->() RETURN r"))
     assert "[(Film The Pier)]" in repr(graph.query("MATCH (f:Film) RETURN collect(f)"))
     assert "(User)-[RATED]→(Film)      1  paid: " in repr(graph.schema())
-    assert repr(graph.commits()[0]).split()[:4] == ["type", "inserted", "updated", "deleted"]
-    assert graph.commits()._repr_html_().count("<tr>") == 3
+    assert repr(graph.log()[0]).split()[:4] == ["type", "inserted", "updated", "deleted"]
+    assert graph.log()._repr_html_().count("<tr>") == 3
     graph.rules.caption("Film", "studio")
     film = graph.query("MATCH (f:Film) SET f.title = 'The Quay' RETURN f").scalar()
     assert film.caption == "A, B"

@@ -58,8 +58,8 @@ def test_small_decimal_becomes_its_plain_text(shop: Graph) -> None:
 def test_modes(shop: Graph) -> None:
     shop.load({"Customer": [{"id_": "a", "email": "a@x.org", "visits": 1}, {"id_": "b"}]})
 
-    preview = shop.load({"Customer": [{"id_": "a", "visits": 2}]}, mode="sync", preview=True)
-    assert preview.preview
+    preview = shop.load({"Customer": [{"id_": "a", "visits": 2}]}, mode="sync", dry_run=True)
+    assert preview.dry_run
     assert set(map(str, preview.diff)) == {'update Customer "a"', 'delete Customer "b"'}
     assert "visits: 1 → 2" in str(preview._repr_html_())
     with pytest.raises(hedgerow.InvalidDataError, match="already exists"):
@@ -86,7 +86,7 @@ def test_invalid_rows_are_listed_and_nothing_is_written(shop: Graph) -> None:
 @pytest.mark.parametrize(
     ("nodes", "edges", "message"),
     [
-        ({}, {}, "The load has no rows: pass nodes or edges"),
+        ({}, {}, "Cannot load: there are no rows: pass nodes or relationships"),
         ({"Customer": "customers.csv"}, {}, "A str has no rows"),
         ({"Customer": [{"id_": object()}]}, {}, "Row 1 of Customer cannot be sent"),
         ({"Customer": [{"score": float("nan")}]}, {}, "Row 1 of Customer cannot be sent"),
@@ -104,7 +104,7 @@ def test_edges_with_several_ends_name_their_pair(db: hedgerow.Client) -> None:
         "node A { id: I64 @key } node B { id: I64 @key } edge R: A -> A | B { from: I64? }",
     )
     edge = [{"from": 1, "to": 1, "`from`": 1990}]
-    graph.load({"A": [{"id": 1}], "B": [{"id": 1}]}, edges={"A:R:A": edge, "A:R:B": edge})
+    graph.load({"A": [{"id": 1}], "B": [{"id": 1}]}, relationships={"A:R:A": edge, "A:R:B": edge})
 
     to_a, to_b = (row[0] for row in graph.query("MATCH ()-[r]->(n) RETURN r ORDER BY labels(n)"))
 

@@ -119,10 +119,10 @@ except KeyboardInterrupt:
         assert line(starter) == "open"
         node = pid(tmp_path)
         with hedgerow.open(tmp_path) as db:
-            eventually(lambda: "endless" in str(db.request("GET", "/v1/queries")))
+            eventually(lambda: "endless" in str(db.request("GET", "/v1/running-queries")))
             os.killpg(starter.pid, signal.SIGINT)
             assert line(starter) == "0"
-            eventually(lambda: "endless" not in str(db.request("GET", "/v1/queries")))
+            eventually(lambda: "endless" not in str(db.request("GET", "/v1/running-queries")))
         with program("print('open'); input(); print(len(db.graphs())); input()", tmp_path) as last:
             assert line(last) == "open"
             starter.kill()
@@ -256,7 +256,7 @@ if number:
     sys.exit(0 if right else 1)
 db.bolt("forks")
 codes = [os.waitpid(each, 0)[1] for each in children]
-print(right, codes, db._node._hold.is_alive())
+print(right, codes, db._server._hold.is_alive())
 """
     assert program(code, shared.directory).communicate()[0] == "True [0, 0, 0, 0] True\n"
     assert "bolt" not in [each.name for each in shared.tokens()]
@@ -381,7 +381,7 @@ def test_agent_shares_the_node_and_its_merge_becomes_a_review(tmp_path: Path) ->
             memory = db.graph("memory")
             assert memory.query(COUNT).scalar() == 0
             assert [each.from_ for each in memory.reviews.list()] == ["agent/1"]
-            assert memory.commits("agent/1")[0].actor == "robin"
+            assert memory.log("agent/1")[0].actor == "robin"
             reviews = [command[0], "review", "list", "memory", "--open", str(tmp_path)]
             assert b"agent/1" in subprocess.check_output(reviews)
             assert pid(tmp_path) == node

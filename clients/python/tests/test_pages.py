@@ -35,12 +35,12 @@ LISTS: dict[str, Lister] = {
     "listAudit": lambda db, _: db.access.audit(),
     "listBranches": lambda _, graph: graph.branches(),
     "listTags": lambda _, graph: graph.tags(),
-    "listCommits": lambda _, graph: graph.commits(),
+    "showLog": lambda _, graph: graph.log(),
     "nodeHistory": lambda _, graph: graph.history("Customer", "c0"),
     "relationshipHistory": lambda _, graph: graph.history(
         graph.query("MATCH ()-[r]->() RETURN r").scalar()
     ),
-    "listGraphQueries": lambda _, graph: graph.stored.list(),
+    "listStoredQueries": lambda _, graph: graph.stored.list(),
     "listReviews": lambda _, graph: graph.reviews.list(),
     "listReviewConflicts": lambda _, graph: graph.reviews.conflicts(graph.reviews.list()[0]),
 }

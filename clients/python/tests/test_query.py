@@ -12,7 +12,7 @@ import polars
 import pytest
 
 import hedgerow
-from hedgerow import Duration, Edge, Graph, Node, Path
+from hedgerow import Duration, Graph, Node, Path, Relationship
 
 
 @pytest.mark.parametrize(
@@ -75,7 +75,7 @@ def test_nodes_edges_and_paths(shop: Graph) -> None:
 
     node, edge, path, everyone = row
     assert (node.type, node.key, node["born"]) == ("Customer", "a", date(1990, 5, 1))
-    assert isinstance(edge, Edge)
+    assert isinstance(edge, Relationship)
     assert (edge.source, edge.target, edge["since"]) == ("a", "b", date(2020, 1, 1))
     assert isinstance(path, Path)
     assert str(path) == "a -[Knows]→ b"
@@ -156,7 +156,7 @@ def test_stream_that_is_left_ends_its_query(db: hedgerow.Client, shop: Graph) ->
 
 def _ends(db: hedgerow.Client, query: str) -> bool:
     """Whether a query ends within some time. It would need hours."""
-    return any(query not in str(db.request("GET", "/v1/queries")) for _ in range(2000))
+    return any(query not in str(db.request("GET", "/v1/running-queries")) for _ in range(2000))
 
 
 def test_error_in_the_middle_of_a_stream(shop: Graph) -> None:
@@ -197,26 +197,26 @@ def test_limits(shop: Graph) -> None:
 
 def test_change_is_a_commit_that_a_key_makes_once(shop: Graph) -> None:
     query = "CREATE (c:Customer {id_: $id}) RETURN c.id_"
-    first = shop.query(query, {"id": "a"}, key="once", message="the first")
-    second = shop.query(query, {"id": "a"}, key="once")
+    first = shop.query(query, {"id": "a"}, idempotency_key="once", message="the first")
+    second = shop.query(query, {"id": "a"}, idempotency_key="once")
 
     assert first.counts == {"Customer": hedgerow.Counts(inserted=1)}
     assert (first.replayed, second.replayed) == (False, True)
     assert second.commit == first.commit
-    assert shop.commits(limit=1)[0].message == "the first"
+    assert shop.log(limit=1)[0].message == "the first"
 
 
 def test_view_is_a_commit_or_a_time(shop: Graph) -> None:
     before = shop.info().commit
     change = shop.query("CREATE (:Customer {id_: 'a'})")
-    made = shop.commits(limit=1)[0].at
+    made = shop.log(limit=1)[0].at
     assert made is not None
     count = "MATCH (c:Customer) RETURN count(*)"
 
     assert shop.query(count, at=before).scalar() == 0
     assert shop.query(count, at=change.commit).scalar() == 1
     assert shop.query(count, at=made + timedelta(milliseconds=1)).scalar() == 1
-    with pytest.raises(hedgerow.InvalidRequestError, match="has no zone"):
+    with pytest.raises(hedgerow.InvalidRequestError, match="must have a time zone"):
         shop.query(count, at=datetime(2026, 1, 1))
 
 

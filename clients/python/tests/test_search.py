@@ -30,7 +30,7 @@ def test_hits_have_typed_entities_and_python_offsets(db: hedgerow.Client) -> Non
     assert dict(hit.entity) == {"code": "a", "body": "🦔 likes hedges", "day": date(2026, 1, 31)}
     assert hit.passage is not None
     assert [hit.passage.text[start:end] for start, end in hit.passage.matches] == ["hedges"]
-    assert isinstance(graph.search("hedges", types=["Cites"])[0].entity, hedgerow.Edge)
+    assert isinstance(graph.search("hedges", types=["Cites"])[0].entity, hedgerow.Relationship)
 
     near = graph.search(vector=(0, 1))
     assert [(each.entity["code"], each.vector_rank) for each in near] == [("b", 1), ("a", 2)]

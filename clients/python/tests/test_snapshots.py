@@ -71,10 +71,10 @@ def test_diff_after_a_sync_is_the_difference_of_the_snapshots(
     for branch in ("a", "b", "c"):
         new = changed(old, chance)
         graph.create_branch(branch, parent)
-        commits = len(graph.commits(at=branch))
+        commits = len(graph.log(at=branch))
         load(new, f"{name}@{branch}")
 
-        assert len(graph.commits(at=branch)) == commits + 1
+        assert len(graph.log(at=branch)) == commits + 1
         stored = {id: text(values) for id, values in graph.query(NODES, at=branch)}
         assert stored == {id: text(data | {"id": id}) for id, data in new.nodes(data=True)}
         assert Counter((a, b, text(e)) for a, b, e in graph.query(EDGES, at=branch)) == edges(new)

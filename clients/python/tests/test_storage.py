@@ -14,7 +14,7 @@ def test_retention_is_unlimited_until_it_is_set(shop: hedgerow.Graph) -> None:
     assert shop.retain(30).retention_days == 30
     assert shop.compact().wait().output["skipped"] == []
     assert shop.retain(None).state_bytes > 0
-    assert all(commit.readable for commit in shop.commits())
+    assert all(commit.readable for commit in shop.log())
 
 
 def test_erased_node_is_in_no_commit(shop: hedgerow.Graph) -> None:
@@ -70,6 +70,6 @@ def test_graph_hibernates_and_returns_from_its_backup(shop: hedgerow.Graph) -> N
         with pytest.raises(hedgerow.NotFoundError, match="earlier time"):
             client.restore_backup(shop.name, at="2999-01-01T00:00:00Z", name="future")
         assert client.check_archive().problems == ()
-    for move in (shop.plan_move, shop.move):
+    for move in (lambda to: shop.move(to, dry_run=True), shop.move):
         with pytest.raises(hedgerow.HedgerowError, match="already"):
             move("control")

@@ -49,7 +49,7 @@ def until(condition: Callable[[], Any]) -> None:
 
 
 def locks(db: hedgerow.Client) -> int:
-    return sum(each["locks"] for each in db.request("GET", "/v1/queries")["queries"])
+    return sum(each["locks"] for each in db.request("GET", "/v1/running-queries")["queries"])
 
 
 def test_statements_become_one_commit(counter: Graph) -> None:
@@ -59,7 +59,7 @@ def test_statements_become_one_commit(counter: Graph) -> None:
         assert tx.query(VISITS).scalar() == 2
         assert counter.query(VISITS).scalar() == 0
 
-    newest = counter.commits(limit=1)[0]
+    newest = counter.log(limit=1)[0]
     assert (newest.commit, newest.message) == (tx.committed, "twice")
     assert counter.query(VISITS).scalar() == 2
     with pytest.raises(hedgerow.InvalidRequestError, match="has ended"):
@@ -139,7 +139,7 @@ def test_client_that_ends_in_a_statement_frees_its_locks(
     node: Node, db: hedgerow.Client, counter: Graph, ending: signal.Signals
 ) -> None:
     with client(node, counter, f"tx.query({ENDLESS!r})") as process:
-        until(lambda: "max(i + j)" in str(db.request("GET", "/v1/queries")))
+        until(lambda: "max(i + j)" in str(db.request("GET", "/v1/running-queries")))
         process.send_signal(ending)
 
     counter.run_transaction(increment)
@@ -148,7 +148,11 @@ def test_client_that_ends_in_a_statement_frees_its_locks(
 
 def test_living_client_outlasts_its_lease(node: Node, db: hedgerow.Client, counter: Graph) -> None:
     with client(node, counter, "sys.stdin.read()") as process:
-        until(lambda: any(q["idleMs"] > 1500 for q in db.request("GET", "/v1/queries")["queries"]))
+        until(
+            lambda: any(
+                q["idleMs"] > 1500 for q in db.request("GET", "/v1/running-queries")["queries"]
+            )
+        )
 
     assert (process.returncode, counter.query(VISITS).scalar()) == (0, 7)
 
@@ -199,7 +203,7 @@ def test_lost_commit_is_unknown_until_the_restarted_node_tells(
         assert (caught.value.code, caught.value.took_effect) == ("outcome_unknown", None)
         (tx,) = used
         tx.commit()
-        assert tx.committed == counter.commits(limit=1)[0].commit
+        assert tx.committed == counter.log(limit=1)[0].commit
         with pytest.raises(hedgerow.ConflictError, match="Nothing was written"):
             forgotten.commit()
     assert (counter.query(VISITS).scalar(), counter.info().counts["Customer"]) == (1, 1)
@@ -229,7 +233,7 @@ def test_failure_of_a_proxy_does_not_deny_the_commit(
 
     assert (caught.value.code, caught.value.took_effect) == ("outcome_unknown", None)
     tx.commit()
-    assert tx.committed == counter.commits(limit=1)[0].commit
+    assert tx.committed == counter.log(limit=1)[0].commit
 
 
 def test_renamed_graph_does_not_deny_a_lost_commit(

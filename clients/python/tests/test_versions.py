@@ -20,7 +20,7 @@ def visit(shop: hedgerow.Graph, visits: int, at: str = "main") -> str:
 def test_revert_reports_conflicts_with_later_commits(shop: hedgerow.Graph) -> None:
     _, second, _ = (visit(shop, number) for number in (1, 2, 3))
 
-    assert shop.preview_revert(second).in_conflict == 1
+    assert shop.revert(second, dry_run=True).in_conflict == 1
     with pytest.raises(hedgerow.MergeConflictError) as refused:
         shop.revert(second)
     shop.revert(second, resolutions=[each.take("theirs") for each in refused.value.conflicts])
@@ -34,10 +34,10 @@ def test_cherry_pick_and_revert_to_a_tag(shop: hedgerow.Graph) -> None:
     shop.create_branch("dev")
     picked = visit(shop, 2, at="dev")
 
-    assert shop.preview_cherry_pick(picked).counts["Customer"].updated == 1
+    assert shop.cherry_pick(picked, dry_run=True).counts["Customer"].updated == 1
     shop.cherry_pick(picked)
     assert (shop.query(VISITS).scalar(), shop.query(VISITS, at="one").scalar()) == (2, 1)
-    assert shop.revert_to("one", preview=True).preview
+    assert shop.revert_to("one", dry_run=True).dry_run
     shop.revert_to("one")
     assert shop.query(VISITS).scalar() == 1
     shop.delete_tag("one")
@@ -53,9 +53,9 @@ def test_dump_keeps_history_and_fork_does_not(
     loaded = db.load_dump(f"{shop.name}-loaded", tmp_path / "shop.dump")
     fork = shop.fork(f"{shop.name}-fork", first)
 
-    assert loaded.commits() == shop.commits()
+    assert loaded.log() == shop.log()
     assert loaded.query(VISITS, at=first).scalar() == fork.query(VISITS).scalar() == 1
-    assert len(fork.commits()) == 1
+    assert len(fork.log()) == 1
     assert loaded.export(tmp_path / "rows.jsonl") == second
     assert json.loads((tmp_path / "rows.jsonl").read_text())["data"]["visits"] == 2
 
@@ -69,13 +69,13 @@ def test_review_is_decided_merged_and_undone(shop: hedgerow.Graph) -> None:
     review = reviews.open("dev", title="More visits")
 
     (conflict,) = reviews.conflicts(review)
-    decided = reviews.decide(review, conflict, "theirs")
+    decided = reviews.resolve(review, conflict, "theirs")
     assert reviews.conflicts(review) == []
     assert reviews.changes(review).changes[0].key == "a"
     reviews.merge(decided)
     assert shop.query(VISITS).scalar() == 2
     undo = reviews.undo(review)
-    assert reviews.give_back(undo, "Why?").state == "returned"
+    assert reviews.request_changes(undo, "Why?").state == "changes_requested"
     assert reviews.close(undo).state == "closed"
     assert [each.id for each in reviews.list("merged")] == [review.id]
 

@@ -84,7 +84,7 @@ await noor.getByRole("button", { name: "Sign out" }).waitFor();
 await noor.getByText("0 of 1 approval").waitFor();
 await noor.getByRole("button", { name: "Approve" }).click();
 await noor.getByRole("button", { name: "Merge 1 change" }).click();
-await noor.getByRole("button", { name: "Send back" }).waitFor({ state: "detached" });
+await noor.getByRole("button", { name: "Request changes" }).waitFor({ state: "detached" });
 await noor.getByText("1 of 1 approval").waitFor();
 
 // the device flow, and a command that must renew its token first

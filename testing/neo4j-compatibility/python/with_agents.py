@@ -56,7 +56,7 @@ assert "Ann likes tea." in answer, answer
 
 types = {"kind": "enum(a, b)?", "price": "Decimal(9,2)", "tags": "[String]?"}
 stored = {"cypher": "RETURN $kind, $price, $tags", "types": types}
-http.put("/v1/graphs/posts/queries/priced", json=stored).raise_for_status()
+http.put("/v1/graphs/posts/stored-queries/priced", json=stored).raise_for_status()
 http.put("/v1/graphs/posts/memory").raise_for_status()
 # A token that names its graphs gets their stored queries as tools.
 limited = http.post("/v1/tokens", json={"name": "robin", "right": "write", "graphs": ["posts"]}).json()["token"]

@@ -12,7 +12,7 @@ from typing import TYPE_CHECKING
 if TYPE_CHECKING:
     from ._api import *  # noqa: F403
 else:
-    # `open` starts the node first, and imports the rest of the package while it waits.
+    # `open` starts the server first, and imports the rest of the package while it waits.
     from ._open import open as open
 
     def __getattr__(name):

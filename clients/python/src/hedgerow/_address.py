@@ -1,4 +1,4 @@
-"""Finds the node and its token like the command line does."""
+"""Finds the server and its token like the command line does."""
 
 from __future__ import annotations
 
@@ -19,11 +19,11 @@ DEFAULT_URL = "http://127.0.0.1:7420"
 
 @dataclass(frozen=True)
 class Address:
-    """The URLs of one node or one cluster, and the access token.
+    """The URLs of one server or one cluster, and the access token.
 
     Attributes:
         ca: A PEM file with the authorities to trust.
-        certificates: Files with the certificates of the nodes, if all run on this machine.
+        certificates: Files with the certificates of the servers, if all run on this machine.
         tokens: Gives the token for each request, if it expires.
     """
 
@@ -36,7 +36,7 @@ class Address:
     def __post_init__(self) -> None:
         if self.token and not (self.token.isascii() and self.token.isprintable()):
             raise AccessError(
-                "The access token has characters that no token has",
+                "The access token contains invalid characters",
                 code="unauthenticated",
                 fix="copy it again",
             )
@@ -57,7 +57,7 @@ def find(
     ca: str | os.PathLike[str] | None = None,
     environment: Mapping[str, str] = os.environ,
 ) -> Address:
-    """The address from the arguments, the environment, or the nodes that run on this machine."""
+    """The address from the arguments, the environment, or the servers that run on this machine."""
     if not token and not environment.get("HEDGEROW_TOKEN", "").strip() and data is None:
         url = url or environment.get("HEDGEROW_URL", "").strip()
         file = login_file(environment)
@@ -82,20 +82,20 @@ def _find(
     running = _running(home, Path(data) if data is not None else None)
     if named:
         urls = _urls(named)
-        own = next((node for node in running if node.url in urls), None)
+        own = next((server for server in running if server.url in urls), None)
         return Address(
             urls,
             token or (_token(own.data) if own else None),
             certificates=_certificates(urls, running),
         )
-    if len(running) > 1 and len({node.cluster for node in running} | {None}) != 2:
+    if len(running) > 1 and len({server.cluster for server in running} | {None}) != 2:
         raise InvalidRequestError(
-            f"Several nodes run on this machine ({', '.join(node.url for node in running)})",
+            f"Several servers run on this machine ({', '.join(server.url for server in running)})",
             code="invalid_request",
             fix="pass the url of one of them, or set HEDGEROW_URL",
         )
     if running:
-        urls = tuple(node.url for node in running)
+        urls = tuple(server.url for server in running)
         return Address(
             urls, token or _token(running[0].data), certificates=_certificates(urls, running)
         )
@@ -109,8 +109,8 @@ def _find(
 
 
 def _certificates(urls: tuple[str, ...], running: Sequence[_RunningServer]) -> tuple[Path, ...]:
-    """The certificates of the nodes, unless one of them is on another machine."""
-    files = {node.url: node.certificate for node in running}
+    """The certificates of the servers, unless one of them is on another machine."""
+    files = {server.url: server.certificate for server in running}
     found = tuple(file for url in urls if (file := files.get(url)))
     return found if len(found) == len(urls) else ()
 
@@ -122,7 +122,7 @@ def _urls(named: str | Sequence[str]) -> tuple[str, ...]:
         parts = urlsplit(url)
         if parts.scheme not in ("http", "https") or not parts.hostname:
             raise InvalidRequestError(
-                f"{url!r} is not the URL of a node",
+                f"Invalid server URL {url!r}",
                 code="invalid_request",
                 fix=f"expected {DEFAULT_URL}",
             )
@@ -130,7 +130,7 @@ def _urls(named: str | Sequence[str]) -> tuple[str, ...]:
 
 
 def _running(home: Path, data: Path | None) -> list[_RunningServer]:
-    """The nodes that run on this machine, or only the node of the data directory."""
+    """The servers that run on this machine, or only the server of the data directory."""
     here = Path("hedgerow-data")
     # A link could lead to a managed server, which only those use who name its directory.
     is_link = data is None and os.path.islink(here)

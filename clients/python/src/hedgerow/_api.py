@@ -12,9 +12,9 @@ from .errors import (
     InvalidDataError,
     InvalidRequestError,
     MergeConflictError,
-    ServerError,
     NotFoundError,
     QueryError,
+    ServerError,
     UnavailableError,
 )
 from .graph import Graph
@@ -72,7 +72,7 @@ from .rules import GraphRules, Lifetime, MergeRule
 from .search import Hit, Passage, SearchResult
 from .sources import Source, Upstream
 from .transaction import Transaction
-from .values import Duration, Edge, Node, Path, Point
+from .values import Duration, Node, Path, Point, Relationship
 
 __all__ = [
     "Access",
@@ -100,7 +100,6 @@ __all__ = [
     "Diff",
     "Draft",
     "Duration",
-    "Edge",
     "Explanation",
     "Fact",
     "Graph",
@@ -127,7 +126,6 @@ __all__ = [
     "MovePlan",
     "Node",
     "NodeChange",
-    "ServerError",
     "NotFoundError",
     "Operation",
     "OperationError",
@@ -137,6 +135,7 @@ __all__ = [
     "Policy",
     "QueryError",
     "Recalled",
+    "Relationship",
     "Release",
     "Resolution",
     "RestoreOmission",
@@ -151,6 +150,7 @@ __all__ = [
     "SchemaPlan",
     "SchemaStep",
     "SearchResult",
+    "ServerError",
     "Source",
     "StoredQuery",
     "Tag",

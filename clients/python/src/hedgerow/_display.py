@@ -24,7 +24,7 @@ def plain(text: str) -> str:
 
 
 def plain_lines(document: str) -> str:
-    """The same for each line of a text whose strings the node has quoted or escaped."""
+    """The same for each line of a text whose strings the server has quoted or escaped."""
     return "\n".join(map(plain, document.split("\n")))
 
 
@@ -48,7 +48,7 @@ class Verbatim(str):
 
 
 def _abridged(value: Any) -> Any:
-    """The value with ``vector(384)`` in place of each vector, and nodes and edges as text."""
+    """The value with ``vector(384)`` in place of each vector, and servers and edges as text."""
     if hasattr(value, "_cell"):
         return Verbatim(value._cell())
     if isinstance(value, dict):

@@ -20,7 +20,7 @@ from typing import Any
 
 from ._display import cut, plain
 from ._networkx import ends, entities, identity
-from .values import Edge, Node, short_name
+from .values import Node, Relationship, short_name
 
 _ROWS_MAX = 1_000
 _NODES_MAX = 200
@@ -51,7 +51,9 @@ def svg(rows: Sequence[Any]) -> str:
     found = list(entities(rows[:_ROWS_MAX]))
     by_identity = {identity(each): each for each in found if isinstance(each, Node)}
     number = {each: i for i, each in enumerate(by_identity)}
-    edges = {e.id: e for e in found if isinstance(e, Edge) and all(n in number for n in ends(e))}
+    edges = {
+        e.id: e for e in found if isinstance(e, Relationship) and all(n in number for n in ends(e))
+    }
     if not edges:
         return ""
     if len(rows) > _ROWS_MAX or len(number) > _NODES_MAX or len(edges) > _EDGES_MAX:
@@ -101,7 +103,7 @@ def _width(text: str) -> float:
     return 12 + sum(map(of, text))
 
 
-def _hues(typed: Iterable[Node | Edge], first: int) -> list[tuple[str, int]]:
+def _hues(typed: Iterable[Node | Relationship], first: int) -> list[tuple[str, int]]:
     """Steps by the golden angle, which keeps any number of hues apart."""
     names = sorted({each.type for each in typed})
     return [(name, (first + 137 * i) % 360) for i, name in enumerate(names)]
@@ -189,7 +191,7 @@ def _spread(values: Sequence[float]) -> list[float]:
 
 
 def _arrows(
-    edges: Sequence[Edge],
+    edges: Sequence[Relationship],
     pairs: Sequence[tuple[int, int]],
     boxes: Sequence[_Box],
     strokes: dict[str, str],

@@ -11,7 +11,7 @@ from typing import TYPE_CHECKING, Any, Protocol, TypeAlias, cast
 
 from ._columns import Column, Packed
 from .errors import HedgerowError
-from .values import UTC, Duration, Edge, Node, Path
+from .values import UTC, Duration, Node, Path, Relationship
 
 if TYPE_CHECKING:
     import pandas
@@ -147,7 +147,7 @@ def _polars(pl: Any, name: str, values: list[Any]) -> Any:
         return pl.Series(name, values, pl.Time)
     if _have_no_months(kinds, values):
         return pl.Series(name, [value and value.timedelta() for value in values], pl.Duration("us"))
-    if len(kinds) == 1 and kinds <= {list, dict, Node, Edge}:
+    if len(kinds) == 1 and kinds <= {list, dict, Node, Relationship}:
         return pl.Series(name, [_nested(value) for value in values], strict=False)
     return pl.Series(name, [None if value is None else str(value) for value in values], pl.String)
 
@@ -204,7 +204,7 @@ def _is_uniform(values: list[Any]) -> bool:
 def _nested(value: Any) -> Any:
     """A value inside a struct or list."""
     match value:
-        case Node() | Edge():
+        case Node() | Relationship():
             return {name: _nested(each) for name, each in value.properties.items()}
         case dict():
             return {name: _nested(each) for name, each in value.items()}

@@ -1,4 +1,4 @@
-"""Ends the calls to a node that is stopped, or whose machine is lost."""
+"""Ends the calls to a server that is stopped, or whose machine is lost."""
 
 from __future__ import annotations
 
@@ -9,17 +9,17 @@ from collections.abc import Callable
 
 from ._http import ConnectionLostError, Connections, Response
 
-#: How long a call waits before its node is checked, and the time between two checks.
+#: How long a call waits before its server is checked, and the time between two checks.
 _INTERVAL = 0.5
-#: Longer than a full garbage collection of a node.
+#: Longer than a full garbage collection of a server.
 _ANSWER_MAX = 3.0
 
 
-def checked(node: Connections, send: Callable[[], Response]) -> Response:
-    """Sends a request, and asks the node for ``/healthz`` until the response is closed.
+def checked(server: Connections, send: Callable[[], Response]) -> Response:
+    """Sends a request, and asks the server for ``/healthz`` until the response is closed.
 
-    A stopped node closes no connection. A timeout cannot find it, because a query can take minutes
-    without a byte. If the node does not answer a check, all connections to it end.
+    A stopped server closes no connection. A timeout cannot detect it, as a query can take minutes
+    without a byte. If the server does not answer a check, all connections to it end.
     """
     is_sending = True
     # a stream that its user has dropped needs no check
@@ -31,8 +31,8 @@ def checked(node: Connections, send: Callable[[], Response]) -> Response:
     def check() -> None:
         while is_open():
             time.sleep(_INTERVAL)
-            if is_open() and _is_silent(node) and is_open():
-                node.abort()
+            if is_open() and _is_silent(server) and is_open():
+                server.abort()
 
     threading.Thread(target=check, daemon=True).start()
     try:
@@ -43,10 +43,10 @@ def checked(node: Connections, send: Callable[[], Response]) -> Response:
         is_sending = False
 
 
-def _is_silent(node: Connections) -> bool:
+def _is_silent(server: Connections) -> bool:
     try:
-        node.send("GET", "/healthz", {}, timeout=_ANSWER_MAX).read()
+        server.send("GET", "/healthz", {}, timeout=_ANSWER_MAX).read()
     except ConnectionLostError as error:
-        # a node that shuts down refuses connections
+        # a server that shuts down refuses connections
         return isinstance(error.__cause__, TimeoutError)
     return False

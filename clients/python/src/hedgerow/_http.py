@@ -1,4 +1,4 @@
-"""HTTP/1.1 connections to one node."""
+"""HTTP/1.1 connections to one server."""
 
 from __future__ import annotations
 
@@ -48,9 +48,11 @@ class Response:
 
     _connection: socket.socket | None = None
 
-    def __init__(self, node: Connections, connection: socket.socket, method: str, url: str) -> None:
+    def __init__(
+        self, server: Connections, connection: socket.socket, method: str, url: str
+    ) -> None:
         self.url = url
-        self._node = node
+        self._server = server
         self._input = connection.makefile("rb")
         try:
             self.status = 100
@@ -76,7 +78,9 @@ class Response:
     def _line(self) -> str:
         line = self._input.readline(_LINE_MAX)
         if not line.endswith(b"\n"):
-            raise ValueError("the response is incomplete" if line else "the node has closed it")
+            raise ValueError(
+                "the response is incomplete" if line else "the server closed the connection"
+            )
         return line.decode("latin-1").strip()
 
     def _fields(self) -> Headers:
@@ -138,11 +142,11 @@ class Response:
         connection, self._connection = self._connection, None
         if connection:
             self._input.close()
-            self._node.release(connection, is_reusable)
+            self._server.release(connection, is_reusable)
 
 
 class Connections:
-    """The connections to one node, which are kept between requests. Thread-safe."""
+    """The connections to one server, which are kept between requests. Thread-safe."""
 
     def __init__(self, url: str, tls: ssl.SSLContext | None) -> None:
         self._idle: deque[socket.socket] = deque()
@@ -179,7 +183,7 @@ class Connections:
         if not _PRINTABLE.fullmatch("".join(lines)):
             line = next(each for each in lines if not _PRINTABLE.fullmatch(each))
             raise InvalidRequestError(
-                f"{line.split()[0].rstrip(':')} has a character that HTTP cannot send",
+                f"{line.split()[0].rstrip(':')} contains a character that HTTP cannot send",
                 code="invalid_request",
                 fix="use printable ASCII in tokens, keys and paths",
             )
@@ -200,7 +204,7 @@ class Connections:
             self.close()
             self._process = os.getpid()  # only now, or another thread could take one of them
         with suppress(IndexError):
-            while is_readable(connection := self._idle.pop()):  # the node has closed it
+            while is_readable(connection := self._idle.pop()):  # the server has closed it
                 self.release(connection, False)
             return connection
         return None
@@ -234,7 +238,7 @@ class Connections:
             connection.close()
 
     def abort(self) -> None:
-        """Fails all requests that wait for the node."""
+        """Fails all requests that wait for the server."""
         for connection in self._open.copy():
             # the method of a socket with TLS would change state that the reader uses
             with suppress(OSError):
@@ -255,7 +259,7 @@ def _length(part: bytes | IO[bytes]) -> int:
 
 
 def _write(connection: socket.socket, pending: bytes, body: Body) -> None:
-    """A small request is one packet, so that the node wakes once."""
+    """A small request is one packet, so that the server wakes once."""
     for part in body:
         if isinstance(part, bytes):
             pending += part
@@ -271,7 +275,9 @@ def _write(connection: socket.socket, pending: bytes, body: Body) -> None:
 def _sent(connection: socket.socket, data: bytes) -> bool:
     try:
         connection.sendall(data)
-    except OSError:  # a node that refuses a request does not read its body, but its answer says why
+    except (
+        OSError
+    ):  # a server that refuses a request does not read its body, but its answer says why
         return False
     return True
 

@@ -1,4 +1,4 @@
-"""Builds dataclasses from the JSON objects of the node."""
+"""Builds dataclasses from the JSON objects of the server."""
 
 from __future__ import annotations
 
@@ -17,7 +17,7 @@ T = TypeVar("T")
 def build(kind: type[T], json: Any) -> T:
     """Converts JSON to a type: a dataclass, a date-time, or a tuple, dict or union of such types.
 
-    Members that the dataclass does not have are ignored, so that newer nodes can send more.
+    Members that the dataclass does not have are ignored, so that newer servers can send more.
     """
     return cast(T, _build(kind, json))
 

@@ -1,4 +1,4 @@
-"""Loads of frames, which the node gets as files, and of graphs of NetworkX."""
+"""Loads of frames, which the server receives as files, and of graphs of NetworkX."""
 
 from __future__ import annotations
 
@@ -37,7 +37,7 @@ class Load:
     graph: Graph
     at: str
     mode: str
-    preview: bool
+    dry_run: bool
     message: str | None
     progress: bool | None
     key: str
@@ -50,7 +50,7 @@ class Load:
         zone: str | None,
     ) -> Commit:
         if not nodes and not edges:
-            raise _invalid("The load has no rows", "pass nodes or edges")
+            raise _invalid("Cannot load: there are no rows", "pass nodes or relationships")
         schema = self.graph._get("schema", at=self.at)
         types = [*schema["nodes"], *schema["edges"]]
         return self._files(nodes, edges, zone, keys, None if schema.get("open") else types)
@@ -64,7 +64,7 @@ class Load:
         types: Sequence[Mapping[str, Any]] | None = (),
     ) -> Commit:
         """``types`` is ``None`` if the names are the labels of an open graph."""
-        fields: dict[str, Any] = {} if zone is None else {"zone": zone}
+        fields: dict[str, Any] = {} if zone is None else {"timeZone": zone}
         with ExitStack() as stack:
             files: list[tuple[str, IO[bytes]]] = []
             named: set[str] = set()
@@ -82,8 +82,8 @@ class Load:
                     files.append((plain, file))
                     (named if file.tell() else empty).update(name.split(":"))
             if not files:
-                raise _invalid("The load has no rows", "pass nodes or edges")
-            # The node learns the names from the rows, and refuses the key of any other.
+                raise _invalid("Cannot load: there are no rows", "pass nodes or relationships")
+            # The server learns the names from the rows, and refuses the key of any other.
             for name in sorted((keys or {}).keys() - (empty - named)):
                 fields.setdefault("by", []).append(f"{_quoted(name)}={(keys or {})[name]}")
             return self._send(fields, files)
@@ -92,7 +92,7 @@ class Load:
         options = {
             "on": self.at,
             "mode": self.mode,
-            "preview": str(self.preview).lower(),
+            "dryRun": str(self.dry_run).lower(),
             **({"message": self.message} if self.message else {}),
         }
         address = path("graphs", self.graph.name, "load")
@@ -105,7 +105,7 @@ class Load:
         if not schema.get("open"):
             return self._files(*_networkx.typed_rows(graph, label, type, key, schema))
         if not graph:
-            raise _invalid("The load has no rows", "pass a graph with nodes")
+            raise _invalid("Cannot load: there are no rows", "pass a graph with nodes")
         # Only stored rows can have several labels, and keep the ids of to_networkx.
         nodes = _networkx.open_nodes(graph, label, key)
         exact = {id for _, id in graph.nodes(data=_networkx.ID)}
@@ -172,8 +172,8 @@ class Load:
         for old in self._stored("Relationship"):
             own = group(old["edge"], old)
             if chosen.get(old["key"], own) != own:
-                message = f"The edge {old['key']} has another type or other ends in the graph"
-                raise _invalid(message, f"remove its attribute {_networkx.ID} to add a new edge")
+                message = f"Relationship {old['key']} already exists with another type or ends"
+                raise _invalid(message, f"remove its attribute {_networkx.ID} to add a new one")
             stored.get(own, {})[old["key"]] = old
         # Of parallel edges, each first takes the row with its id, and then one with its values.
         choices: list[Callable[[Any, dict[str, Any]], Any]] = [

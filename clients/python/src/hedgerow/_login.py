@@ -64,14 +64,20 @@ def current_token(file: Path, url: str) -> str:
 
 
 def explained(error: HedgerowError, tokens: Callable[[], str] | None) -> HedgerowError:
-    """A node cannot tell an ended session from an unknown token, but its client can."""
+    """A server cannot tell an ended session from an unknown token, but its client can."""
     is_saved = isinstance(tokens, partial) and tokens.func is current_token
     if not is_saved or error.status != 401 or error.context.get("credential") == "password":
         return error
     # the server says why it rejects a JWT
     message = error.message if error.context.get("credential") == "jwt" else _ENDED
     fix = _AGAIN.format(cast("partial[str]", tokens).args[1])
-    return AccessError(message, code=error.code, fix=fix, key=error.key, status=error.status)
+    return AccessError(
+        message,
+        code=error.code,
+        fix=fix,
+        idempotency_key=error.idempotency_key,
+        status=error.status,
+    )
 
 
 def at_provider(url: str, provider: Mapping[str, str]) -> dict[str, Any]:
@@ -130,7 +136,7 @@ def _post(endpoint: str, client: str, **form: str) -> dict[str, Any]:
 
 def _refused(reason: str, url: str) -> AccessError:
     return AccessError(
-        f"The sign-in is not valid: {reason}",
+        f"Sign-in failed: {reason}",
         code="unauthenticated",
         fix=_AGAIN.format(url),
     )

@@ -1,4 +1,4 @@
-"""Starts the node of a directory, or joins the one that runs, and holds it (decision 0100)."""
+"""Starts the server of a directory, or joins the one that runs, and holds it (decision 0100)."""
 
 from __future__ import annotations
 
@@ -45,10 +45,10 @@ _FREE_MIN = 32 << 20
 
 
 class _Hold:
-    """A connection to a node that has proved that it knows the directory's token."""
+    """A connection to a server that has proved that it knows the directory's token."""
 
     def __init__(self, directory: Path) -> None:
-        """Raises OSError, ValueError or KeyError unless such a node listens."""
+        """Raises OSError, ValueError or KeyError unless such a server listens."""
         self._announcement = directory / "server.json"
         announced = _registry.entry_of(_platform.home(os.environ), directory)
         port, self._pid = announced["holds"], announced["pid"]
@@ -74,12 +74,12 @@ class _Hold:
             raise
 
     def line(self) -> str:
-        """The node sends one line for each message, so nothing follows it."""
+        """The server sends one line for each message, so nothing follows it."""
         data = b""
         while not data.endswith(b"\n"):
             more = self.socket.recv(1 << 16)
             if not more or len(data) > _OUTPUT_MAX:
-                raise ConnectionError("the node has ended the hold")
+                raise ConnectionError("the server has ended the hold")
             data += more
         return data.decode().strip()
 
@@ -96,7 +96,7 @@ class _Hold:
             self.socket.settimeout(_ANSWER_MAX)
 
     def release(self) -> None:
-        """Returns when the node has counted it, and after the last hold when it has exited."""
+        """Returns when the server has counted it, and after the last hold when it has exited."""
         with self.socket, suppress(OSError):
             self.socket.shutdown(socket.SHUT_WR)
             self.socket.settimeout(_LOCKED_MAX)
@@ -106,7 +106,7 @@ class _Hold:
 
 
 class ManagedServer:
-    """The node of a directory, which runs while some process holds it. Thread-safe."""
+    """The server of a directory, which runs while some process holds it. Thread-safe."""
 
     def __init__(self, directory: Path, settings: Mapping[str, str]) -> None:
         self.directory = directory
@@ -135,22 +135,22 @@ class ManagedServer:
             return self._adopt(self._join_or_start())
         except PermissionError as error:
             raise hedgerow.AccessError(
-                f"You may not use {error.filename}",
+                f"Permission denied for {error.filename}",
                 code="forbidden",
                 fix="choose a directory of your own, or change its permissions",
             ) from error
         except OSError as error:
             raise hedgerow.ServerError(
-                f"{directory} cannot be used: {error.strerror}",
+                f"Cannot use {directory}: {error.strerror}",
                 code="input_output",
-                fix="free its disk, or choose another directory",
+                fix="free some disk space, or choose another directory",
             ) from error
 
     def address(self, was_lost: bool = False) -> Address:
-        """Where the node is. It is started again if it has ended.
+        """Where the server is. It is started again if it has ended.
 
         Args:
-            was_lost: The caller wants to repeat a request that a node may have died of.
+            was_lost: The caller wants to repeat a request that a server may have died of.
         """
         with self._lock:
             return self._held(was_lost).address
@@ -185,7 +185,7 @@ class ManagedServer:
             self._restarts.append(time.monotonic())
             if was_lost and "OutOfMemoryError" in self._printed():
                 raise hedgerow.ServerError(
-                    f"The node of {self.directory} ran out of memory during the call",
+                    f"The server of {self.directory} ran out of memory during the call",
                     code="limit_exceeded",
                     fix="open it with a larger heap, such as heap='4g'",
                 )
@@ -193,7 +193,7 @@ class ManagedServer:
             return self._hold
         self._restarts = [each for each in self._restarts if each > time.monotonic() - 60]
         if len(self._restarts) > _RESTARTS_A_MINUTE:
-            raise self._ended(f"has ended {len(self._restarts)} times within a minute")
+            raise self._ended(f"has exited {len(self._restarts)} times within a minute")
         return self._take()
 
     def _adopt(self, hold: _Hold) -> _Hold:
@@ -207,9 +207,9 @@ class ManagedServer:
         ]:
             hold.release()
             raise hedgerow.ConflictError(
-                f"The node of {self.directory} runs with {'; '.join(differing)}",
+                f"The server of {self.directory} runs with {'; '.join(differing)}",
                 code="wrong_state",
-                fix="use the same, or close it in all other processes first",
+                fix="pass the same settings, or close it in all other processes first",
             )
         # after a crash it comes back as it was, whichever holder starts it
         self._settings = running
@@ -220,7 +220,7 @@ class ManagedServer:
     def _join_or_start(self) -> _Hold:
         begun = time.monotonic()
         started: subprocess.Popen[bytes] | None = None
-        # Of several processes only one starts a JVM. The node's own lock is what protects the data.
+        # Of several processes only one starts a JVM. The server's own lock protects the data.
         with _platform.turn(self.directory) as take_turn:
             while time.monotonic() < begun + _START_MAX:
                 with suppress(OSError, ValueError, KeyError, TypeError):
@@ -254,7 +254,7 @@ class ManagedServer:
 
     def _start(self) -> subprocess.Popen[bytes]:
         command = ["up", "--managed", "--data", str(self.directory)]
-        # With 0, the node takes its former ports if they are free.
+        # With 0, the server takes its former ports if they are free.
         command += ["--port", "0", "--bolt-port", "0"]
         environment = {
             name: value for name, value in os.environ.items() if not name.startswith("HEDGEROW_")
@@ -280,12 +280,12 @@ class ManagedServer:
         with suppress(OSError):
             if shutil.disk_usage(self.directory).free < _FREE_MIN:
                 return hedgerow.ServerError(
-                    f"The node of {self.directory} {how}, and its disk is full",
+                    f"The server of {self.directory} {how}, and its disk is full",
                     code="disk_full",
                     fix="free some space, and try again; nothing is lost",
                 )
         return hedgerow.ServerError(
-            f"The node of {self.directory} {how}. {self._printed()[-2000:]}".strip(),
+            f"The server of {self.directory} {how}. {self._printed()[-2000:]}".strip(),
             code="unavailable",
             fix=f"see {self._output.parent}",
         )
@@ -295,15 +295,15 @@ def _prepare(directory: Path) -> None:
     """Creates the directory, and refuses one of something else before anything is written."""
     if directory.exists() and not directory.is_dir():
         raise hedgerow.InvalidRequestError(
-            f"{directory} is a file", code="invalid_request", fix="name a directory"
+            f"Cannot open {directory}: it is a file", code="invalid_request", fix="name a directory"
         )
     directory.mkdir(mode=0o700, parents=True, exist_ok=True)
     others = {each.name for each in directory.iterdir()} - _HARMLESS
     if others and not any((directory / mark).is_file() for mark in _MARKS):
         raise hedgerow.InvalidRequestError(
-            f"{directory} has other files, and no database",
+            f"Cannot open {directory}: it contains other files and no database",
             code="invalid_request",
-            fix="name a new or empty directory",
+            fix="choose a new or empty directory",
         )
 
 

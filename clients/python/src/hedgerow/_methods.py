@@ -62,7 +62,7 @@ def commit_str(self: models.Commit) -> str:
     is_unknown = self.schema or self.at is not None
     rows = "no row written" if is_unknown and not self.counts else counts_text(self.counts)
     what = "; ".join([f"{self.branch} at {self.commit}: {rows}", *self.schema, *self.queries])
-    return plain(f"preview, {what}" if self.preview else what)
+    return plain(f"dry run, {what}" if self.dry_run else what)
 
 
 def _commit_table(commit: models.Commit) -> _Table:
@@ -71,7 +71,7 @@ def _commit_table(commit: models.Commit) -> _Table:
         return (), rows, str(commit)
     what = [f"{commit.branch} at {commit.commit}", _time(commit.at), commit.actor, commit.message]
     what += [*commit.schema, *commit.queries]
-    foot = ", ".join(filter(None, ["preview" if commit.preview else "", *what]))
+    foot = ", ".join(filter(None, ["dry run" if commit.dry_run else "", *what]))
     return ("type", "inserted", "updated", "deleted"), rows, foot
 
 
@@ -115,7 +115,7 @@ def commit_repr(self: models.Commit) -> str:
 
 
 def commit_repr_html(self: models.Commit) -> str:
-    if not self.preview:
+    if not self.dry_run:
         return html_table(*_commit_table(self))
     total = sum(each.inserted + each.updated + each.deleted for each in self.counts.values())
     return _changes_html(str(self), self.diff, total)

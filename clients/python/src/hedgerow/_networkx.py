@@ -14,7 +14,7 @@ from typing import TYPE_CHECKING, Any
 
 from ._frames import library
 from .errors import InvalidRequestError
-from .values import Duration, Edge, Node, Path, decode, encode, untagged
+from .values import Duration, Node, Path, Relationship, decode, encode, untagged
 
 if TYPE_CHECKING:
     import networkx
@@ -29,14 +29,14 @@ LABELS, TYPE, ID, KEY, EXACT = _OURS = tuple(
 _NOT_XML = re.compile("[\x00-\x08\x0b-\x1f\ufffe\uffff]")
 
 
-def entities(values: Iterable[Any]) -> Iterator[Node | Edge]:
+def entities(values: Iterable[Any]) -> Iterator[Node | Relationship]:
     """The nodes and edges in values, at any depth."""
     for value in values:
-        if isinstance(value, (Node, Edge)):
+        if isinstance(value, (Node, Relationship)):
             yield value
         elif isinstance(value, Path):
             yield from value.nodes
-            yield from value.edges
+            yield from value.relationships
         elif isinstance(value, (list, tuple, dict)):
             yield from entities(value.values() if isinstance(value, dict) else value)
 
@@ -46,7 +46,7 @@ def identity(node: Node) -> Hashable:
     return node.key if node.open else (node.type, node.key)
 
 
-def ends(edge: Edge) -> tuple[Hashable, Hashable]:
+def ends(edge: Relationship) -> tuple[Hashable, Hashable]:
     """The identities of the nodes where an edge begins and ends."""
     if edge.ends:
         return (edge.ends[0], edge.source), (edge.ends[1], edge.target)
@@ -66,7 +66,7 @@ def to_networkx(rows: Iterable[Any], key: str | None, scalars: bool) -> networkx
                 raise InvalidRequestError(
                     f"The property {key!r} does not identify the node {node}",
                     code="invalid_request",
-                    fix="name a property that is unique, or none",
+                    fix="pass a unique property as key, or omit key",
                 )
             names[identity(node)] = name
             labels = list(node.labels) if node.open else [node.type]
@@ -74,7 +74,7 @@ def to_networkx(rows: Iterable[Any], key: str | None, scalars: bool) -> networkx
             own[ID if node.open else KEY] = node.key
             graph.add_nodes_from([(name, attributes(node.properties | own))])
     for edge in found:
-        if isinstance(edge, Edge):
+        if isinstance(edge, Relationship):
             source, target = (names.get(each, each) for each in ends(edge))
             for end in (source, target):
                 if end not in graph:
@@ -207,7 +207,7 @@ def _stored(properties: Mapping[str, Any]) -> dict[str, Any]:
         return {str(k): _value(v) for k, v in properties.items()}
     except TypeError as error:
         raise InvalidRequestError(
-            f"An attribute cannot be sent: {error}", code="invalid_request"
+            f"Cannot send an attribute: {error}", code="invalid_request"
         ) from error
 
 

@@ -37,14 +37,14 @@ def open(
     texts = {name.replace("_", "-"): _text(name, value) for name, value in settings.items()}
     if fixed := sorted(texts.keys() & {"bind", "config", "data"}):
         raise hedgerow.InvalidRequestError(
-            f"open() sets {', '.join(fixed)} itself",
+            f"Cannot set {', '.join(fixed)}: open() controls this setting",
             code="invalid_request",
             fix="leave it out, or run 'hedgerow up'",
         )
     path = Path(tempfile.mkdtemp(prefix="hedgerow-") if directory is None else directory)
     try:
-        node = ManagedServer(path.expanduser().absolute(), texts)
-        return hedgerow.LocalClient(node, directory is None)
+        server = ManagedServer(path.expanduser().absolute(), texts)
+        return hedgerow.LocalClient(server, directory is None)
     except BaseException:
         if directory is None:
             shutil.rmtree(path, ignore_errors=True)
@@ -66,8 +66,8 @@ def _text(name: str, value: Setting) -> str:
         return value if isinstance(value, str) else os.path.abspath(value)
     if not isinstance(value, Sequence):
         raise hedgerow.InvalidRequestError(
-            f"{name} cannot be {value!r}",
+            f"Invalid value for {name}: {value!r}",
             code="invalid_request",
-            fix="pass a text, or leave it out",
+            fix="pass a string, or omit it",
         )
     return ",".join(_text(name, each) for each in value)

@@ -125,7 +125,7 @@ def start(
             raise _not_installed() from error
         except ValueError as error:
             raise hedgerow.ServerError(
-                f"The node did not start. {error}", code="unavailable"
+                f"The server did not start. {error}", code="unavailable"
             ) from error
     else:
         flags, command = 0, [_launcher(), *arguments]
@@ -155,7 +155,7 @@ def _launcher() -> str:
 
 def _not_installed() -> hedgerow.UnavailableError:
     return hedgerow.UnavailableError(
-        "The command 'hedgerow', which runs the node, was not found",
+        "The command 'hedgerow', which runs the server, was not found",
         code="unavailable",
         fix="install all wheels for Windows"
         if sys.platform == "win32"

@@ -19,7 +19,7 @@ def schema_text(schema: str | os.PathLike[str]) -> dict[str, str]:
         return {"schema": file.read_text("utf-8"), "file": file.name}
     except OSError as error:
         raise InvalidRequestError(
-            f"The schema {file} cannot be read: {error.strerror}", code="input_output"
+            f"Cannot read the schema {file}: {error.strerror}", code="input_output"
         ) from error
 
 

@@ -92,7 +92,7 @@ def _of_pandas(frame: Any, dates: Collection[str], packs: bool, times: Collectio
 def _distinct(names: list[str]) -> list[str]:
     if len(set(names)) < len(names):
         raise InvalidRequestError(
-            f"Columns have the same name: {', '.join(names)}",
+            f"Column names must be unique, got {', '.join(names)}",
             code="invalid_request",
             fix="rename them",
         )
@@ -125,7 +125,7 @@ def _pandas(column: Any, dates: Collection[str], packs: bool) -> Column:
 
 
 def _zone(zone: Any) -> str | None:
-    """The name of a ``tzinfo``, or of a zone of Polars or Arrow, as the node reads it."""
+    """The name of a ``tzinfo``, or of a zone of Polars or Arrow, as the server reads it."""
     name = getattr(zone, "key", None) or getattr(zone, "zone", zone)
     if not isinstance(name, str):
         if (offset := zone.utcoffset(None)) is None:
@@ -171,7 +171,7 @@ def _arrow(column: Any) -> Column:
             return list(column.cast(pa.time64("us")).to_pylist())
         except pa.ArrowInvalid as error:
             raise InvalidRequestError(
-                "A column has times of day that are finer than a microsecond",
+                "Cannot send times of day that are finer than a microsecond",
                 code="invalid_request",
                 fix="round them, or cast them to strings",
             ) from error
@@ -188,8 +188,8 @@ def write_load(
     """Writes data as a file of a load. Returns the field of the form that names such files.
 
     Args:
-        kind: ``type`` for nodes, ``edge`` for edges.
-        name: The name of the node type or edge type.
+        kind: ``type`` for nodes, ``edge`` for relationships.
+        name: The name of the node type or relationship type.
         data: A frame, which is sent as columns, or dictionaries, which can differ in their names.
         target: Receives the lines.
         times: The columns whose local midnights are times, and not dates.
@@ -282,7 +282,7 @@ def _key_columns(name: str, end: Column) -> list[Column]:
         return [end]
     if len({len(each) if isinstance(each, (list, tuple)) else -1 for each in end}) > 1:
         raise InvalidRequestError(
-            f"The ends of the edges {name} differ in the number of their values",
+            f"The end keys of the relationships {name} must all have the same length",
             code="invalid_request",
             fix="give each of them all parts of the key",
         )
@@ -293,7 +293,7 @@ def take_ends(name: str, columns: dict[str, Any]) -> dict[str, Any]:
     """Removes ``from`` and ``to`` from a table or a row, which leaves the properties."""
     if "from" not in columns or "to" not in columns:
         raise InvalidRequestError(
-            f"The edges {name} need the columns 'from' and 'to', with the keys of their nodes;"
+            f"The relationships {name} need the columns 'from' and 'to', with node keys;"
             f" there are {', '.join(map(str, columns))}",
             code="invalid_request",
             fix="rename the columns",

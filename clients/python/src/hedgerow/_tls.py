@@ -15,9 +15,9 @@ _CERTIFICATE = re.compile("-----BEGIN CERTIFICATE-----[^-]*-----END CERTIFICATE-
 
 
 class _NodeContext(ssl.SSLContext):
-    """Accepts the certificates of nodes on this machine, which are in their files.
+    """Accepts the certificates of servers on this machine, which are in their files.
 
-    The files are read for each connection, because nodes replace them.
+    The files are read for each connection, because servers replace them.
     """
 
     files: tuple[Path, ...] = ()
@@ -40,15 +40,15 @@ def context(address: Address) -> ssl.SSLContext | None:
             return ssl.create_default_context(cafile=address.ca)
         except OSError as error:
             raise InvalidRequestError(
-                f"The authorities in {address.ca} cannot be used ({error})",
+                f"Cannot load the CA certificates in {address.ca} ({error})",
                 code="invalid_request",
                 fix="ca and HEDGEROW_CA must name a PEM file",
             ) from error
     if not address.certificates:
         return ssl.create_default_context()
-    nodes = _NodeContext(ssl.PROTOCOL_TLS_CLIENT)
-    nodes.files = address.certificates
+    servers = _NodeContext(ssl.PROTOCOL_TLS_CLIENT)
+    servers.files = address.certificates
     # the exact certificate is known, so it needs neither an authority nor a host name
-    nodes.check_hostname = False
-    nodes.verify_flags |= ssl.VERIFY_X509_PARTIAL_CHAIN
-    return nodes
+    servers.check_hostname = False
+    servers.verify_flags |= ssl.VERIFY_X509_PARTIAL_CHAIN
+    return servers

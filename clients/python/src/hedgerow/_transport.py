@@ -1,4 +1,4 @@
-"""Sends calls to a node or cluster, and repeats those that were lost."""
+"""Sends calls to a server or cluster, and repeats those that were lost."""
 
 from __future__ import annotations
 
@@ -34,12 +34,12 @@ from .errors import HedgerowError, InvalidRequestError, ServerError, Unavailable
 
 T = TypeVar("T")
 
-#: After these codes, the node asks to repeat the call.
+#: After these codes, the server asks to repeat the call.
 _REPEATABLE = frozenset({"not_ready", "shutting_down", "overloaded", "moved"})
 _PAGE = 1000
 _FIRST_PAUSE = 0.05
 _LONGEST_PAUSE = 1.0
-#: How long a branch stays locked for the load of a node that is lost, in seconds.
+#: How long a branch stays locked for the load of a server that is lost, in seconds.
 _LOST_LOCK_MAX = 25.0
 _encode = json.JSONEncoder(ensure_ascii=False, allow_nan=False, separators=(",", ":")).encode
 
@@ -57,7 +57,7 @@ class IncompleteResponseError(UnavailableError):
 
 @dataclass(slots=True)
 class Call:
-    """A request that can be sent again, to another node too.
+    """A request that can be sent again, to another server too.
 
     Attributes:
         body: A value for JSON, or a function that returns it for each attempt.
@@ -98,9 +98,9 @@ def path(*segments: str) -> str:
 
 
 class Transport:
-    """Connections to the nodes of one cluster. Thread-safe.
+    """Connections to the servers of one cluster. Thread-safe.
 
-    A call that was lost is repeated with the same idempotency key, on the next node if there are
+    A call that was lost is repeated with the same idempotency key, on the next server if there are
     several. So a write happens once.
     """
 
@@ -114,12 +114,12 @@ class Transport:
         self.address = address
         self._locate = locate
         self._retry_seconds = retry_seconds
-        self._node = 0
+        self._server = 0
         self._reached = False
         self._tls = context(address)
-        self._nodes: dict[str, Connections] = {}
+        self._servers: dict[str, Connections] = {}
         # In a notebook, people rarely close a client.
-        self.close = weakref.finalize(self, _close, self._nodes)
+        self.close = weakref.finalize(self, _close, self._servers)
         self.close.atexit = locate is None  # a holder still sends requests at the exit
 
     def json(self, call: Call) -> Any:
@@ -153,10 +153,10 @@ class Transport:
                     self.address = self._locate(was_lost)
                 except HedgerowError as error:
                     if unknown:
-                        error.took_effect, error.key = None, call.key
+                        error.took_effect, error.idempotency_key = None, call.key
                     raise
-            node = self._node
-            url = self.address.urls[node % len(self.address.urls)]
+            server = self._server
+            url = self.address.urls[server % len(self.address.urls)]
             try:
                 response = self._send_once(url, call)
                 self._reached = arrived = True
@@ -174,34 +174,36 @@ class Transport:
             except HedgerowError as error:
                 if not self._is_repeatable(error.code, call, was_lost):
                     if unknown and _hides_earlier_attempt(error):
-                        error.took_effect, error.key = None, call.key
+                        error.took_effect, error.idempotency_key = None, call.key
                     raise
                 failure = error
             if failure.code == "outcome_unknown":
                 unknown = failure
             now = time.monotonic()
-            self._node = node + 1
+            self._server = server + 1
             first_failure = first_failure or now
             deadline = first_failure + self._retry_seconds
             if failure.code == "locked":
                 deadline += _LOST_LOCK_MAX
             if now >= deadline:
                 raise unknown or failure
-            if tried % len(self.address.urls) == 0:  # else another node may answer at once
+            if tried % len(self.address.urls) == 0:  # else another server may answer at once
                 time.sleep(min(pause, max(0.0, deadline - now)))
                 pause = min(2 * pause, _LONGEST_PAUSE)
 
     def _send_once(self, url: str, call: Call) -> Response:
-        """Without another node, a call waits for this one even if it is stopped."""
+        """Without another server, a call waits for this one even if it is stopped."""
         if not self.close.alive:
             raise InvalidRequestError(
                 "The client was closed", code="invalid_request", fix="connect again"
             )
-        node = self._nodes.get(url) or self._nodes.setdefault(url, Connections(url, self._tls))
+        server = self._servers.get(url) or self._servers.setdefault(
+            url, Connections(url, self._tls)
+        )
         request = self._request(call)
         if len(self.address.urls) > 1:
-            return checked(node, lambda: node.send(*request))
-        return node.send(*request)
+            return checked(server, lambda: server.send(*request))
+        return server.send(*request)
 
     def _is_repeatable(self, code: str, call: Call, was_lost: bool) -> bool:
         """Whether the same call may have another outcome soon.
@@ -246,27 +248,28 @@ class Transport:
                 f"The certificate of {url} is not trusted ({error})",
                 code="unavailable",
                 fix="name its CA certificate with ca or HEDGEROW_CA",
-                key=call.key,
+                idempotency_key=call.key,
             )
         if not arrived:
             return UnavailableError(
                 f"No server answers at {', '.join(self.address.urls)} ({error})",
                 code="unavailable",
                 fix="start one with 'hedgerow up', or check the address",
-                key=call.key,
+                idempotency_key=call.key,
             )
         return UnavailableError(
-            f"The connection to {url} was lost ({error}), and no node answered"
+            f"The connection to {url} was lost ({error}), and no server answered"
             f" within {self._retry_seconds:g} s",
             code="outcome_unknown" if call.is_write else "unavailable",
-            fix="check the node, then repeat the call" + (" with the same key" if call.key else ""),
+            fix="check the server, then repeat the call"
+            + (" with the same idempotency_key" if call.key else ""),
             took_effect=None if call.is_write else False,
-            key=call.key,
+            idempotency_key=call.key,
         )
 
 
 def _hides_earlier_attempt(error: HedgerowError) -> bool:
-    """Whether the call failed before its key was looked up: here, at a proxy, or in the node."""
+    """Whether the call failed before its key was looked up: here, at a proxy, or in the server."""
     return (
         isinstance(error, ServerError)
         or error.status in (0, 401, 403)
@@ -274,9 +277,9 @@ def _hides_earlier_attempt(error: HedgerowError) -> bool:
     )
 
 
-def _close(nodes: Mapping[str, Connections]) -> None:
-    for node in list(nodes.values()):
-        node.close()
+def _close(servers: Mapping[str, Connections]) -> None:
+    for server in list(servers.values()):
+        server.close()
 
 
 @lru_cache(maxsize=256)
@@ -301,11 +304,11 @@ def _stranger(response: Response, call: Call) -> HedgerowError:
     """A proxy also fails a request that it has passed on, for example after its timeout."""
     is_refusal = 300 <= response.status < 500
     return ServerError(
-        f"{response.url} answered with status {response.status}, but not like a Hedgerow node",
+        f"{response.url} answered with status {response.status}, but not like a Hedgerow server",
         code="unavailable",
-        fix="check the address, and proxies between",
+        fix="check the address and any proxy",
         took_effect=None if call.is_write and not is_refusal else False,
-        key=call.key,
+        idempotency_key=call.key,
         status=response.status,
     )
 

@@ -26,7 +26,7 @@ class User:
 
 @dataclass(frozen=True, slots=True)
 class Policy:
-    """The rules for users, in YAML. ``changes`` are those of an application or its preview."""
+    """The rules for users, in YAML. ``changes`` are those of an application or a dry run."""
 
     version: int
     text: str
@@ -94,11 +94,11 @@ class Access:
         return build(Policy, answer)
 
     def apply_policy(
-        self, text: str, *, preview: bool = False, if_version: int | None = None
+        self, text: str, *, dry_run: bool = False, if_version: int | None = None
     ) -> Policy:
-        """Replaces the policy. A wrong one is refused with its lines, and the old one stays."""
+        """Replaces the policy. An invalid one is rejected, with the line of each error."""
         answer = self._write(
-            "POST", path("policy"), text=text, preview=preview, ifVersion=if_version
+            "POST", path("policy"), text=text, dryRun=dry_run, ifVersion=if_version
         )
         return build(Policy, answer)
 
@@ -127,7 +127,7 @@ class Access:
             )
             if "silentCells" in found:
                 raise UnavailableError(
-                    f"The audit log would lack the cells {found['silentCells']}",
+                    f"The audit log is incomplete: no answer from the cells {found['silentCells']}",
                     code="unavailable",
                     fix="try again, or use 'hedgerow audit'",
                 )

@@ -17,9 +17,9 @@ class Task:
     """An action, such as ``promote``, ``warm`` or ``compact``, for :meth:`Client.start`.
 
     Attributes:
-        name: By which other tasks of the same call refer to it. Default: the action.
+        name: The name by which other tasks of the same call refer to it. Default: the action.
         runs_after: Names of tasks, or ids of operations, that must end first.
-        depends_on: Those that must succeed first.
+        depends_on: The tasks or operations that must succeed first.
         max_wait: How long it waits for these. Default: a day.
     """
 
@@ -54,7 +54,7 @@ class Schedule:
     branch: str | None = None
     every_ms: int | None = None
     cron: str | None = None
-    zone: str | None = None
+    time_zone: str | None = None
     next_at: datetime | None = None
     last_operation: Operation | None = None
 
@@ -86,11 +86,11 @@ class Schedules:
         *,
         every: timedelta | None = None,
         cron: str | None = None,
-        zone: str | None = None,
+        time_zone: str | None = None,
         branch: str | None = None,
     ) -> Schedule:
         """Creates or replaces a schedule, with either an interval or a cron expression."""
-        body = _body(action=action, everyMs=every, cron=cron, zone=zone, branch=branch)
+        body = _body(action=action, everyMs=every, cron=cron, timeZone=time_zone, branch=branch)
         return self._write("PUT", name, body=body)
 
     def list(self) -> tuple[Schedule, ...]:
@@ -160,11 +160,11 @@ class Lock:
         self.token: str = self._send("POST", _body(holder=holder, leaseMs=lease), None)["token"]
 
     def renew(self) -> None:
-        """Starts the lease again. Fails with the code ``stale_epoch`` if the lock was lost."""
+        """Renews the lease. Fails with the code ``stale_epoch`` if the lock was lost."""
         self._send("POST", _body(leaseMs=self._lease), self.token)
 
     def release(self) -> None:
-        """Gives the lock back. Fails like :meth:`renew`."""
+        """Releases the lock. Fails like :meth:`renew`."""
         self._send("DELETE", None, self.token)
 
     def __enter__(self) -> Lock:

@@ -12,10 +12,11 @@ from functools import partial
 from getpass import getpass
 from pathlib import Path
 from types import TracebackType
-from typing import IO, TYPE_CHECKING, Any, Literal, TypeVar
+from typing import IO, TYPE_CHECKING, Any, Literal, TypeVar, overload
 
 from ._address import find
 from ._frames import Frame
+from ._graph_base import view
 from ._json import build
 from ._login import at_provider, current_token, login_file, save
 from ._remotes import address_of, token_for
@@ -26,7 +27,7 @@ from .access import Access
 from .automation import Task, Webhooks, _body
 from .errors import ConflictError, InvalidRequestError
 from .fleet import Fleet
-from .graph import Graph, view
+from .graph import Graph
 from .imports import ImportOptions, run_import
 from .memory import AgentTokens, Memory
 from .models import (
@@ -80,7 +81,7 @@ class Client:
         graph, at, view = name.partition("@")
         if at:
             raise InvalidRequestError(
-                f"{name!r} is not the name of a graph",
+                f"Invalid graph name {name!r}",
                 code="invalid_request",
                 fix=f"use graph({graph!r}), and pass at={view!r} to its methods",
             )
@@ -92,7 +93,7 @@ class Client:
         Args:
             name: The graph. :func:`open` creates it if it is missing; a server must have it.
             agent: Acts under this name, with a token that is limited to the memory, so that other
-                agents recall its facts only after a review. The token ends with :meth:`close`.
+                agents recall its facts only after a review. It is revoked by :meth:`close`.
             scope: The project: new facts belong to it, and those of others are not read.
         """
         return Memory(self._transport, self._agents, self.graph(name).name, agent, scope)
@@ -118,13 +119,15 @@ class Client:
     ) -> Graph:
         """Copies a graph from another server or a publication, so that it can pull later commits.
 
+        Preview: this can change in any release.
+
         Args:
             address: ``https://SERVER/GRAPH``, ``https://HOST/PATH/manifest.json``,
                 ``s3://BUCKET/PREFIX``, or a directory of the server.
-            name: By default that of the origin.
+            name: The name of the clone. Default: the origin's name.
             depth: From a server, the number of commits of history; by default 1,000.
             follow: Let the server keep pulling. It then stores the token.
-            token: For the other server. Else ``HEDGEROW_SOURCE_PASSWORD``, or a login there.
+            token: The origin's token. Default: ``HEDGEROW_SOURCE_PASSWORD``, or a login there.
             progress: Whether to show a progress bar.
         """
         origin = address_of(address)
@@ -164,15 +167,17 @@ class Client:
         found = pages(self._transport, path("usage"), "usage", **query)
         return [build(Usage, each) for each in found]
 
-    def back_up_cell(self, *, key: str | None = None) -> Operation:
+    def back_up_cell(self, *, idempotency_key: str | None = None) -> Operation:
         """Backs the server's cell up to the archive location now."""
-        call = Call("POST", path("backups"), key=key or new_key())
+        call = Call("POST", path("backups"), key=idempotency_key or new_key())
         return operation_of(self._transport, self._transport.json(call))
 
-    def check_cell_backup(self, backup: str | None = None, *, key: str | None = None) -> Operation:
+    def check_cell_backup(
+        self, backup: str | None = None, *, idempotency_key: str | None = None
+    ) -> Operation:
         """Reads an archived backup of the server's cell completely, by default the newest."""
         body = {"backup": backup} if backup else {}
-        call = Call("POST", path("backups", "check"), body=body, key=key or new_key())
+        call = Call("POST", path("backups", "check"), body=body, key=idempotency_key or new_key())
         return operation_of(self._transport, self._transport.json(call))
 
     def backups(self, graph: str | None = None) -> list[ArchivedBackup]:
@@ -191,7 +196,7 @@ class Client:
         backup: str | None = None,
         at: datetime | str | None = None,
         name: str | None = None,
-        key: str | None = None,
+        idempotency_key: str | None = None,
     ) -> Graph:
         """Creates a graph from a backup, by default the newest. ``name`` gives it another name.
 
@@ -202,7 +207,7 @@ class Client:
         body = {"graph": graph, "name": name or graph} | ({"backup": backup} if backup else {})
         if at is not None:
             body["at"] = view(at)
-        call = Call("POST", path("restores"), body=body, key=key or new_key())
+        call = Call("POST", path("restores"), body=body, key=idempotency_key or new_key())
         return self._restored(self._transport.json(call))
 
     def _restored(self, graph: Mapping[str, Any]) -> Graph:
@@ -212,11 +217,13 @@ class Client:
         return Graph(self._transport, graph["name"], report)
 
     def undelete_graph(
-        self, graph: str, *, name: str | None = None, key: str | None = None
+        self, graph: str, *, name: str | None = None, idempotency_key: str | None = None
     ) -> Graph:
         """Brings a deleted graph back by its name or id. ``name`` gives it another name."""
         body = {"name": name} if name else {}
-        call = Call("POST", path("graphs", graph, "undelete"), body=body, key=key or new_key())
+        call = Call(
+            "POST", path("graphs", graph, "undelete"), body=body, key=idempotency_key or new_key()
+        )
         return self.graph(self._transport.json(call)["name"])
 
     def create_graph(
@@ -229,25 +236,27 @@ class Client:
         cell: str | None = None,
         parent: str | None = None,
         exist_ok: bool = False,
-        key: str | None = None,
+        idempotency_key: str | None = None,
     ) -> Graph:
         """Creates a graph.
 
         Args:
-            name: Its name.
-            schema: The path of a ``.pg`` file, or a text in the schema language. Without it
+            name: The name of the graph.
+            schema: The path of a ``.pg`` file, or a string in the schema language. Without it
                 the graph is open: it takes any labels and properties.
             tier: In a fleet, the tier of its cell.
             zone: A zone in which its cell has a server.
-            cell: Its cell.
+            cell: The cell to place it in.
             parent: A graph with which it stays in one cell.
             exist_ok: Returns a graph of this name as it is, unless it differs from ``schema``.
-            key: The idempotency key.
+            idempotency_key: The idempotency key.
         """
         where = _body(tier=tier, zone=zone, cell=cell, parent=parent)
         body = {"name": name, "placement": where, **({} if schema is None else schema_text(schema))}
         try:
-            self._transport.json(Call("POST", path("graphs"), body=body, key=key or new_key()))
+            self._transport.json(
+                Call("POST", path("graphs"), body=body, key=idempotency_key or new_key())
+            )
         except ConflictError as error:
             if not exist_ok or error.code != "already_exists":
                 raise
@@ -269,8 +278,8 @@ class Client:
         a new branch with a review, or on the branch ``at``.
 
         Args:
-            name: Of the graph.
-            frames: By the name of their table.
+            name: The name of the graph.
+            frames: The frames by table name.
             **options: See :class:`ImportOptions`.
 
         Raises:
@@ -300,7 +309,8 @@ class Client:
         paths = [each for file in files for each in _files_in(Path(file))]
         if not paths or len({each.name for each in paths}) < len(paths):
             raise InvalidRequestError(
-                "An import needs files, each with a name of its own", code="invalid_request"
+                "An import requires at least one file, and file names must be unique",
+                code="invalid_request",
             )
 
         names = {each.name: each.name for each in paths}
@@ -314,14 +324,19 @@ class Client:
         return run_import(self._transport, name, stems | names, contents(), options)
 
     def load_dump(
-        self, name: str, file: str | os.PathLike[str], *, key: str | None = None
+        self, name: str, file: str | os.PathLike[str], *, idempotency_key: str | None = None
     ) -> Graph:
         """Creates a graph from a file of :meth:`Graph.dump`. Needs the right to administer.
 
         ``restored`` of the result lists what a dump does not carry over.
         """
         with Path(file).open("rb") as content:
-            call = Call("PUT", path("graphs", name, "dump"), content=content, key=key or new_key())
+            call = Call(
+                "PUT",
+                path("graphs", name, "dump"),
+                content=content,
+                key=idempotency_key or new_key(),
+            )
             return self._restored(self._transport.json(call))
 
     @property
@@ -345,7 +360,7 @@ class Client:
         scope: str | None = None,
         valid: timedelta | None = None,
         ownerless: bool | None = None,
-        key: str | None = None,
+        idempotency_key: str | None = None,
     ) -> Token:
         """Creates an access token. Only this result has its ``secret``.
 
@@ -358,9 +373,9 @@ class Client:
             queries: Limits it to running these stored queries of its ``graphs``.
             memory: Limits it to :meth:`memory` of this graph, instead of ``graphs``.
             scope: Binds it to this scope of its ``memory``, such as the id of an end user.
-            valid: How long it is valid. Default: until it is revoked. That of a user needs it.
+            valid: How long it is valid. Default: until it is revoked. Required for users.
             ownerless: After a login, creates one that does not depend on the user.
-            key: The idempotency key.
+            idempotency_key: The idempotency key.
         """
         given = {
             "name": name,
@@ -374,13 +389,13 @@ class Client:
             "ownerless": ownerless,
         }
         body = {field: value for field, value in given.items() if value is not None}
-        call = Call("POST", path("tokens"), body=body, key=key or new_key())
+        call = Call("POST", path("tokens"), body=body, key=idempotency_key or new_key())
         return build(Token, self._transport.json(call))
 
-    def revoke_token(self, token: Token | str, *, key: str | None = None) -> None:
-        """Revokes a token, given it or its id. The next request with it is refused."""
+    def revoke_token(self, token: Token | str, *, idempotency_key: str | None = None) -> None:
+        """Revokes a token, given it or its id. The next request with it is rejected."""
         address = path("tokens", token if isinstance(token, str) else token.id)
-        self._transport.json(Call("DELETE", address, key=key or new_key()))
+        self._transport.json(Call("DELETE", address, key=idempotency_key or new_key()))
 
     def operations(
         self,
@@ -411,32 +426,54 @@ class Client:
         )
         return [operation_of(self._transport, each) for each in found]
 
+    @overload
     def apply(
         self,
         pattern: str,
         directory: str | os.PathLike[str],
         *,
+        dry_run: Literal[False] = False,
         at: str = "main",
-        key: str | None = None,
-    ) -> Operation:
+        idempotency_key: str | None = None,
+    ) -> Operation: ...
+    @overload
+    def apply(
+        self,
+        pattern: str,
+        directory: str | os.PathLike[str],
+        *,
+        dry_run: Literal[True],
+        at: str = "main",
+    ) -> list[GraphPlan]: ...
+    def apply(
+        self,
+        pattern: str,
+        directory: str | os.PathLike[str],
+        *,
+        dry_run: bool = False,
+        at: str = "main",
+        idempotency_key: str | None = None,
+    ) -> Operation | list[GraphPlan]:
         """Deploys a directory of migrations, stored queries and checks, like ``hedgerow apply``.
 
         Each graph gets each migration once. If a graph fails, ``wait()`` raises an
         ``OperationError`` whose ``operation.output`` has the report, and another call continues.
 
+        With ``dry_run``, it changes nothing and returns the graphs grouped by plan.
+
         Args:
             pattern: The name of a graph, in which ``*`` stands for any characters.
-            directory: With files such as ``001_shop.pg`` and ``002_fill.cypher``.
+            directory: A directory with files such as ``001_shop.pg`` and ``002_fill.cypher``.
             at: The branch of each graph.
-            key: The idempotency key.
+            idempotency_key: The idempotency key.
         """
+        if dry_run:
+            return self._plans(pattern, directory, at)
         body = {"graphs": pattern, "files": directory_texts(directory), "on": at}
-        call = Call("POST", path("schema", "apply"), body=body, key=key or new_key())
+        call = Call("POST", path("schema", "apply"), body=body, key=idempotency_key or new_key())
         return operation_of(self._transport, self._transport.json(call))
 
-    def plan_apply(
-        self, pattern: str, directory: str | os.PathLike[str], *, at: str = "main"
-    ) -> list[GraphPlan]:
+    def _plans(self, pattern: str, directory: str | os.PathLike[str], at: str) -> list[GraphPlan]:
         """What :meth:`apply` would do, with the graphs grouped by plan. Changes nothing."""
         body = {"graphs": pattern, "files": directory_texts(directory), "on": at}
         groups: dict[GraphPlan, list[str]] = {}
@@ -449,10 +486,10 @@ class Client:
                 return [replace(plan, graphs=tuple(names)) for plan, names in groups.items()]
             body["after"] = page["next"]
 
-    def start(self, *tasks: Task, key: str | None = None) -> list[Operation]:
+    def start(self, *tasks: Task, idempotency_key: str | None = None) -> list[Operation]:
         """Queues all tasks or none, and returns their operations in the same order."""
         body = {"tasks": [each._json() for each in tasks]}
-        call = Call("POST", path("operations"), body=body, key=key or new_key())
+        call = Call("POST", path("operations"), body=body, key=idempotency_key or new_key())
         started = self._transport.json(call)["operations"]
         return [operation_of(self._transport, each) for each in started]
 
@@ -463,12 +500,18 @@ class Client:
 
     @property
     def sources(self) -> Sources:
-        """The databases and directories that graphs are kept equal to."""
+        """The databases and directories that graphs are synchronized with.
+
+        Preview: this can change in any release.
+        """
         return Sources(self._transport)
 
     @property
     def fleet(self) -> Fleet:
-        """Cells, tiers and tenants."""
+        """Cells, tiers and tenants.
+
+        Preview: this can change in any release.
+        """
         return Fleet(self._transport)
 
     def operation(self, id: str) -> Operation:
@@ -478,15 +521,21 @@ class Client:
         )
 
     def request(
-        self, method: str, address: str, body: Any = None, *, key: str | None = None, **query: Any
+        self,
+        method: str,
+        address: str,
+        body: Any = None,
+        *,
+        idempotency_key: str | None = None,
+        **query: Any,
     ) -> Any:
         """Sends any request of the REST API, such as ``request("GET", "/v1/cluster")``.
 
         The server describes them in ``/openapi.yaml``. Returns the JSON of the response.
         """
         if method.upper() != "GET":
-            key = key or new_key()
-        return self._transport.json(Call(method.upper(), address, query, body, key=key))
+            idempotency_key = idempotency_key or new_key()
+        return self._transport.json(Call(method.upper(), address, query, body, key=idempotency_key))
 
     def close(self) -> None:
         """Closes the connections."""
@@ -517,12 +566,12 @@ def connect(
 
     Without arguments, it finds the server like the command line does: from ``HEDGEROW_URL`` and
     ``HEDGEROW_TOKEN``, else that of :func:`login`, else the server that runs on this machine, with
-    the token in its data folder.
+    the token in its data directory.
 
     Args:
         url: The address, such as ``http://127.0.0.1:7420``. For a cluster, several addresses.
         token: The access token or a JWT, or a function that gives one for each request.
-        data: The data folder of a server on this machine.
+        data: The data directory of a server on this machine.
         ca: A PEM file with the authority that signed the certificates of the servers. Else
             ``HEDGEROW_CA``, else public authorities. Servers on this machine need none.
         retry_seconds: How long a call is repeated after a lost connection. 0 does not repeat.

@@ -90,13 +90,13 @@ class Draft:
     def load(
         self,
         nodes: Mapping[str, Frame] | None = None,
-        edges: Mapping[str, Frame] | None = None,
+        relationships: Mapping[str, Frame] | None = None,
         *,
         keys: Mapping[str, str] | None = None,
         message: str | None = None,
     ) -> Commit:
         """:meth:`Graph.load` on this branch."""
-        return self.graph.load(nodes, edges, at=self.name, keys=keys, message=message)
+        return self.graph.load(nodes, relationships, at=self.name, keys=keys, message=message)
 
     def diff(self, *, limit: int = 100) -> Diff:
         """What the branch has changed so far."""
@@ -109,7 +109,7 @@ def drafted(
     """The life of the branch of :meth:`Graph.branch`."""
     if then not in ("merge", "review") and (message or then not in ("keep", "discard")):
         raise InvalidRequestError(
-            f"then={then!r} is not possible here",
+            f"Invalid combination of then={then!r} and message",
             code="invalid_request",
             fix="use 'merge' or 'review', or 'keep' or 'discard' without a message",
         )

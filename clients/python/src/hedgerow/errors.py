@@ -18,11 +18,11 @@ class HedgerowError(Exception):
         message: What failed, for which object.
         fix: What to do. Empty if the message says it.
         took_effect: ``False`` if nothing was changed. ``None`` if this is unknown: repeat the call
-            with the same ``key`` to learn it.
-        key: The idempotency key of the call, if it was a write.
+            with the same ``idempotency_key`` to learn it.
+        idempotency_key: The idempotency key of the call, if it was a write.
         status: The HTTP status. 0 if there was no answer.
         violations: Each offending place of the input.
-        context: The variables of the failure.
+        context: Structured details of the failure.
     """
 
     def __init__(
@@ -32,7 +32,7 @@ class HedgerowError(Exception):
         code: str,
         fix: str = "",
         took_effect: bool | None = False,
-        key: str | None = None,
+        idempotency_key: str | None = None,
         status: int = 0,
         violations: tuple[Violation, ...] = (),
         context: Mapping[str, Any] | None = None,
@@ -42,7 +42,7 @@ class HedgerowError(Exception):
         self.code = code
         self.fix = fix
         self.took_effect = took_effect
-        self.key = key
+        self.idempotency_key = idempotency_key
         self.status = status
         self.violations = violations
         self.context = dict(context or {})
@@ -55,7 +55,9 @@ class HedgerowError(Exception):
         text = plain(self.message if not self.fix else f"{self.message}: {self.fix}")
         if self.took_effect is None:
             text += "\nIt is unknown whether the call took effect."
-            text += f" Its key is {self.key!r}." if self.key else ""
+            text += (
+                f" Its idempotency key is {self.idempotency_key!r}." if self.idempotency_key else ""
+            )
         return text
 
 
@@ -149,11 +151,11 @@ def error_of(problem: Mapping[str, Any], *, write: bool, key: str | None) -> Hed
     context = problem.get("context") or {}
     default = InvalidRequestError if 400 <= status < 500 else ServerError
     error = _CODES.get(code, _STATUS.get(status, default))(
-        str(problem.get("detail") or problem.get("title") or "The node gave no reason"),
+        str(problem.get("detail") or problem.get("title") or "The server gave no reason"),
         code=code,
         fix="" if context.get("credential") == "password" else _FIXES.get(code, ""),
         took_effect=None if write and code in _UNKNOWN else False,
-        key=key,
+        idempotency_key=key,
         status=status,
         violations=build(tuple[Violation, ...], problem.get("violations", [])),
         context=context,

@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from typing import Any
+from typing import Any, Literal, overload
 
 from ._json import build
 from ._transport import Call, Transport, new_key, pages, path
@@ -12,7 +12,10 @@ from .operation import Operation, operation_of
 
 
 class Fleet:
-    """What operators do. Most of it needs a token of the tenant ``default``."""
+    """What operators do. Most of it needs a token of the tenant ``default``.
+
+    Preview: this can change in any release.
+    """
 
     def __init__(self, transport: Transport) -> None:
         self._transport = transport
@@ -31,15 +34,15 @@ class Fleet:
         return [build(Placement, each) for each in found]
 
     def cordon(self, cell: str) -> Cell:
-        """Gives a cell no new graphs."""
+        """Stops placing new graphs in a cell."""
         return build(Cell, self._write("POST", "cells", cell, "cordon"))
 
     def uncordon(self, cell: str) -> Cell:
-        """Gives a cell new graphs again."""
+        """Resumes placing new graphs in a cell."""
         return build(Cell, self._write("POST", "cells", cell, "uncordon"))
 
     def maintain(self, cell: str, seconds: int = 3600) -> Cell:
-        """For so long, the instance of a cell is not replaced automatically; 0 ends that."""
+        """Suspends the automatic replacement of a cell's instance. 0 resumes it."""
         body = {"seconds": seconds}
         return build(Cell, self._write("POST", "cells", cell, "maintain", body=body))
 
@@ -49,22 +52,40 @@ class Fleet:
         call = Call("DELETE", path("cells", cell), query, key=new_key())
         return build(Cell, self._transport.json(call))
 
-    def plan(self, *, drain: str | None = None) -> list[Transfer]:
+    def _transfers(self, drain: str | None) -> list[Transfer]:
         """What :meth:`rebalance`, or the drain of a cell, would move."""
-        plan = self._get("fleet", "plan", drain=drain)
+        plan = self._get("fleet", "dry-run", drain=drain)
         return [build(Transfer, each) for each in plan["transfers"]]
 
-    def drain(self, cell: str) -> Operation:
-        """Cordons a cell, and starts to move its graphs to the others of its tier."""
+    @overload
+    def drain(self, cell: str, *, dry_run: Literal[False] = False) -> Operation: ...
+    @overload
+    def drain(self, cell: str, *, dry_run: Literal[True]) -> list[Transfer]: ...
+    def drain(self, cell: str, *, dry_run: bool = False) -> Operation | list[Transfer]:
+        """Cordons a cell, and starts to move its graphs to the others of its tier.
+
+        With ``dry_run``, it changes nothing and returns what would move.
+        """
+        if dry_run:
+            return self._transfers(cell)
         return operation_of(self._transport, self._write("POST", "cells", cell, "drain"))
 
-    def rebalance(self) -> Operation:
-        """Starts to even out the cells of each tier."""
+    @overload
+    def rebalance(self, *, dry_run: Literal[False] = False) -> Operation: ...
+    @overload
+    def rebalance(self, *, dry_run: Literal[True]) -> list[Transfer]: ...
+    def rebalance(self, *, dry_run: bool = False) -> Operation | list[Transfer]:
+        """Starts to even out the cells of each tier.
+
+        With ``dry_run``, it changes nothing and returns what would move.
+        """
+        if dry_run:
+            return self._transfers(None)
         return operation_of(self._transport, self._write("POST", "fleet", "rebalance"))
 
-    def reconcile(self, *, apply: bool = False) -> Operation:
-        """Starts to compare registry, cells and volumes. Its output has the findings."""
-        started = self._write("POST", "fleet", "reconcile", body={"apply": apply})
+    def reconcile(self, *, dry_run: bool = False) -> Operation:
+        """Compares registry, cells and volumes, and repairs the registry unless ``dry_run``."""
+        started = self._write("POST", "fleet", "reconcile", body={"dryRun": dry_run})
         return operation_of(self._transport, started)
 
     def placement(self, graph: str) -> Placement:
@@ -81,7 +102,9 @@ class Fleet:
         parent: str | None = None,
     ) -> PlacementExplanation:
         """Which cell would get a new graph, and why the others would not."""
-        answer = self._get("allocations", name, tier=tier, zone=zone, cell=cell, parent=parent)
+        answer = self._get(
+            "placements", name, "explanation", tier=tier, zone=zone, cell=cell, parent=parent
+        )
         return build(PlacementExplanation, answer)
 
     def tiers(self) -> list[Tier]:
@@ -121,9 +144,9 @@ class Fleet:
         """Activates the newest format in that cluster. All members must run and support it."""
         return build(Cluster, self._transport.json(Call("POST", path("cluster", "upgrade"))))
 
-    def rotate_key(self, node: str) -> int:
+    def rotate_key(self, member: str) -> int:
         """Gives the member with this id a new key and certificate, and returns their generation."""
-        call = Call("POST", path("cluster", "members", node, "rotate"))
+        call = Call("POST", path("cluster", "members", member, "rotate"))
         return int(self._transport.json(call)["generation"])
 
     def provider(self) -> Provider:

@@ -32,7 +32,7 @@ class ImportOptions(TypedDict, total=False):
         take: Resolves all other conflicts: ``ours`` is the graph, ``theirs`` the files.
         resolutions: See :meth:`Conflict.take` and :meth:`Conflict.set`.
         at: A branch of an existing graph that gets the commit, without a review.
-        preview: Reports what would change in an existing graph, and writes nothing.
+        dry_run: Reports what would change in an existing graph, and writes nothing.
         schema: The path of a ``.pg`` file, or a schema text, to use instead of an inferred one.
         refs: By table and column, what the values refer to: a table, ``table.column``, or
             ``None`` for nothing. A new type, such as ``Team``, gets a node for each value.
@@ -41,16 +41,16 @@ class ImportOptions(TypedDict, total=False):
         keys: By table, the columns that identify a row.
         by: For an open graph, the property that identifies the nodes of each label.
         captions: By type, the property that names its rows in drawings and reviews.
-        edges: The tables whose rows are relationships, with the columns of source and target.
+        relationships: The tables of relationships, with their source and target columns.
         nodes: The tables whose rows are nodes, also if each connects two others.
         repeated: Which of several rows with the same key counts.
         missing: Whether a reference to an unknown key creates a node, or is skipped.
         nulls: Words that mean null in every column, also in strings.
-        decimal_mark: For numbers such as 1.605 that can be read both ways.
+        decimal_mark: The decimal separator, for ambiguous numbers such as 1.605.
         day_first: Whether 01/02/2026 is in February.
         skip_bad_rows: Omits rows that cannot be read, and counts them in ``problems``.
-        encoding: Of CSV files, such as ``windows-1252``. Default: UTF-8.
-        separator: Of the fields in CSV files. By default, their first line shows it.
+        encoding: The encoding of CSV files, such as ``windows-1252``. Default: UTF-8.
+        separator: The CSV field separator. Default: detected from the first line.
         header: Whether the first line of CSV files names the columns.
         columns: By table, the column names of a CSV file without a header.
         message: The message of the commit.
@@ -63,14 +63,14 @@ class ImportOptions(TypedDict, total=False):
     take: Literal["ours", "theirs"]
     resolutions: Iterable[Resolution]
     at: str
-    preview: bool
+    dry_run: bool
     schema: str | os.PathLike[str]
     refs: Mapping[str, Mapping[str, str | None]]
     rename: Mapping[str, Mapping[str, str | None]]
     keys: Mapping[str, str | Sequence[str]]
     by: Mapping[str, str]
     captions: Mapping[str, str]
-    edges: Mapping[str, tuple[str, str]]
+    relationships: Mapping[str, tuple[str, str]]
     nodes: Collection[str]
     repeated: Literal["first", "last"]
     missing: Literal["create", "skip"]
@@ -96,7 +96,10 @@ def file_choices(files: Mapping[str, str], given: Mapping[str, Any]) -> dict[str
 
     def of(table: str) -> dict[str, Any]:
         if table not in files:
-            message, fix = f"The import has no table {table!r}", f"name one of {[*files]}"
+            message, fix = (
+                f"Unknown table {table!r} in the import options",
+                f"name one of {[*files]}",
+            )
             raise InvalidRequestError(message, code="invalid_request", fix=fix)
         return choices[files[table]]
 
@@ -106,7 +109,7 @@ def file_choices(files: Mapping[str, str], given: Mapping[str, Any]) -> dict[str
         for column, name in names.items():
             choice = of(table).setdefault("columns", {}).setdefault(column, {})
             choice.update({"leftOut": True} if name is None else {"name": name})
-    for option, field in ("keys", "key"), ("edges", "ends"), ("columns", "names"):
+    for option, field in ("keys", "key"), ("relationships", "ends"), ("columns", "names"):
         for table, columns in given.get(option, {}).items():
             of(table)[field] = _names(columns)
     for table in _names(given.get("nodes", ())):
@@ -146,13 +149,14 @@ def run_import(
         on=given.get("at"),
         policy=given.get("take"),
         resolutions=[each._json() for each in given.get("resolutions", ())] or None,
-        **{name: given.get(name) for name in ("message", "preview", "overwrite")},
+        **{name: given.get(name) for name in ("message", "overwrite")},
+        dryRun=given.get("dry_run"),
     )
     address, route, progress = path("imports", new_key()), {"graph": graph}, given.get("progress")
     try:
         transport.json(Call("GET", path("graphs", graph)))
     except NotFoundError:
-        if "at" in given or given.get("preview"):
+        if "at" in given or given.get("dry_run"):
             raise
         route, load["create"] = {}, True
     try:
@@ -180,8 +184,8 @@ class Datasets:
         call = Call("GET", path("graphs", self._graph, "datasets"), {"on": at})
         return tuple(build(Dataset, each) for each in self._transport.json(call)["datasets"])
 
-    def delete(self, name: str, *, at: str = "main", key: str | None = None) -> Commit:
+    def delete(self, name: str, *, at: str = "main", idempotency_key: str | None = None) -> Commit:
         """Deletes the mapping and the baseline of a dataset, as one commit. Its rows stay."""
         address = path("graphs", self._graph, "datasets", name)
-        call = Call("DELETE", address, {"on": at}, key=key or new_key())
+        call = Call("DELETE", address, {"on": at}, key=idempotency_key or new_key())
         return build(Commit, self._transport.json(call))

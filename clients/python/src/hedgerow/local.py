@@ -25,9 +25,9 @@ _OPEN: set[LocalClient] = set()
 class LocalClient(Client):
     """A :class:`Client` that holds the server of a directory. :func:`open` makes it."""
 
-    def __init__(self, node: ManagedServer, is_temporary: bool) -> None:
-        super().__init__(Transport(node.address(), 10.0, node.address))
-        self._node = node
+    def __init__(self, server: ManagedServer, is_temporary: bool) -> None:
+        super().__init__(Transport(server.address(), 10.0, server.address))
+        self._server = server
         self._is_temporary = is_temporary
         self._bolt_tokens: dict[str, Token] = {}
         self._memories: set[str] = set()
@@ -36,7 +36,7 @@ class LocalClient(Client):
     @property
     def directory(self) -> Path:
         """The data directory."""
-        return self._node.directory
+        return self._server.directory
 
     def __repr__(self) -> str:
         return f"LocalClient({str(self.directory)!r})"
@@ -53,7 +53,7 @@ class LocalClient(Client):
         """The URI, user and password with which a driver for Neo4j works on a graph or branch.
 
         The password reads only this graph, and writes only to this branch.
-        It ends with :meth:`close`.
+        It is revoked by :meth:`close`.
 
         Args:
             address: ``shop``, or ``shop@agent/7``.
@@ -61,7 +61,7 @@ class LocalClient(Client):
         Raises:
             NotFoundError: The graph or the branch does not exist.
         """
-        port = self._node.bolt_port()
+        port = self._server.bolt_port()
         if not port:
             raise InvalidRequestError(
                 "Bolt is off", code="invalid_request", fix="open the directory without bolt_port"
@@ -77,7 +77,7 @@ class LocalClient(Client):
     def console(self, *, browser: bool = True) -> str:
         """A link that signs in to the console once. It is opened, unless ``browser`` is off."""
         code = self._transport.json(Call("POST", path("sign-in", "codes")))["code"]
-        link = f"{self._node.address().urls[0]}/#code={code}"
+        link = f"{self._server.address().urls[0]}/#code={code}"
         if browser:
             import webbrowser
 
@@ -93,7 +93,7 @@ class LocalClient(Client):
                     self.revoke_token(self._bolt_tokens.popitem()[1].id)
         finally:
             super().close()
-            self._node.release()
+            self._server.release()
             if self._is_temporary:
                 shutil.rmtree(self.directory, ignore_errors=True)
 
@@ -101,7 +101,7 @@ class LocalClient(Client):
         self._is_temporary = False
         self._bolt_tokens = {}
         self._agents = AgentTokens(self._transport)
-        self._node.forked()
+        self._server.forked()
 
 
 def _close_all() -> None:

@@ -110,7 +110,7 @@ class Memory:
         everywhere: bool | None = None,
         links: Iterable[Link] = (),
         same: tuple[str, str] | None = None,
-        key: str | None = None,
+        idempotency_key: str | None = None,
     ) -> MemoryWrite:
         """Stores up to 100 facts and 100 links as one commit. A known text is not stored again.
 
@@ -124,9 +124,9 @@ class Memory:
             when: The time that they are about: a day, ``2026-03`` or ``2026-03-01/2026-03-07``.
             pinned: Whether they lead a :meth:`recall` without arguments.
             everywhere: Whether they hold outside of the scope.
-            links: Between entities, such as ``("Anna", "WORKS_AT", "Acme")``.
+            links: Links between entities, such as ``("Anna", "WORKS_AT", "Acme")``.
             same: Two names of one entity.
-            key: The idempotency key.
+            idempotency_key: The idempotency key.
         """
         shared = {"when": when, "pinned": pinned, "everywhere": everywhere}
         given = [_given(shared | ({"text": x} if isinstance(x, str) else dict(x))) for x in facts]
@@ -134,7 +134,7 @@ class Memory:
             each["about"] = _names(each.get("about", about))
             each["replaces"] = _names(each.get("replaces", replaces))
         body = {"facts": given, "links": _links(links), "same": same, "scope": self.scope}
-        return build(MemoryWrite, self._post("remember", body, key or new_key()))
+        return build(MemoryWrite, self._post("remember", body, idempotency_key or new_key()))
 
     def recall(
         self,
@@ -165,17 +165,17 @@ class Memory:
         *facts: str | Fact,
         entities: str | Sequence[str] = (),
         links: Iterable[Link] = (),
-        key: str | None = None,
+        idempotency_key: str | None = None,
     ) -> MemoryWrite:
         """Deletes facts, given them or their ids, links, and entities with all facts about them."""
         body = {"facts": _names(facts), "entities": _names(entities), "links": _links(links)}
-        written = self._post("forget", {**body, "scope": self.scope}, key or new_key())
+        written = self._post("forget", {**body, "scope": self.scope}, idempotency_key or new_key())
         return build(MemoryWrite, written)
 
     def propose(self, message: str | None = None) -> MemoryProposal:
         """Opens or updates the review of all that the agent has remembered and forgotten.
 
-        A message answers the feedback of this scope, and so resubmits a returned review.
+        A message answers the feedback of this scope, and resubmits its review.
         """
         body = {"message": message, "scope": self.scope}
         return build(MemoryProposal, self._post("propose", body))
@@ -189,12 +189,12 @@ class Memory:
         found = pages(self._transport, address, "facts", token=self._token(), scope=self.scope)
         return (build(Fact, each) for each in found)
 
-    def erase_scope(self, scope: str, *, key: str | None = None) -> Operation:
+    def erase_scope(self, scope: str, *, idempotency_key: str | None = None) -> Operation:
         """Erases the facts, entities and links of a scope from all branches, history and files.
 
         It needs the right to administer, which no ``agent`` has. The output is a report.
         """
-        started = self._post("erase", {"scope": scope}, key or new_key())
+        started = self._post("erase", {"scope": scope}, idempotency_key or new_key())
         return operation_of(self._transport, started)
 
     def _token(self) -> str | None:

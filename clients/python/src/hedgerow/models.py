@@ -41,7 +41,7 @@ class ValueCount:
 
     #: ``text`` for a string, which has no quotes
     kind: Literal["text", "value"]
-    #: Ends in an ellipsis after 300 characters
+    #: The value, truncated with an ellipsis after 300 characters
     text: str
     rows: int
     #: Whether it is at least ten times less frequent than the column's typical value
@@ -145,16 +145,16 @@ class Commit:
     replayed: bool = False
     #: For a load, the number of rows read, also rows without a change
     read: int | None = None
-    #: Whether this is a preview. ``commit`` is then the head.
-    preview: bool = False
+    #: Whether this is a dry run. ``commit`` is then the head.
+    dry_run: bool = False
     #: The changed rows, if the request asked for them. After a commit it is absent, and never
     #: partial, if they are more than 100,000 or do not fit into memory: read the diff of ``commit``
     #: then
     diff: tuple[Change, ...] = ()
-    #: For a merge, a revert and its preview, what changes in the schema, including indexes and
+    #: For a merge, a revert and its dry run, what changes in the schema, including indexes and
     #: constraints
     schema: tuple[str, ...] = ()
-    #: For a revert to an earlier state and its preview, what changes in the checks and stored
+    #: For a revert to an earlier state and its dry run, what changes in the checks and stored
     #: queries
     queries: tuple[str, ...] = ()
 
@@ -204,7 +204,7 @@ class ValueOrigin:
 
     #: ``entity`` stands for the creation or deletion of the node or relationship
     kind: Literal["entity", "label", "property"]
-    #: Of the label or property; empty for the entity
+    #: The name of the label or property; empty for the entity
     name: str
     #: The value of a property in short, safe to print
     text: str | None = None
@@ -252,7 +252,7 @@ class Diff:
     counts: dict[str, Counts]
     #: Whether ``counts`` is complete. It is not if more than 250,000 rows differ.
     counted: bool
-    #: Nodes before edges, ordered by type and key
+    #: Nodes before relationships, ordered by type and key
     changes: tuple[Change, ...]
     #: Whether there are more changes after this page
     truncated: bool
@@ -307,10 +307,10 @@ class Conflict:
     ours: Side = Side()
     #: The merged branch
     theirs: Side = Side()
-    #: In an open graph, the entity for people
+    #: The entity's display name, in an open graph
     caption: str | None = None
     problem: str = ""
-    #: Of the three values. A decision of a review applies while it stays the same.
+    #: A digest of the three values. A stored resolution applies while it stays the same.
     digest: str = ""
 
     take = _methods.conflict_take
@@ -320,7 +320,7 @@ class Conflict:
 
 @dataclass(frozen=True, slots=True, repr=False)
 class MergePreview:
-    """The preview of a merge. With violations, the merge would be refused."""
+    """The preview of a merge. With violations, the merge would be rejected."""
 
     from_: str
     into: str
@@ -331,7 +331,7 @@ class MergePreview:
     changes: tuple[Change, ...]
     #: Ordered by id
     conflicts: tuple[Conflict, ...]
-    #: The constraints that the merged rows violate. The merge is refused.
+    #: The constraints that the merged rows violate. The merge is rejected.
     violations: tuple[Violation, ...]
     #: Whether there are more changes or conflicts than the response lists
     truncated: bool
@@ -353,19 +353,19 @@ class MergePreview:
 
 @dataclass(frozen=True, slots=True)
 class ReviewEffect:
-    """What the merge of a review would do now, with its decisions."""
+    """What the merge of a review would do now, with its resolutions."""
 
     #: The newest merged commit of ``from``; send it as ``if_from``
     from_commit: str
     #: The head of ``into``; send it as ``if_into``
     into_commit: str
-    #: A digest of the changes and the stored decisions; send it as ``if_decisions``
-    decisions: str
+    #: A digest of the changes and the stored resolutions; send it as ``if_resolutions``
+    resolutions: str
     #: The numbers of rows that queries read differently afterwards, by type
     counts: dict[str, Counts]
-    #: The number of conflicts without a decision that applies
+    #: The number of conflicts without a resolution that applies
     open_conflicts: int
-    #: Why the merge would be refused otherwise
+    #: Why the merge would be rejected otherwise
     violations: tuple[Violation, ...]
     #: Checks of ``into`` that have rows on the result, or cannot run on it
     failed_checks: tuple[str, ...]
@@ -390,9 +390,9 @@ class ReviewEvent:
     kind: str
     actor: str
     at: datetime
-    #: Whether its actor could decide the review. Only such texts reach agents.
+    #: Whether its actor could merge or reject the review. Only such texts reach agents.
     by_reviewer: bool
-    #: Of the rows or conflicts that it concerns
+    #: The number of the rows or conflicts that it concerns
     count: int
     #: The first of them, an escaped line each; none after an erasure in the graph
     changes: tuple[str, ...]
@@ -412,7 +412,7 @@ class ReviewEvent:
 class Approvals:
     """Who has approved what would be merged now, or what was merged."""
 
-    #: By the target branch
+    #: The number of approvals required by the target branch
     needed: int
     users: tuple[str, ...]
     #: Whether an administrator has merged it with fewer
@@ -421,7 +421,7 @@ class Approvals:
 
 @dataclass(frozen=True, slots=True)
 class Review:
-    """A request to merge a branch, which waits for a caller who may."""
+    """A request to merge a branch, which waits for a reviewer."""
 
     #: Its number within the graph, from 1
     id: str
@@ -435,26 +435,26 @@ class Review:
     created_at: datetime
     #: The newest commit of ``from`` when the author asked
     commit: str
-    #: ``open``, ``returned``, ``merged`` or ``closed``
-    state: Literal["open", "returned", "merged", "closed"]
-    #: What the merge would do now, with the stored decisions. Absent if the review has ended, while
-    #: the server is too busy, and in lists.
+    #: ``open``, ``changes_requested``, ``merged`` or ``closed``
+    state: Literal["open", "changes_requested", "merged", "closed"]
+    #: What the merge would do now, with the stored resolutions. Absent if the review has ended,
+    #: while the server is too busy, and in lists.
     effect: ReviewEffect | None = None
     #: The commit of the merge
     merged: str | None = None
     #: All events, the oldest first; absent in lists
     timeline: tuple[ReviewEvent, ...] = ()
-    #: How a reviewer has refused earlier work of a branch with this name, or of its parent
+    #: How a reviewer has rejected earlier work of a branch with this name, or of its parent
     earlier: ReviewEvent | None = None
-    #: The id of the event in which the caller last approved, returned, trimmed or commented on this
-    #: open review; send it as ``since``
+    #: The id of the event in which the caller last approved, trimmed, commented on or requested
+    #: changes to this open review; send it as ``since``
     last_review: int | None = None
     #: The number of facts that a standing branch has proposed since ``commit``. They wait for an
     #: update or for the next review.
     newer_facts: int | None = None
     #: Why the rule of ``into`` has not merged it
     not_automatic: str | None = None
-    #: Absent if there are none and none are needed, and in lists
+    #: Who has approved it; absent if there are none and none are needed, and in lists
     approvals: Approvals | None = None
     #: Whether ``from`` is the standing branch of an agent's memory. The review then covers it up to
     #: ``commit``, whatever its head is, and a reviewer who closes it reverts its rows.
@@ -480,13 +480,13 @@ class RowProblem:
 class ImportedGraph:
     """The open graph that some files describe."""
 
-    #: Such as "an edge list"
+    #: The detected format, such as "an edge list"
     format: str
     nodes: int
     relationships: int
-    #: The number of nodes that have each
+    #: The number of nodes by label
     labels: dict[str, int]
-    #: The number of relationships that have each
+    #: The number of relationships by type
     types: dict[str, int]
     #: What the graph keeps differently from the files
     notes: tuple[str, ...] = ()
@@ -595,10 +595,10 @@ class MemoryLink:
 class MemoryProposal:
     """The review of a standing branch."""
 
-    #: Absent if there is nothing to merge
+    #: The id of the review; absent if there is nothing to merge
     review: str | None = None
     #: ``merged`` if a rule has accepted it
-    state: Literal["open", "returned", "merged", "closed"] | None = None
+    state: Literal["open", "changes_requested", "merged", "closed"] | None = None
     notices: tuple[ReviewEvent, ...] = ()
 
 
@@ -609,7 +609,7 @@ class MemoryWrite:
     entities.
     """
 
-    #: Of the given facts, in their order
+    #: The ids of the given facts, in their order
     ids: tuple[str, ...]
     #: Those of these ids whose text was there before
     known: tuple[str, ...]
@@ -625,7 +625,7 @@ class MemoryWrite:
     deleted_facts: int
     notices: tuple[ReviewEvent, ...]
     warnings: tuple[str, ...]
-    #: If the request has opened a review
+    #: The review, if the request has opened a review
     proposal: MemoryProposal | None = None
 
 
@@ -640,7 +640,7 @@ class Recalled:
     about: tuple[str, ...]
     #: Those of the facts; without arguments, those with the most facts and links
     entities: tuple[str, ...]
-    #: Of these entities, and those that match the query, the best first
+    #: The links of these entities, and those that match the query, the best first
     links: tuple[MemoryLink, ...]
     #: A lower bound of the number of others
     more_links: int
@@ -726,7 +726,7 @@ class GraphInfo:
     schema_version: int
     #: The default branch
     branch: str = "main"
-    #: The number of nodes or edges by type
+    #: The number of nodes or relationships by type
     counts: dict[str, int] = field(default_factory=dict)
     #: Whether its rows are in the archive location, until the next request for them
     hibernated: bool = False
@@ -739,7 +739,7 @@ class MovePlan:
     #: The graph and its subgraphs
     graphs: tuple[str, ...]
     to: str
-    #: On disk, approximately
+    #: The approximate size on disk
     bytes: int
 
 
@@ -748,7 +748,7 @@ class ArchivedBackup:
     """A backup in the archive location."""
 
     id: str
-    #: It has every commit before this time
+    #: The backup contains every commit before this time
     at: datetime
 
 
@@ -799,14 +799,14 @@ class GraphStorage:
     can be some minutes old.
     """
 
-    #: Of the current rows, indexes and logs of all branches, before compression
+    #: The size of the current rows, indexes and logs of all branches, before compression
     state_bytes: int
-    #: Of older versions and deleted rows, before compression
+    #: The size of older versions and deleted rows, before compression
     history_bytes: int
-    #: Of both on disk, approximately. This counts against the tenant's quota. It is 0 while the
-    #: graph is hibernated.
+    #: The approximate total size on disk, which counts against the tenant's quota; 0 while the
+    #: graph is hibernated
     disk_bytes: int
-    #: How long a commit stays readable after the next one; absent for ever
+    #: How long a commit stays readable after the next one; absent if history is kept forever
     retention_days: int | None = None
     #: Every state from this time on is readable; absent if the whole history is
     readable_since: datetime | None = None
@@ -827,7 +827,7 @@ class DeletedGraph:
 class Usage:
     """What a graph, or a tenant, used on one day."""
 
-    #: In UTC, such as ``2030-01-31``
+    #: The date in UTC, such as ``2030-01-31``
     day: str
     tenant: str
     #: Authorized REST requests for the graph, and Bolt statements
@@ -900,8 +900,8 @@ class NodeType:
 
 @dataclass(frozen=True, slots=True)
 class EdgeType:
-    """The edges of one type between two node types. A type with several ends is listed once for
-    each pair of them.
+    """The relationships of one type between two node types. A type with several ends is listed once
+    for each pair of them.
     """
 
     #: The name in rows, changes and counts: the relationship type, or ``Source:TYPE:Target`` if
@@ -914,7 +914,7 @@ class EdgeType:
     properties: tuple[Property, ...] = ()
     key: tuple[str, ...] = ()
     description: str = ""
-    #: Whether parallel edges have generated ids
+    #: Whether parallel relationships have generated ids
     multi: bool = False
 
 
@@ -924,7 +924,7 @@ class Schema:
 
     commit: str
     version: int
-    #: In the schema language
+    #: The schema in the schema language
     text: str
     nodes: tuple[NodeType, ...]
     edges: tuple[EdgeType, ...]
@@ -932,7 +932,7 @@ class Schema:
     #: entities look like, if ``counts`` was requested: each label, and each relationship type
     #: between two first labels.
     open: bool = False
-    #: The number of nodes or edges by type
+    #: The number of nodes or relationships by type
     counts: dict[str, int] = field(default_factory=dict)
 
     __repr__ = _methods.schema_repr
@@ -1024,7 +1024,7 @@ class Target:
 
 @dataclass(frozen=True, slots=True)
 class CellMember:
-    """A node of a cell."""
+    """A server of a cell."""
 
     instance: str
     url: str
@@ -1034,7 +1034,7 @@ class CellMember:
 
 @dataclass(frozen=True, slots=True)
 class Cell:
-    """One store of a fleet: a node, or a cluster. The sizes are those of one member at the last
+    """One store of a fleet: a server, or a cluster. The sizes are those of one member at the last
     heartbeat.
     """
 
@@ -1046,12 +1046,12 @@ class Cell:
     silent: bool
     tier: str
     members: tuple[CellMember, ...]
-    #: Its taken slots: with deleted and arriving graphs, without subgraphs
+    #: The number of occupied slots, including deleted and arriving graphs but not subgraphs
     graphs: int
     slots: int
     stored_bytes: int
     free_bytes: int
-    #: Of the graphs that are loaded for queries
+    #: The memory use of the graphs that are loaded for queries
     memory_bytes: int
     #: Until then, its instance is not replaced automatically
     maintained_until: datetime | None = None
@@ -1059,8 +1059,8 @@ class Cell:
     replacement_blocked: str | None = None
     #: Why it could not commit at its last heartbeat; it then gets no new graphs
     write_failure: str | None = None
-    #: For ``hedgerow up --cell-token``, valid once within an hour. Only the first response to the
-    #: creation contains it.
+    #: The token for ``hedgerow up --cell-token``, valid once within an hour. Only the first
+    #: response to the creation contains it.
     token: str | None = field(default=None, repr=False)
 
 
@@ -1069,13 +1069,13 @@ class Tier:
     """A class of cells, with the limits of the graphs in them."""
 
     name: str
-    #: Graphs in one cell
+    #: The maximum number of graphs in one cell
     slots: int
-    #: Of one graph on disk, with its history; absent for no limit
+    #: The maximum size of one graph on disk, with its history; absent for no limit
     graph_bytes: int | None = None
-    #: The working memory of one token on one node; absent for the limit of the node
+    #: The working memory of one token on one server; absent for the limit of the server
     query_bytes: int | None = None
-    #: That may create graphs in it; absent for all. Only the operator sees them.
+    #: The tenants that may create graphs in it; absent for all. Only the operator sees them.
     tenants: tuple[str, ...] | None = None
 
 
@@ -1091,7 +1091,7 @@ class Placement:
     state: Literal["reserved", "active", "moving", "deleted"]
     #: Grows with each attempt to move it
     epoch: int
-    #: The URLs of the cell's nodes. Every other node forwards to them.
+    #: The URLs of the cell's servers. Every other server forwards to them.
     route: tuple[str, ...]
     parent: str | None = None
     #: The cell to which it is moving
@@ -1107,7 +1107,7 @@ class PlacementCandidate:
     free_bytes: int
     #: Its graphs with the new one, divided by the free GiB of its disk. The lowest wins.
     load: float
-    #: Absent if it can take the graph
+    #: Why the cell cannot take the graph; absent if it can
     refusal: str | None = None
 
 
@@ -1116,13 +1116,13 @@ class PlacementExplanation:
     """Where a new graph would go."""
 
     candidates: tuple[PlacementCandidate, ...]
-    #: Absent if no cell can take it
+    #: The chosen cell; absent if no cell can take it
     chosen: str | None = None
 
 
 @dataclass(frozen=True, slots=True)
 class Transfer:
-    """So many graphs would move from one cell to another."""
+    """The number of graphs that would move from one cell to another."""
 
     source: str
     destination: str
@@ -1134,8 +1134,8 @@ class ClusterMember:
     """A member."""
 
     #: The id of its instance
-    node: str
-    #: For other nodes, ``HOST:PORT``
+    id: str
+    #: The address at which other members reach it, as ``HOST:PORT``
     address: str
     #: ``leader``, ``voter``, or ``learner``, which has a copy of the data and does not vote
     role: Literal["leader", "voter", "learner"]
@@ -1151,7 +1151,7 @@ class Cluster:
     members: tuple[ClusterMember, ...]
     #: How long old versions of tables, operations and tokens are kept
     retention_days: int
-    #: Of the data and messages that the members write
+    #: The format version of the data and messages that the members write
     format: int
 
 

@@ -72,7 +72,7 @@ class Operation:
                         last = self._of(data)
                         yield last
                 except ConnectionLostError:
-                    continue  # the node sends the present state first
+                    continue  # the server sends the present state first
 
     def wait(self, *, progress: bool | None = None) -> Operation:
         """Waits until the operation has succeeded, and shows its progress.
@@ -107,7 +107,7 @@ class Operation:
     @property
     def _connection(self) -> Transport:
         if self._transport is None:
-            raise ValueError("This operation belongs to no client")
+            raise ValueError("This operation is not attached to a client")
         return self._transport
 
     def _of(self, json: Any) -> Operation:

@@ -82,7 +82,7 @@ def _text(progress: Progress) -> str:
         unit = "MB" + unit.removeprefix("bytes")
     if not progress.total:
         return f"{done} {unit}".rstrip()
-    if progress.unit == "rows read":  # the node extrapolates their total from the bytes
+    if progress.unit == "rows read":  # the server extrapolates their total from the bytes
         total = f"about {total}"
     part = min(1.0, progress.done / progress.total)
     full = round(part * _WIDTH)

@@ -154,11 +154,11 @@ class Result(Sequence[Row]):
         return [row.to_dict() for row in self.rows]
 
     def to_pandas(self) -> pandas.DataFrame:
-        """The rows as a pandas frame. Nodes, edges and paths stay Python objects."""
+        """The rows as a pandas frame. Nodes, relationships and paths stay Python objects."""
         return _frames.to_pandas(self.columns, self._data)
 
     def to_polars(self) -> polars.DataFrame:
-        """The rows as a Polars frame. Nodes and edges become structs, and paths text.
+        """The rows as a Polars frame. Nodes and relationships become structs, and paths text.
 
         A column and a list have one type. Mixed values become text, and null where a list mixes
         maps with other values.
@@ -166,7 +166,7 @@ class Result(Sequence[Row]):
         return _frames.to_polars(self.columns, self._data)
 
     def to_arrow(self) -> pyarrow.Table:
-        """The rows as a table of Arrow. Nodes and edges become structs, and mixed columns text."""
+        """The rows as an Arrow table. Entities become structs, and mixed columns strings."""
         return _frames.to_arrow(self.columns, self._data)
 
     def __arrow_c_stream__(self, requested_schema: Any = None) -> Any:
@@ -174,14 +174,15 @@ class Result(Sequence[Row]):
         return self.to_arrow().__arrow_c_stream__(requested_schema)
 
     def to_networkx(self, key: str | None = None, *, scalars: bool = True) -> networkx.MultiDiGraph:
-        """The nodes, edges and paths in the rows, also inside lists and maps, each of them once.
+        """The distinct nodes, relationships and paths in the rows, also inside lists and maps.
 
-        Attributes are the properties, and ``hedgerow_labels`` of a node or ``hedgerow_type`` of an
-        edge. ``hedgerow_id`` or ``hedgerow_key`` identifies it for :meth:`Graph.load_networkx`.
+        Attributes are the properties, and ``hedgerow_labels`` of a node or ``hedgerow_type`` of a
+        relationship. ``hedgerow_id`` or ``hedgerow_key`` identifies it for
+        :meth:`Graph.load_networkx`.
 
         Args:
-            key: The property that names a node. Without it, and for the end of an edge that is not
-                in the rows: ``(type, key)``, or in an open graph the element id.
+            key: The property that names a node. Without it, and for the end of a relationship
+                that is not in the rows: ``(type, key)``, or in an open graph the element id.
             scalars: Decimals become floats, and dates, lists and the like strings, which NetworkX
                 can write to files. ``hedgerow_exact`` keeps the values for a load.
 
@@ -280,7 +281,7 @@ class ResultStream(Iterator[Row]):
         """The rest of the rows, as results of at most ``size`` rows, for example for frames."""
         if size < 1:
             raise InvalidRequestError(
-                f"A batch has at least 1 row, not {size}", code="invalid_request"
+                f"size must be at least 1, got {size}", code="invalid_request"
             )
         while self._has_rows():
             yield self._result(size)

@@ -75,14 +75,16 @@ class Reviews:
         *,
         title: str | None = None,
         message: str = "",
-        key: str | None = None,
+        idempotency_key: str | None = None,
     ) -> Review:
         """Asks for the merge of a branch, or resubmits its review with ``message`` as a comment.
 
         If the rule of ``into`` allows it, the review is merged when this returns.
         """
         body = {"from": branch, "into": into, "message": message}
-        return self._send("POST", self._path(), body | ({"title": title} if title else {}), key)
+        return self._send(
+            "POST", self._path(), body | ({"title": title} if title else {}), idempotency_key
+        )
 
     def get(self, review: Review | int | str) -> Review:
         """A review, with what its merge would do now."""
@@ -113,7 +115,7 @@ class Reviews:
         """What the merge would change, to read or to print.
 
         With ``since_last_review``, only what differs from the version that you last approved,
-        returned, trimmed or commented on.
+        trimmed, commented on or requested changes to.
         """
         query = {"limit": limit} | ({"after": after} if after else {}) | _target(review)
         query |= self._since(review) if since_last_review else {}
@@ -133,16 +135,16 @@ class Reviews:
 
         Args:
             review: An open review.
-            ids: Of :meth:`groups`, or of the ``view`` of a change.
+            ids: Ids from :meth:`groups`, or from the ``view`` of a change.
             if_from: The commit of the branch that you have seen.
-            reason: For the author.
-            with_dependents: Lets the rows go too that cannot stay without these.
+            reason: An explanation for the author.
+            with_dependents: Also leaves out the rows that depend on these.
             split_moves: Proceeds even if this leaves out only half of a moved relationship.
         """
         body = {"ids": ids, "ifFrom": if_from, "reason": reason, "withDependents": with_dependents}
         body["splitMoves"] = split_moves
         if isinstance(review, Review) and review.effect and review.effect.from_commit == if_from:
-            body["ifDecisions"] = review.effect.decisions
+            body["ifResolutions"] = review.effect.resolutions
         call = Call("POST", self._path(_id(review), "leave-out"), body=body, key=new_key())
         result = self._transport.json(call)
         if "commit" in result:
@@ -157,21 +159,21 @@ class Reviews:
         raise InvalidRequestError(f"{problem}: {listed}", code="invalid_request", fix=fix)
 
     def conflicts(self, review: Review | int | str) -> list[Conflict]:
-        """The conflicts that have no decision."""
+        """The unresolved conflicts."""
         found = pages(self._transport, self._path(_id(review), "conflicts"), "conflicts")
-        return [build(Conflict, each["conflict"]) for each in found if "decision" not in each]
+        return [build(Conflict, each["conflict"]) for each in found if "resolution" not in each]
 
-    def decide(
+    def resolve(
         self,
         review: Review | int | str,
         conflict: Conflict,
         take: Literal["ours", "theirs", "base"],
         *,
-        key: str | None = None,
+        idempotency_key: str | None = None,
     ) -> Review:
-        """Stores a decision. It applies while the three values of the conflict stay the same."""
+        """Stores a resolution. It applies while the three values of the conflict stay the same."""
         body = {"resolutions": [{"conflict": conflict.id, "digest": conflict.digest, "take": take}]}
-        return self._send("PUT", self._path(_id(review), "resolutions"), body, key)
+        return self._send("PUT", self._path(_id(review), "resolutions"), body, idempotency_key)
 
     def merge(
         self,
@@ -181,9 +183,9 @@ class Reviews:
         message: str | None = None,
         reason: str | None = None,
         progress: bool | None = None,
-        key: str | None = None,
+        idempotency_key: str | None = None,
     ) -> Commit:
-        """Merges the branch. Given a review, only with the changes and decisions that it shows.
+        """Merges the branch. Given a review, only with the changes and resolutions it shows.
 
         Given an id, or an ``if_from`` after :meth:`leave_out`, the merge fails if its target has
         changed the effect since the review was opened or trimmed.
@@ -194,26 +196,28 @@ class Reviews:
             effect = None
         given = {
             "ifFrom": if_from or (effect and effect.from_commit),
-            "ifDecisions": effect and effect.decisions,
+            "ifResolutions": effect and effect.resolutions,
             "message": message,
             "reason": reason,
         }
         body = {name: value for name, value in given.items() if value is not None}
-        call = Call("POST", self._path(_id(review), "merge"), body=body, key=key or new_key())
+        call = Call(
+            "POST", self._path(_id(review), "merge"), body=body, key=idempotency_key or new_key()
+        )
         return build(Commit, await_written(call, self._transport, f"merge {_id(review)}", progress))
 
-    def approve(self, review: Review | int | str, *, key: str | None = None) -> Review:
+    def approve(self, review: Review | int | str, *, idempotency_key: str | None = None) -> Review:
         """Approves as a user who has signed in. Given a review, only what it shows."""
         effect = review.effect if isinstance(review, Review) else None
-        body = {"ifFrom": effect.from_commit, "ifDecisions": effect.decisions} if effect else {}
-        return self._send("POST", self._path(_id(review), "approve"), body, key)
+        body = {"ifFrom": effect.from_commit, "ifResolutions": effect.resolutions} if effect else {}
+        return self._send("POST", self._path(_id(review), "approve"), body, idempotency_key)
 
-    def give_back(
-        self, review: Review | int | str, message: str, *, key: str | None = None
+    def request_changes(
+        self, review: Review | int | str, message: str, *, idempotency_key: str | None = None
     ) -> Review:
-        """Returns a review to its author, with a message that says what to change."""
+        """Asks the author for the changes that ``message`` describes."""
         body = {"message": message} | _seen(review)
-        return self._send("POST", self._path(_id(review), "return"), body, key)
+        return self._send("POST", self._path(_id(review), "request-changes"), body, idempotency_key)
 
     def comment(
         self,
@@ -221,19 +225,23 @@ class Reviews:
         message: str,
         *,
         change: str | None = None,
-        key: str | None = None,
+        idempotency_key: str | None = None,
     ) -> Review:
         """Comments on a review, or on the group or row with the id ``change``."""
         body = {"message": message} | ({"change": change} if change else {}) | _seen(review)
-        return self._send("POST", self._path(_id(review), "comments"), body, key)
+        return self._send("POST", self._path(_id(review), "comments"), body, idempotency_key)
 
-    def redact(self, review: Review | int | str, comment: int, *, key: str | None = None) -> Review:
+    def redact(
+        self, review: Review | int | str, comment: int, *, idempotency_key: str | None = None
+    ) -> Review:
         """Removes the text of the event with this id. Needs the right to administer."""
-        return self._send("POST", self._path(_id(review), "redact"), {"comment": comment}, key)
+        return self._send(
+            "POST", self._path(_id(review), "redact"), {"comment": comment}, idempotency_key
+        )
 
-    def update(self, review: Review | int | str, *, key: str | None = None) -> Review:
+    def update(self, review: Review | int | str, *, idempotency_key: str | None = None) -> Review:
         """Adds an agent's newer facts to the review of its memory."""
-        return self._send("POST", self._path(_id(review), "update"), {}, key)
+        return self._send("POST", self._path(_id(review), "update"), {}, idempotency_key)
 
     def feedback(self) -> tuple[ReviewEvent, ...]:
         """The first 20 messages of reviewers that you have not answered."""
@@ -241,7 +249,7 @@ class Reviews:
         return tuple(build(ReviewEvent, each) for each in found["events"])
 
     def close(
-        self, review: Review | int | str, reason: str = "", *, key: str | None = None
+        self, review: Review | int | str, reason: str = "", *, idempotency_key: str | None = None
     ) -> Review:
         """Ends a review without a merge.
 
@@ -251,16 +259,16 @@ class Reviews:
         body = {"reason": reason}
         if isinstance(review, Review) and review.standing:
             body["ifFrom"] = review.commit
-        return self._send("POST", self._path(_id(review), "close"), body, key)
+        return self._send("POST", self._path(_id(review), "close"), body, idempotency_key)
 
-    def undo(self, review: Review | int | str, *, key: str | None = None) -> Review:
+    def undo(self, review: Review | int | str, *, idempotency_key: str | None = None) -> Review:
         """Opens a review that undoes the merge of this one."""
-        return self._send("POST", self._path(_id(review), "undo"), {}, key)
+        return self._send("POST", self._path(_id(review), "undo"), {}, idempotency_key)
 
     # defined last, because its name hides the type in the annotations of later methods
     def list(
         self,
-        state: Literal["open", "returned", "merged", "closed"] | None = None,
+        state: Literal["open", "changes_requested", "merged", "closed"] | None = None,
         *,
         limit: int = 100,
     ) -> list[Review]:

@@ -102,7 +102,7 @@ class Rules:
     def lifetime(
         self, prefix: str, *, ttl: timedelta | None = None, delete_on_merge: bool = False
     ) -> GraphRules:
-        """Lets the branches with a prefix end, also those that exist. With neither, they stay."""
+        """Sets when new and existing branches with a prefix are deleted. Default: never."""
         return self._change("lifetimes", prefix, lifetime_json(ttl, delete_on_merge))
 
     def caption(self, label: str, property: str | None) -> GraphRules:

@@ -6,7 +6,7 @@ from collections.abc import Iterator, Mapping
 from dataclasses import dataclass
 from typing import Any
 
-from .values import Edge, Node, decode
+from .values import Node, Relationship, decode
 
 
 @dataclass(frozen=True, slots=True)
@@ -20,15 +20,15 @@ class Passage:
 
 @dataclass(frozen=True, slots=True)
 class Hit:
-    """A node or an edge, without its vectors.
+    """A node or a relationship, without its vectors.
 
     Attributes:
         score: The sum of weight / (60 + rank) over the rankings.
         text_rank: From 1. ``None`` if it is not among the best matches of the words.
-        vector_rank: The same by meaning.
+        vector_rank: The rank by vector similarity, from 1.
     """
 
-    entity: Node | Edge
+    entity: Node | Relationship
     score: float
     text_rank: int | None
     vector_rank: int | None

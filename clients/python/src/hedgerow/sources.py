@@ -17,12 +17,14 @@ from .automation import _body
 class Upstream:
     """What a source reads.
 
+    Preview: this can change in any release.
+
     Attributes:
         address: Such as ``postgresql://reader@db/shop`` or ``s3://lake/shop``.
         mode: ``follow`` or ``refresh``. Default: it is followed where that is possible.
         tables: Names or patterns. Default: all.
-        mapping: In the place of ``tables``: that of a plan, edited.
-        tenant: A column and a value, to which the tables with that column are restricted.
+        mapping: An edited mapping from a plan, instead of ``tables``.
+        where: A column and a value, to which the tables with that column are restricted.
     """
 
     address: str
@@ -30,11 +32,11 @@ class Upstream:
     mode: str | None = None
     tables: Sequence[str] | None = None
     mapping: Sequence[Mapping[str, Any]] | None = None
-    tenant: tuple[str, str] | None = None
+    where: tuple[str, str] | None = None
 
     def _json(self) -> dict[str, Any]:
-        tenant = self.tenant and {"column": self.tenant[0], "value": self.tenant[1]}
-        return _body(**{**vars(self), "tenant": tenant})
+        where = self.where and {"column": self.where[0], "value": self.where[1]}
+        return _body(**{**vars(self), "where": where})
 
 
 @dataclass(frozen=True)
@@ -69,7 +71,10 @@ class SourceFailure:
 
 @dataclass(frozen=True)
 class Source:
-    """The source of a graph. Its ``state`` is ``fresh``, ``stale``, ``behind`` or ``paused``."""
+    """The source of a graph. Its ``state`` is ``fresh``, ``stale``, ``behind`` or ``paused``.
+
+    Preview: this can change in any release.
+    """
 
     graph: str
     address: str
@@ -85,7 +90,10 @@ class Source:
 
 
 class Sources:
-    """The sources of all graphs. Changes return at once; :meth:`wait` waits for their snapshot."""
+    """The sources of all graphs. Changes return at once; :meth:`wait` waits for their snapshot.
+
+    Preview: this can change in any release.
+    """
 
     def __init__(self, transport: Transport) -> None:
         self._transport = transport

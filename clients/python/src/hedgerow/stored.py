@@ -31,7 +31,7 @@ class StoredQueries:
         kind: Literal["saved", "mutation", "watched", "check"] = "saved",
         description: str | None = None,
         at: str = "main",
-        key: str | None = None,
+        idempotency_key: str | None = None,
     ) -> StoredQuery:
         """Adds or replaces a query, as one commit. :meth:`Graph.run` runs it.
 
@@ -43,7 +43,7 @@ class StoredQueries:
             kind: ``mutation`` for a query that writes. Reviews run ``watched`` and ``check``.
             description: What it does, for people and agents.
             at: The branch.
-            key: The idempotency key.
+            idempotency_key: The idempotency key.
         """
         body = {
             "cypher": cypher,
@@ -52,22 +52,34 @@ class StoredQueries:
             "kind": kind,
             **({"description": description} if description else {}),
         }
-        return build(StoredQuery, self._write("PUT", ("queries", name), body, at, key)[0])
+        return build(
+            StoredQuery, self._write("PUT", ("stored-queries", name), body, at, idempotency_key)[0]
+        )
 
     def save_gq(
-        self, gq: str | os.PathLike[str], *, edition: int, at: str = "main", key: str | None = None
+        self,
+        gq: str | os.PathLike[str],
+        *,
+        edition: int,
+        at: str = "main",
+        idempotency_key: str | None = None,
     ) -> tuple[StoredQuery, ...]:
-        """Adds or replaces all queries of a ``.gq`` file or text, as one commit."""
-        saved = self._write("POST", ("gq", "store"), gq_file(gq, edition), at, key)
+        """Adds or replaces all queries of a ``.gq`` file or text, as one commit.
+
+        Preview: this can change in any release.
+        """
+        saved = self._write("POST", ("gq", "store"), gq_file(gq, edition), at, idempotency_key)
         return tuple(build(StoredQuery, each) for each in saved)
 
-    def delete(self, name: str, *, at: str = "main", key: str | None = None) -> None:
+    def delete(self, name: str, *, at: str = "main", idempotency_key: str | None = None) -> None:
         """Deletes a query, as one commit."""
-        self._write("DELETE", ("queries", name), None, at, key)
+        self._write("DELETE", ("stored-queries", name), None, at, idempotency_key)
 
     def list(self, at: str = "main") -> tuple[StoredQuery, ...]:
         """The queries of a view, ordered by name."""
-        found = pages(self._transport, path("graphs", self._graph, "queries"), "queries", at=at)
+        found = pages(
+            self._transport, path("graphs", self._graph, "stored-queries"), "queries", at=at
+        )
         return tuple(build(StoredQuery, each) for each in found)
 
     def _write(
@@ -97,5 +109,5 @@ def gq_file(gq: str | os.PathLike[str], edition: int) -> dict[str, Any]:
         return {"text": Path(gq).read_text("utf-8"), "edition": edition}
     except OSError as error:
         raise InvalidRequestError(
-            f"The file {gq} cannot be read: {error.strerror}", code="input_output"
+            f"Cannot read {gq}: {error.strerror}", code="input_output"
         ) from error

@@ -94,7 +94,7 @@ class Transaction:
             if isinstance(error, HedgerowError) and error.code == "outcome_unknown":
                 # Only the statement is lost. Without a commit, nothing was written.
                 self._failure = ConflictError(
-                    "The transaction was rolled back, because its node did not answer",
+                    "The transaction was rolled back, because its server did not answer",
                     code=_CONFLICT,
                     fix="run it again",
                 )
@@ -124,7 +124,7 @@ class Transaction:
             raise UnavailableError(
                 f"The transaction may or may not have committed. {error.message.rstrip('.')}",
                 code="outcome_unknown",
-                fix="call commit() again to learn it, and do not run it again before",
+                fix="call commit() again to find out, before you rerun the transaction",
                 took_effect=None,
                 status=error.status,
             ) from error
@@ -153,7 +153,7 @@ class Transaction:
             raise InvalidRequestError(
                 "The transaction has ended"
                 if failure is None
-                else "The transaction was rolled back, because a part of it has failed",
+                else "The transaction was rolled back, because a part of it failed",
                 code="wrong_state",
                 fix="begin another one",
             ) from failure

@@ -21,7 +21,7 @@ _PATH_MAX = 300
 
 
 class _Entity(Mapping[str, Any]):
-    """A node or an edge, which is a mapping of its properties."""
+    """A node or a relationship, which is a mapping of its properties."""
 
     __slots__ = ()
 
@@ -69,8 +69,8 @@ class Node(_Entity):
 
 
 @dataclass(frozen=True, slots=True)
-class Edge(_Entity):
-    """An edge of a result, with its properties as ``edge["flights"]``.
+class Relationship(_Entity):
+    """A relationship of a result, with its properties as ``edge["flights"]``.
 
     Attributes:
         type: The name of its type.
@@ -107,14 +107,14 @@ class Edge(_Entity):
 
 @dataclass(frozen=True, slots=True)
 class Path:
-    """A path of a result: its nodes, and the edges between them."""
+    """A path of a result: its nodes, and the relationships between them."""
 
     nodes: tuple[Node, ...]
-    edges: tuple[Edge, ...]
+    relationships: tuple[Relationship, ...]
 
     def __len__(self) -> int:
-        """The number of edges."""
-        return len(self.edges)
+        """The number of relationships."""
+        return len(self.relationships)
 
     def __bool__(self) -> bool:
         return True
@@ -123,7 +123,7 @@ class Path:
     def __str__(self) -> str:
         names = [short_name(node) for node in self.nodes]
         text = names[0]
-        for node, edge, name in zip(self.nodes, self.edges, names[1:], strict=False):
+        for node, edge, name in zip(self.nodes, self.relationships, names[1:], strict=False):
             is_forward = edge.source == node.key and edge.ends[:1] in ((), (node.type,))
             text += f" -[{edge.type}]→ {name}" if is_forward else f" ←[{edge.type}]- {name}"
         return text
@@ -149,10 +149,10 @@ def node_address(node: Node | str, key: Any) -> tuple[str, str]:
     return type, part if isinstance(part, str) else dumps(part)
 
 
-def edge_address(edge: Edge, key: Any) -> dict[str, Any]:
+def relationship_address(edge: Relationship, key: Any) -> dict[str, Any]:
     """The query parameters that name a relationship."""
     if key is not None:
-        raise TypeError("Pass an edge of a result without a key")
+        raise TypeError("key must be omitted for a relationship")
     source, target = (node_address("", each)[1] for each in (edge.source, edge.target))
     return {"key": edge.id, "from": source, "to": target}
 
@@ -189,7 +189,7 @@ class Duration:
         """Parses ISO 8601, such as ``P1Y2M3DT4H5.5S``."""
         match = _DURATION.fullmatch(text)
         if match is None or text in ("P", "PT"):
-            raise ValueError(f"{text!r} is not a duration such as P1Y2M3DT4H5.5S")
+            raise ValueError(f"Invalid duration {text!r}: expected a form such as P1Y2M3DT4H5.5S")
         years, months, days, hours, minutes, sign, seconds, fraction = match.groups()
         negative = -1 if sign else 1
         return cls(
@@ -288,7 +288,7 @@ _DECODERS: dict[str, Callable[[Any], Any]] = {
         json.get("name"),
         "labels" in json,
     ),
-    "$edge": lambda json: Edge(
+    "$edge": lambda json: Relationship(
         json["type"],
         _key(json.get("from")),
         _key(json.get("to")),
@@ -344,7 +344,7 @@ def encode(value: Any) -> Any:
             return str(value)
         case bytes():
             return {"$bytes": encode_bytes(value)}
-        case Node() | Edge() | Path():
+        case Node() | Relationship() | Path():
             kind = type(value).__name__.lower()
             raise TypeError(f"A parameter cannot be a {kind}: pass the key, and MATCH it")
         case Mapping():
@@ -378,7 +378,7 @@ def _temporal(value: date | time | timedelta | Duration) -> dict[str, str]:
 
 
 def encode_bytes(value: bytes) -> str:
-    """Bytes as base64, which the node accepts for a ``Blob``."""
+    """Bytes as base64, which the server accepts for a ``Blob``."""
     return base64.b64encode(value).decode()
 
 

@@ -15,8 +15,8 @@ import {
     Table2,
     Workflow,
 } from "lucide-react";
-import type { GraphQuery, Schema } from "./base/api";
-import { useGraphQueries, useGraphs, useSchema } from "./base/data";
+import type { StoredQuery, Schema } from "./base/api";
+import { useStoredQueries, useGraphs, useSchema } from "./base/data";
 import { Button, TypeName } from "./base/parts";
 import { type Choice, Picker } from "./base/picker";
 import { type Place, go } from "./base/place";
@@ -62,7 +62,7 @@ function placesOf(graph: string): Choice[] {
 function nodeChoices(graph: string, schema: Schema, nodes: FoundNode[]): Choice[] {
     return nodes.map(({ text, node }) => ({
         id: `${node.type} ${keyText(node.key)}`,
-        // the node has already matched the text
+        // the server has already matched the text
         text,
         label: <TypeName hue={hue(schema, node.type)}>{caption(node)}</TypeName>,
         hint: node.type,
@@ -139,7 +139,7 @@ function Find({
     place: Place;
     onClose: () => void;
     openKeys: () => void;
-    openStored: (stored: { graph: string; query: GraphQuery }) => void;
+    openStored: (stored: { graph: string; query: StoredQuery }) => void;
 }) {
     const serverPlaces = useServerPlaces();
     const graph = ("graph" in place && place.graph) || "";
@@ -147,7 +147,7 @@ function Find({
     const graphs = useGraphs().data?.graphs ?? [];
     const schema = useSchema(graph, undefined, graph !== "").data;
     const nodes = useNodeChoices(graph, schema, text);
-    const queries = useGraphQueries(graph, graph !== "").data?.queries ?? [];
+    const queries = useStoredQueries(graph, graph !== "").data?.queries ?? [];
     const theme = useTheme();
     const choices: Choice[] = [
         ...(graph ? placesOf(graph) : []),
@@ -292,7 +292,7 @@ export const isSingleKey = (event: KeyboardEvent): boolean =>
 
 export function Overlays({ place }: { place: Place }) {
     const [open, setOpen] = useState<"find" | "keys" | null>(null);
-    const [stored, setStored] = useState<{ graph: string; query: GraphQuery } | null>(null);
+    const [stored, setStored] = useState<{ graph: string; query: StoredQuery } | null>(null);
     useEffect(() => {
         const press = (event: KeyboardEvent) => {
             if ((event.ctrlKey || event.metaKey) && event.key.toLowerCase() === "k") {

@@ -35,7 +35,7 @@ await step("another member becomes the leader", async () => {
     await members.filter({ hasText: next.address }).getByRole("button", { name: "Make leader" }).click();
     await page.getByRole("button", { name: "Change the leader" }).click();
     await replicas.filter({ hasText: next.address }).getByText("leader", { exact: true }).waitFor();
-    assert.equal((await leader()).node, next.node);
+    assert.equal((await leader()).id, next.id);
 });
 
 await step("a table that has moved appears with its group", async () => {

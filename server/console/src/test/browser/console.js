@@ -262,7 +262,7 @@ await step("a result of a million rows keeps the page small and ends its query",
     const megabytes = Math.round((totalSize + embedderHeapUsedSize + backingStorageSize) / 1e6);
     console.log(`  the heaps of the page have ${megabytes} MB`);
     assert.ok(megabytes < 200);
-    assert.deepEqual((await api("GET", "/v1/queries")).queries, []);
+    assert.deepEqual((await api("GET", "/v1/running-queries")).queries, []);
 });
 
 await dataSteps();
@@ -349,7 +349,7 @@ await step("the search finds words in a full-text index, and marks them", async 
 });
 
 await step("a stored query runs by its name, with typed parameters", async () => {
-    await api("PUT", "/v1/graphs/supply/queries/weekday", {
+    await api("PUT", "/v1/graphs/supply/stored-queries/weekday", {
         cypher: "RETURN $day.dayOfWeek * 111 AS number",
         types: { day: "Date" },
     });

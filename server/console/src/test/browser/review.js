@@ -23,11 +23,11 @@ const days = async (code) => (await api("GET", `${GRAPH}/nodes/Part/${code}`)).n
 
 await api("POST", "/v1/graphs", { name: "supply", schema: SCHEMA });
 await write([part("A", 10), part("B", 20), part("C", 30), part("D", 40)], "import");
-await api("PUT", `${GRAPH}/queries/No%20long%20lead%20times`, {
+await api("PUT", `${GRAPH}/stored-queries/No%20long%20lead%20times`, {
     kind: "check",
     cypher: "MATCH (p:Part) WHERE p.days > 90 RETURN p, p.days",
 });
-await api("PUT", `${GRAPH}/queries/All%20days`, {
+await api("PUT", `${GRAPH}/stored-queries/All%20days`, {
     kind: "watched",
     cypher: "MATCH (p:Part) RETURN sum(p.days) AS days",
 });
@@ -115,7 +115,7 @@ await step("a corrected value is a commit on the branch", async () => {
     await page.getByText("1 check failed").waitFor({ state: "hidden" });
 });
 
-await step("keys decide about conflicts", async () => {
+await step("keys resolve conflicts", async () => {
     await page.getByRole("heading", { name: "New lead times" }).click();
     await page.getByText("“Phone call”").waitFor();
     await page.keyboard.press("2");
@@ -183,10 +183,10 @@ await step("eight tabs see a commit at once", async () => {
 });
 
 await step("nothing typed is lost while the server does not answer", async () => {
-    await page.getByRole("button", { name: "Send back" }).click();
+    await page.getByRole("button", { name: "Request changes" }).click();
     await page.getByLabel(/What should agent change/).fill("Call Nordform");
     await context.setOffline(true);
-    await page.getByRole("button", { name: "Send back" }).click();
+    await page.getByRole("button", { name: "Request changes" }).click();
     await page.getByText("The connection broke before the answer").waitFor();
     assert.equal(await page.getByLabel(/What should agent change/).inputValue(), "Call Nordform");
     await context.setOffline(false);
@@ -226,7 +226,7 @@ await step("a merge whose answer is lost is made once, and has exactly the chose
     await page.getByRole("heading", { name: "Merged into main" }).waitFor();
     assert.deepEqual(await Promise.all(["A", "B", "C", "D", "E"].map(days)), [12, 21, 31, 42, 50]);
     assert.equal((await state()).state, "merged");
-    const { commits } = await api("GET", `${GRAPH}/commits`);
+    const { commits } = await api("GET", `${GRAPH}/log`);
     assert.equal(commits.filter((each) => each.mergedFrom).length, 1);
     await page.unroute("**/merge");
 });
@@ -471,9 +471,9 @@ await step("a rare value leads to its row, and half of a move is not left out un
 });
 
 await step("the second round keeps the first, and shows only what differs", async () => {
-    await button("Send back").click();
+    await button("Request changes").click();
     await page.getByLabel(/What should agent change/).fill("No admins");
-    await button("Send back").click();
+    await button("Request changes").click();
     await conversation.getByText("No admins").waitFor();
     await crm("MATCH (a {name: 'a17'}), (b {name: 'a3'}) SET a.role = 'user', b.role = 'owner'");
     await signIn(agent);
@@ -508,7 +508,7 @@ await step("a reader sees why there is no merge", async () => {
     await signIn((await api("POST", "/v1/tokens", { name: "reader" })).token);
     await page.getByText("reader may not merge into main").waitFor();
     assert.ok(await mergeButton.isDisabled());
-    assert.equal(await page.getByRole("button", { name: /^(Send back|Reject)$/, disabled: true }).count(), 2);
+    assert.equal(await page.getByRole("button", { name: /^(Request changes|Reject)$/, disabled: true }).count(), 2);
 });
 
 await end();

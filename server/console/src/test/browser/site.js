@@ -8,7 +8,7 @@ const pages = [
 ];
 
 await step("the search finds a guide, a Python method and an endpoint", async () => {
-    const wanted = { "back up": "operations/backups", preview_merge: "python/graph", "rename graph": "rest/graph" };
+    const wanted = { "back up": "operations/backups", cherry_pick: "python/graph", "rename graph": "rest/graph" };
     for (const [words, path] of Object.entries(wanted)) {
         await page.goto(SITE_URL);
         await page.getByRole("button", { name: "Search" }).first().click();

@@ -5,7 +5,7 @@ export type Json = null | boolean | number | string | Json[] | { [name: string]:
 /** An access key for the DynamoDB API. */
 export interface AccessKey {
     id: string;
-    /** Only the first response to the request contains it */
+    /** The secret key; only the first response to the request contains it */
     secret?: string;
     name: string;
     tables: string[];
@@ -17,11 +17,11 @@ export interface AccessKey {
 
 /** The policy of a tenant. */
 export interface AccessPolicy {
-    /** 0 before the first */
+    /** The version number; 0 if no policy was ever applied */
     version: number;
-    /** In YAML, as it was applied */
+    /** The policy in YAML, as it was applied */
     text: string;
-    /** Of an application or its preview: the rules and groups that differ */
+    /** The rules and groups that changed, or that would change in a dry run */
     changes?: string[];
     /** Servers that did not confirm it. It holds for them after `token-cache-grace` at the latest. */
     unconfirmed?: string[];
@@ -37,9 +37,9 @@ export interface AcquireLock {
 /** A request to give a graph a source. */
 export interface AddSource {
     upstream: SourceUpstream;
-    /** Without further changes, before a refresh or promotion. Default: 5 seconds */
+    /** How long the source must be idle before a refresh or promotion. Default: 5 seconds */
     quietMs?: number;
-    /** After which they start in any case. Default: a minute */
+    /** The maximum delay of a refresh or promotion. Default: a minute */
     limitMs?: number;
     /** Whether it may commit to a protected main */
     allowProtected?: boolean;
@@ -50,27 +50,27 @@ export interface AddSource {
 /** A request to replace the policy. */
 export interface ApplyPolicy {
     text: string;
-    /** Only checks it, and lists the changes */
-    preview?: boolean;
-    /** Fails unless the present policy has this version */
+    /** Only validate the policy and list the changes */
+    dryRun?: boolean;
+    /** Fails unless the current policy has this version */
     ifVersion?: number;
 }
 
 /** Who has approved what would be merged now, or what was merged. */
 export interface Approvals {
-    /** By the target branch */
+    /** The number of approvals required by the target branch */
     needed: number;
     users: string[];
     /** Whether an administrator has merged it with fewer */
     overridden: boolean;
 }
 
-/** A request to approve a review. Another commit, decision or change voids the approval. */
+/** A request to approve a review. Another commit, resolution or change voids the approval. */
 export interface ApproveReview {
     /** The `fromCommit` that the caller has seen. It is needed if the review was updated. */
     ifFrom?: string;
-    /** The `decisions` that the caller has seen. It is needed if the effect has changed since the review was opened, or if others have decided about conflicts. */
-    ifDecisions?: string;
+    /** The `resolutions` that the caller has seen. It is needed if the effect has changed since the review was opened, or if others have resolved conflicts. */
+    ifResolutions?: string;
 }
 
 /** What a server can read of the archives of its cell. */
@@ -93,7 +93,7 @@ export interface ArchiveStatus {
 /** A backup in the archive location. */
 export interface ArchivedBackup {
     id: string;
-    /** It has every commit before this time */
+    /** The backup contains every commit before this time */
     at: string;
 }
 
@@ -110,36 +110,36 @@ export interface AuditEntry {
     user?: string;
     /** The name of the token or agent, or of the rule or work of the server that has acted */
     client?: string;
-    /** Its id, or that of the session */
+    /** The id of the token or session */
     token?: string;
-    /** Of the client */
+    /** The client's network address */
     address?: string;
     action: string;
-    /** Its name at that time */
+    /** The graph's name at that time */
     graph?: string;
     object?: string;
-    /** `requested` was written before an action that can have failed */
+    /** `requested` is logged before the action runs, so the action may have failed */
     outcome: "done" | "requested" | "refused";
     /** The id of a commit or operation, a setting, or the code of a refusal */
     result?: string;
-    /** Of sign-ins, refusals or checks of the right to read, in the minute before `time`; else 1 */
+    /** The number of sign-ins, refusals or checks of the right to read, in the minute before `time`; else 1 */
     count: number;
 }
 
 /** Entries of all cells. A page can be empty although more follow. */
 export interface AuditPage {
     entries: AuditEntry[];
-    /** Continues after them, also later */
+    /** The position after these entries; it stays valid for later requests */
     cursor: string;
     /** Whether the cells that have answered have further entries now */
     more: boolean;
-    /** Did not answer. The cursor keeps their positions. */
+    /** The cells that did not answer. The cursor keeps their positions. */
     silentCells?: string[];
 }
 
 /** A backup on the server's machine, and the newest transaction in it. */
 export interface Backup {
-    folder: string;
+    directory: string;
     /** The newest transaction in the backup */
     commit: string;
     at: string;
@@ -150,7 +150,7 @@ export interface Backup {
 export interface BeginTransaction {
     /** A branch, `main` when absent */
     at?: string;
-    /** Of its commit */
+    /** The commit message */
     message?: string;
     /** How long it lives after the arrival or the end of a request, also during a statement. Default: 30,000. */
     leaseMs?: number;
@@ -211,7 +211,7 @@ export interface BranchPage {
     next?: string;
 }
 
-/** A branch with all its forks and theirs. */
+/** A branch with all its descendants. */
 export interface BranchTree {
     graph: string;
     /** Depth first. Among the forks of a branch, the one that changed last is first, and one that is not indented is last. */
@@ -227,16 +227,16 @@ export interface Capacity {
 
 /** The name of a node. */
 export interface Caption {
-    /** As that of a row */
+    /** The node's labels, joined by colons */
     label: string;
     text: string;
-    /** Only if another node of the page, or of a review or its target, has a caption that looks the same */
+    /** The node's key, present only if another node of the page, or of a review or its target, has a caption that looks the same */
     key?: string;
     /** Only if the text or a key mixes scripts, such as `mixes Latin and Cyrillic` */
     warning?: string;
 }
 
-/** One store of a fleet: a node, or a cluster. The sizes are those of one member at the last heartbeat. */
+/** One store of a fleet: a server, or a cluster. The sizes are those of one member at the last heartbeat. */
 export interface Cell {
     name: string;
     /** 0 for the control cell */
@@ -246,12 +246,12 @@ export interface Cell {
     silent: boolean;
     tier: string;
     members: CellMember[];
-    /** Its taken slots: with deleted and arriving graphs, without subgraphs */
+    /** The number of occupied slots, including deleted and arriving graphs but not subgraphs */
     graphs: number;
     slots: number;
     storedBytes: number;
     freeBytes: number;
-    /** Of the graphs that are loaded for queries */
+    /** The memory use of the graphs that are loaded for queries */
     memoryBytes: number;
     heartbeatAt?: string;
     /** Until then, its instance is not replaced automatically */
@@ -261,11 +261,11 @@ export interface Cell {
     /** Why it could not commit at its last heartbeat; it then gets no new graphs */
     writeFailure?: string;
     lastOperation?: Operation;
-    /** For `hedgerow up --cell-token`, valid once within an hour. Only the first response to the creation contains it. */
+    /** The token for `hedgerow up --cell-token`, valid once within an hour. Only the first response to the creation contains it. */
     token?: string;
 }
 
-/** A node of a cell. */
+/** A server of a cell. */
 export interface CellMember {
     instance: string;
     url: string;
@@ -359,7 +359,7 @@ export interface ChangeGroupPage {
 
 /** A request to change the leader. */
 export interface ChangeLeader {
-    node: string;
+    member: string;
     group?: number;
 }
 
@@ -374,7 +374,7 @@ export interface ChangeOutline {
     text: string;
 }
 
-/** A request of a user to change the own password. */
+/** A request to change the caller's password. */
 export interface ChangePassword {
     current: string;
     password: string;
@@ -397,9 +397,9 @@ export interface ChangeQuote {
 export interface ChangeRelease {
     /** `promote`, `rollback` or `follow` */
     action: "promote" | "rollback" | "follow";
-    /** `main` when absent */
+    /** The branch to release; `main` when absent */
     branch?: string;
-    /** For `promote`; the newest one when absent */
+    /** The commit to promote; default: the newest */
     commit?: string;
     /** Why the commit is promoted although a check fails; needs the right to administer */
     reason?: string;
@@ -425,24 +425,24 @@ export interface ChangeSchema {
     on?: string;
     /** The file name in error messages */
     file?: string;
-    /** The change is refused if the branch follows another version */
+    /** The change is rejected if the branch follows another version */
     ifVersion?: number;
-    /** Erases what the change drops from all history and all files, by a second operation that the output names. This needs the right to administer. */
+    /** Erases what the change drops from all history and all files, by a second operation that the output names. Requires the right to administer. */
     allowDataLoss?: boolean;
     addProperty?: NewProperty;
     addRelationship?: NewRelationship;
 }
 
-/** A request to steer a source. */
+/** A request to control a source. */
 export interface ChangeSource {
     action: "touch" | "pause" | "resume" | "skip" | "rebuild" | "migrate";
 }
 
 /** A request to change a user. */
 export interface ChangeUser {
-    /** A new one, which ends the user's sessions and tokens */
+    /** A new password; setting it revokes the user's sessions and tokens */
     password?: string;
-    /** True ends all sessions and tokens of the user, and refuses sign-ins */
+    /** True revokes all sessions and tokens of the user, and rejects sign-ins */
     disabled?: boolean;
 }
 
@@ -494,7 +494,7 @@ export interface ChangedRow {
 /** A user after a change. */
 export interface ChangedUser {
     name: string;
-    /** By which the audit log finds its entries, also after its deletion */
+    /** The id by which the audit log finds its entries, also after its deletion */
     id: string;
     /** Servers that did not confirm the change. It holds for them after `token-cache-grace` at the latest. */
     unconfirmed?: string[];
@@ -502,14 +502,14 @@ export interface ChangedUser {
 
 /** A request to check an archived backup. */
 export interface CheckBackup {
-    /** Its id. Default: the newest. */
+    /** The id of the backup. Default: the newest. */
     backup?: string;
 }
 
 /** A request to check a query without running it. */
 export interface CheckQuery {
     cypher: string;
-    /** A view. Default: `main`. */
+    /** A branch, tag, commit or time. Default: `main`. */
     at?: string;
 }
 
@@ -517,20 +517,20 @@ export interface CheckQuery {
 export interface CloneGraph {
     /** `https://SERVER/GRAPH`, or a publication or export: `https://HOST/PATH/manifest.json`, `s3://BUCKET/PREFIX`, or a directory of the server */
     address: string;
-    /** Default: that of the origin */
+    /** The name of the clone; default: the origin's name */
     name?: string;
     /** From a server, the number of commits to replay after the snapshot. Default: 1,000 */
     depth?: number;
     /** Whether the server keeps pulling */
     follow?: boolean;
-    /** For the origin's server; stored, encrypted, only with `follow` */
+    /** An access token for the origin's server; stored, encrypted, only with `follow` */
     token?: string;
 }
 
 /** A request to end a review without a merge. */
 export interface CloseReview {
     reason?: string;
-    /** The request is refused if the review has another `commit`. It is needed to reject the review of a standing branch that was updated. */
+    /** The request is rejected if the review has another `commit`. It is needed to reject the review of a standing branch that was updated. */
     ifFrom?: string;
 }
 
@@ -540,7 +540,7 @@ export interface Cluster {
     members: Member[];
     /** How long old versions of tables, operations and tokens are kept */
     retentionDays: number;
-    /** Of the data and messages that the members write */
+    /** The format version of the data and messages that the members write */
     format: number;
 }
 
@@ -550,7 +550,7 @@ export interface Column {
     type: string;
 }
 
-/** Decisions about a column. */
+/** Import options for a column. */
 export interface ColumnChoice {
     /** The property */
     name?: string;
@@ -615,7 +615,7 @@ export interface Compare {
     queries?: string[];
     /** A query, instead of `queries` */
     cypher?: string;
-    /** For `cypher` */
+    /** The parameters for `cypher` */
     parameters?: Record<string, Json>;
     /** The first version, a view. Default: `into` of the merge, else `main`. */
     from?: string;
@@ -625,10 +625,10 @@ export interface Compare {
     limit?: number;
 }
 
-/** A merge that is not made. */
+/** A hypothetical merge, which is not committed. */
 export interface CompareMerge {
     from: string;
-    /** Default: `main` */
+    /** The target branch; default: `main` */
     into?: string;
     resolutions?: ConflictChoice[];
 }
@@ -637,7 +637,7 @@ export interface CompareMerge {
 export type CompareTarget = string | {
     view?: string;
     merge?: CompareMerge;
-    /** The merge that a review asks for, with its decisions */
+    /** The merge that a review asks for, with its resolutions */
     review?: string;
 };
 
@@ -658,15 +658,15 @@ export interface Comparison {
     toRows: number;
     /** The numbers of added (`inserted`), changed (`updated`) and removed (`deleted`) rows */
     counts: Counts;
-    /** The first of these rows */
+    /** The first added rows */
     added: Json[][];
-    /** The first of these rows */
+    /** The first removed rows */
     removed: Json[][];
     /** Rows that have the same first columns in both results, and other values */
     changed: ChangedRow[];
     /** Whether a list does not have all rows, or a result has more than 100,000 rows, which are not compared */
     truncated: boolean;
-    /** For both results */
+    /** The time to compute both results, in milliseconds */
     ms: number;
     /** Why the query has no result, as in the response of a failed request */
     problem?: Problem;
@@ -682,7 +682,7 @@ export interface Conflict {
     type: string;
     /** As text: the key of a node, or those of a relationship's source and target, followed by its own if it has one */
     keys: string[];
-    /** In an open graph, the entity for people */
+    /** The entity's display name, in an open graph */
     caption?: string;
     /** `duplicate` has no resolution: its nodes must be unified */
     kind: string;
@@ -693,7 +693,7 @@ export interface Conflict {
     ours: ConflictSide;
     /** The merged branch */
     theirs: ConflictSide;
-    /** Of the three values. A decision of a review applies while it stays the same. */
+    /** A digest of the three values. A stored resolution applies while it stays the same. */
     digest: string;
     problem: string;
 }
@@ -727,23 +727,23 @@ export interface Counts {
 /** A request to create a backup. */
 export interface CreateBackup {
     /** An absolute path that does not exist yet */
-    folder: string;
+    directory: string;
 }
 
 /** A request to create a branch. */
 export interface CreateBranch {
-    /** Default: one that the caller may create, such as `draft/3f9c0a1b7d2e` after the branch prefix of its token */
+    /** The name of the new branch; default: one that the caller may create, such as `draft/3f9c0a1b7d2e` after the branch prefix of its token */
     name?: string;
-    /** A view. Default: `main`. */
+    /** The branch, tag, commit or time to start from. Default: `main`. */
     from?: string;
-    /** Default: that of its prefix in the rules of the graph, or none */
+    /** When the branch is deleted automatically; default: the graph's rule for its prefix, or never */
     lifetime?: Lifetime;
 }
 
 /** A request to add a cell. */
 export interface CreateCell {
     name: string;
-    /** Default: standard */
+    /** The cell's tier; default: standard */
     tier?: string;
 }
 
@@ -765,15 +765,15 @@ export interface CreateKey {
     tables?: string[];
     /** Actions of DynamoDB, or `read`, `write` and `admin`. Default: `read`. An empty list means none. */
     actions?: string[];
-    /** Default: never expires */
+    /** The lifetime in seconds; default: never expires */
     validSeconds?: number;
 }
 
 /** A request to create a tag. */
 export interface CreateTag {
-    /** Unique among the tags and branches of the graph */
+    /** The tag's name, unique among the tags and branches of the graph */
     name: string;
-    /** A view. Default: `main`. */
+    /** A branch, tag, commit or time. Default: `main`. */
     at?: string;
     message?: string;
 }
@@ -791,13 +791,13 @@ export interface CreateToken {
     right?: "read" | "write" | "administer";
     /** Names or ids of graphs, or patterns in which an asterisk stands for any characters. The token sees only these. Default: all graphs. An empty list means none. */
     graphs?: string[];
-    /** The prefix of branches that the token can write, such as `agent/`, or one name followed by `$`. Default: all branches. An empty text means none. */
+    /** The prefix of branches that the token can write, such as `agent/`, or one name followed by `$`. Default: all branches. An empty string means none. */
     branches?: string;
     /** Names of stored queries. The token can then only run these, on its `graphs`, with their text of `main`. A mutation also needs the right `write`. */
     queries?: string[];
-    /** Default: never expires. The token of a user needs it. */
+    /** The lifetime in seconds; required for a user's token. Default: never expires. */
     validSeconds?: number;
-    /** Whether an administrator who has signed in creates a token that is independent of users. Otherwise it has at most the present grants of its owner, and never approves. */
+    /** Whether an administrator who has signed in creates a token that is independent of users. Otherwise it has at most the current grants of its owner, and never approves. */
     ownerless?: boolean;
     /** The name or id of a graph. The token can then call only the endpoints and the tools of this memory, and has the right `write` by default. It takes no `graphs` or `queries`. */
     memory?: string;
@@ -807,15 +807,15 @@ export interface CreateToken {
 
 /** A request to create a user. */
 export interface CreateUser {
-    /** 1 to 64 of a-z, 0-9, '.', '_' and '-'. It is never used again. */
+    /** The user name: 1 to 64 characters from a-z, 0-9, '.', '_' and '-'. It can never be reused. */
     name: string;
-    /** 8 to 1,024 characters */
+    /** The password, 8 to 1,024 characters */
     password: string;
 }
 
 /** An attempt to sign in with a password. */
 export interface Credentials {
-    /** `NAME`, or `TENANT/NAME` */
+    /** The user, as `NAME`, or `TENANT/NAME` */
     user: string;
     password: string;
 }
@@ -841,33 +841,6 @@ export interface DatasetTable {
 export interface Datasets {
     graph: string;
     datasets: Dataset[];
-}
-
-/** A decision about a conflict; `take: none` withdraws it. */
-export interface DecideConflict {
-    /** The id of the conflict */
-    conflict: string;
-    /** That of the conflict as you saw it */
-    digest: string;
-    /** `none` withdraws the decision */
-    take?: "ours" | "theirs" | "base" | "none";
-    /** A value, instead of `take` */
-    value?: Json;
-}
-
-/** Decisions about conflicts. */
-export interface DecideReview {
-    resolutions: DecideConflict[];
-}
-
-/** A decision about a conflict. */
-export interface Decision {
-    /** `ours`, `theirs`, `base` or `value` */
-    take: "ours" | "theirs" | "base" | "value";
-    /** The value instead of a side */
-    value?: Json;
-    actor: string;
-    at: string;
 }
 
 /** A graph that can be undeleted. */
@@ -926,7 +899,7 @@ export interface Diff {
     counts: Record<string, Counts>;
     /** Whether `counts` is complete. It is not if more than 250,000 rows differ. */
     counted: boolean;
-    /** Nodes before edges, ordered by type and key */
+    /** Nodes before relationships, ordered by type and key */
     changes: Change[];
     /** Whether there are more changes after this page */
     truncated: boolean;
@@ -934,7 +907,33 @@ export interface Diff {
     next?: string;
 }
 
-/** An edge in a cell, with the keys of its ends where they are known. */
+/** A request for a dry run of a merge. `limit` and `after` select conflicts. */
+export interface DryRunMerge {
+    from: string;
+    /** The target branch; default: `main` */
+    into?: string;
+    /** The request is rejected if `from` has another head */
+    ifFrom?: string;
+    /** The request is rejected if `into` has another head */
+    ifHead?: string;
+    /** The maximum number of listed conflicts */
+    limit?: number;
+    /** `next` of the previous page of conflicts */
+    after?: string;
+}
+
+/** A request for a dry run of a revert or a cherry-pick. `limit` and `after` select conflicts. */
+export interface DryRunPick {
+    commit: string;
+    /** The target branch; default: `main` */
+    on?: string;
+    /** The maximum number of listed conflicts */
+    limit?: number;
+    /** `next` of the previous page of conflicts */
+    after?: string;
+}
+
+/** A relationship in a cell, with the keys of its ends where they are known. */
 export interface EdgeCell {
     /** The relationship type */
     type: string;
@@ -951,17 +950,17 @@ export interface EdgeCell {
     endNames?: string[];
     /** With typed values: its caption, if the rules of the graph choose one for its type */
     name?: string;
-    /** As for a node */
+    /** With typed values: true if a procedure has computed it, and no graph stores it */
     virtual?: boolean;
 }
 
-/** The edges of one type between two node types. A type with several ends is listed once for each pair of them. */
+/** The relationships of one type between two node types. A type with several ends is listed once for each pair of them. */
 export interface EdgeType {
     /** The name in rows, changes and counts: the relationship type, or `Source:TYPE:Target` if another pair or type has that name too */
     name: string;
     /** The name in Cypher */
     relationshipType: string;
-    /** Whether parallel edges have generated ids */
+    /** Whether parallel relationships have generated ids */
     multi: boolean;
     key: string[];
     properties: Property[];
@@ -970,10 +969,10 @@ export interface EdgeType {
     to: string;
 }
 
-/** The node to erase. It is in the body, because addresses get into logs. */
+/** The node to erase. It is in the body, because URLs are logged. */
 export interface EraseNode {
     type: string;
-    /** The values of its key as text, or its generated id */
+    /** The values of its key as a string, or its generated id */
     key: string[];
 }
 
@@ -985,9 +984,9 @@ export interface EraseScope {
 /** Whether a user may do something. */
 export interface Explanation {
     allowed: boolean;
-    /** The first one that grants it */
+    /** The first rule that grants the action */
     rule?: string;
-    /** A sentence, also about the protection of the branch */
+    /** An explanation, which also covers branch protection */
     reason: string;
 }
 
@@ -1029,11 +1028,11 @@ export interface Feed {
     commits: Delta[];
     /** The `after` of the next request */
     next: string;
-    /** From which an open graph derives ids; only for callers who may write */
+    /** The seed from which an open graph derives ids; only for callers who may write */
     seed?: string;
 }
 
-/** Decisions about a file. */
+/** Import options for a file. */
 export interface FileChoice {
     /** The type of the rows */
     type?: string;
@@ -1044,13 +1043,13 @@ export interface FileChoice {
     /** The columns of the source and the target, to make the rows relationships */
     ends?: string[];
     columns?: Record<string, ColumnChoice>;
-    /** Of a CSV file, such as `windows-1252`; UTF-8 by default */
+    /** The character encoding of a CSV file, such as `windows-1252`; UTF-8 by default */
     encoding?: string;
-    /** Of the fields of a CSV file: one character, or `tab`; by default, the first line shows it */
+    /** The CSV field separator: one character, or `tab`; by default it is detected from the first line */
     separator?: string;
-    /** Whether the first line of a CSV file names its columns; by default, the values show it */
+    /** Whether the first line of a CSV file names its columns; by default, this is inferred from the values */
     header?: boolean;
-    /** Whether 01/02/2026 is in February; by default, other values must show it */
+    /** Whether 01/02/2026 is in February; by default, this is inferred from other values */
     dayFirst?: boolean;
     /** Whether rows that cannot be read are left out and counted */
     skipBadRows?: boolean;
@@ -1060,11 +1059,11 @@ export interface FileChoice {
 
 /** A search by property values. */
 export interface FindRequest {
-    /** A node type, an edge type or an interface */
+    /** A node type, a relationship type or an interface */
     type: string;
     /** The values of properties, as in a row. `null` finds rows without a value. */
     where?: Record<string, Json>;
-    /** A view. Default: `main`. */
+    /** A branch, tag, commit or time. Default: `main`. */
     at?: string;
     limit?: number;
     /** `next` of the previous page */
@@ -1078,9 +1077,9 @@ export interface FleetPlan {
 
 /** What to forget. An unknown id, name or link fails the request. */
 export interface Forget {
-    /** Ids */
+    /** The ids of the facts to forget */
     facts?: string[];
-    /** Names; the facts about them go too. Other scopes keep their entities. */
+    /** The names of the entities to forget, with the facts about them. Other scopes keep their entities. */
     entities?: string[];
     links?: MemoryLink[];
     /** The project whose facts can be forgotten, besides those without a scope */
@@ -1091,9 +1090,9 @@ export interface Forget {
 
 /** A request to fork a graph. */
 export interface Fork {
-    /** Of the new graph */
+    /** The name of the new graph */
     name: string;
-    /** A view. Default: `main`. */
+    /** A branch, tag, commit or time. Default: `main`. */
     at?: string;
 }
 
@@ -1102,13 +1101,13 @@ export interface Found {
     graph: string;
     branch: string;
     commit: string;
-    /** Either nodes or edges */
+    /** Either nodes or relationships */
     rows: FoundRow[];
     /** The position of the next page. Absent on the last page. */
     next?: Record<string, Json>;
 }
 
-/** A node, which has a type, a key and an id, or an edge, which has its type as `edge` and the keys of its ends. */
+/** A node, which has a type, a key and an id, or a relationship, which has its type as `edge` and the keys of its ends. */
 export interface FoundRow {
     type?: string;
     edge?: string;
@@ -1119,9 +1118,9 @@ export interface FoundRow {
     /** The commit that wrote it */
     version: string;
     properties: Record<string, Json>;
-    /** Of a node of an open graph, whose `type` is the first of them */
+    /** The labels of a node of an open graph, whose `type` is the first of them */
     labels?: string[];
-    /** Of a node of an open graph: the node for people */
+    /** The display name of a node in an open graph */
     caption?: string;
 }
 
@@ -1144,7 +1143,7 @@ export interface Freshness {
 /** The text of a .gq file. */
 export interface GqFile {
     text: string;
-    /** Of the language. Only 2 is supported. There is no default, because the same text can have another meaning in edition 3. */
+    /** The edition of the language. Only 2 is supported. There is no default, because the same text can have another meaning in edition 3. */
     edition: number;
 }
 
@@ -1152,11 +1151,11 @@ export interface GqFile {
 export interface Grant {
     rule: string;
     actions: string[];
-    /** Patterns */
+    /** Patterns of graph names */
     graphs: string[];
-    /** Patterns; they restrict only changes */
+    /** Patterns of branch names; they restrict only writes */
     branches: string[];
-    /** Of the action `run` */
+    /** The stored queries that the action `run` allows */
     queries: string[];
 }
 
@@ -1171,15 +1170,15 @@ export interface Graph {
     branch: string;
     /** The head of the default branch */
     commit: string;
-    /** The number of nodes or edges by type */
+    /** The number of nodes or relationships by type */
     counts: Record<string, number>;
     freshness?: Freshness;
     lastOperation?: Operation;
     /** Whether its rows are in the archive location, until the next request for them */
     hibernated: boolean;
-    /** Only in the response to a restore, or to the load of a dump */
+    /** The restore report; only in the response to a restore, or to the load of a dump */
     restored?: RestoreReport;
-    /** Only in the order by usage: the execution time of the last seven days, in its present cell */
+    /** Only in the order by usage: the execution time of the last seven days, in its current cell */
     recentExecutionMs?: number;
 }
 
@@ -1188,9 +1187,9 @@ export interface GraphPage {
     graphs: Graph[];
     /** The position of the next page, empty on the last one */
     next?: string;
-    /** In the order by name: further graphs of this page */
+    /** When sorted by name, the graphs of this page whose cell did not answer */
     offline?: OfflineGraph[];
-    /** In other orders: they did not answer, so their graphs are missing */
+    /** In other sort orders, the cells that did not answer, and whose graphs are missing */
     silentCells?: string[];
 }
 
@@ -1211,37 +1210,11 @@ export interface GraphPlans {
     next?: string;
 }
 
-/** A stored query: one that belongs to a graph and is versioned with its branches. A token that is limited to queries sees neither texts nor constants. */
-export interface GraphQuery {
-    name: string;
-    /** `saved`: people and programs run it. `mutation`: the same for a query that writes. `watched`: reviews show how its result changes. `check`: it must have no rows, and a merge that gives it rows needs a reason. */
-    kind: "saved" | "watched" | "check" | "mutation";
-    /** Its text, if that is Cypher */
-    cypher?: string;
-    /** Its text, if that is a declaration of a .gq file, in edition 2 */
-    gq?: string;
-    /** The defaults of parameters with a type, and the constant values of the others */
-    parameters: Record<string, Json>;
-    /** The parameters that a caller gives, with their types in the schema language. Absent: none. */
-    types?: Record<string, string>;
-    description?: string;
-    /** The commit that saved it */
-    commit: string;
-}
-
-/** Queries at a commit, ordered by name. `next` is the position of the next page. */
-export interface GraphQueryPage {
-    graph: string;
-    commit: string;
-    queries: GraphQuery[];
-    next?: string;
-}
-
 /** The rules of a graph. */
 export interface GraphRules {
-    /** By the name of the protected branch */
+    /** The automatic merge rules, by the name of the protected branch */
     merges: Record<string, MergeRule>;
-    /** By a prefix of names, for branches that do not set it themselves. The longest one applies. */
+    /** The lifetimes, by a prefix of names, for branches that do not set it themselves. The longest one applies. */
     lifetimes: Record<string, Lifetime>;
     /** By label or relationship type, the property that gives its captions */
     captions: Record<string, string>;
@@ -1250,15 +1223,15 @@ export interface GraphRules {
 /** The retention of a graph, and its size on the server that answers. The sizes of a large graph can be some minutes old. */
 export interface GraphStorage {
     graph: string;
-    /** How long a commit stays readable after the next one; absent for ever */
+    /** How long a commit stays readable after the next one; absent if history is kept forever */
     retentionDays?: number;
     /** Every state from this time on is readable; absent if the whole history is */
     readableSince?: string;
-    /** Of the current rows, indexes and logs of all branches, before compression */
+    /** The size of the current rows, indexes and logs of all branches, before compression */
     stateBytes: number;
-    /** Of older versions and deleted rows, before compression */
+    /** The size of older versions and deleted rows, before compression */
     historyBytes: number;
-    /** Of both on disk, approximately. This counts against the tenant's quota. It is 0 while the graph is hibernated. */
+    /** The approximate total size on disk, which counts against the tenant's quota; 0 while the graph is hibernated */
     diskBytes: number;
 }
 
@@ -1288,9 +1261,9 @@ export interface HealthCheck {
 
 /** A request for a proposal. */
 export interface ImportChoices {
-    /** A graph that gets the rows */
+    /** An existing graph to import into */
     graph?: string;
-    /** Decisions by the name of the file. Those for a ZIP archive say how its files are written */
+    /** Options by file name. Those of a ZIP archive apply to the files in it */
     files?: Record<string, FileChoice>;
     /** Which of several rows with the same key counts. Without it, a new graph takes the last one, and an existing graph rejects rows that differ */
     repeated?: "FIRST" | "LAST";
@@ -1298,13 +1271,13 @@ export interface ImportChoices {
     missing?: "CREATE" | "SKIP";
     /** The branch of `graph` that gets the rows; main by default */
     on?: string;
-    /** A schema to use. For a new graph, what it lacks is left out. With `graph`, it takes the place of the graph's schema, and gets what is new in the files */
+    /** A schema to use. For a new graph, what it lacks is left out. With `graph`, it replaces the graph's schema, and gets what is new in the files */
     schema?: string;
     /** Whether the load deletes the rows that this dataset has created and that its files now lack, in the tables that are sent */
     sync?: boolean;
     /** Words that mean null in every column, also in strings */
     nulls?: string[];
-    /** For numbers such as 1.605 that can be read both ways; by default, other values must show it */
+    /** The decimal separator for numbers such as 1.605 that can be read both ways; by default, other values must show it */
     decimalMark?: "POINT" | "COMMA";
     /** The number of files that the caller has sent. If the server has another number, as after a failover, the request fails with `not_found` */
     sent?: number;
@@ -1349,7 +1322,7 @@ export interface ImportProposal {
     captions: Record<string, string>;
 }
 
-/** A running node. */
+/** A running server. */
 export interface Instance {
     id: string;
     state: "joining" | "ready" | "retired" | "lost";
@@ -1368,7 +1341,7 @@ export interface InstancePage {
     instances: Instance[];
     /** The position of the next page, empty on the last one */
     next?: string;
-    /** Did not answer, so their instances are missing */
+    /** The cells that did not answer, so their instances are missing */
     silentCells?: string[];
 }
 
@@ -1398,7 +1371,7 @@ export interface JoinRequest {
     signature: string;
 }
 
-/** A token with which one node can join. */
+/** A token with which one server can join. */
 export interface JoinToken {
     token: string;
     expiresAt: string;
@@ -1412,15 +1385,15 @@ export interface KeyPage {
 
 /** A request to leave rows out of a review. */
 export interface LeaveOut {
-    /** Of rows or groups */
+    /** The ids of the rows or groups to leave out */
     ids: string[];
     /** The head of the merged branch that you have seen */
     ifFrom: string;
-    /** The `decisions` that you have seen. A merge without a digest is then bound to the rest of that effect, and no longer to that of the opening. */
-    ifDecisions?: string;
-    /** For the author */
+    /** The `resolutions` that you have seen. A merge without a digest is then bound to the rest of that effect, and no longer to that of the opening. */
+    ifResolutions?: string;
+    /** An explanation for the author */
     reason?: string;
-    /** Whether other rows may go that depend on these */
+    /** Whether to also leave out the rows that depend on these */
     withDependents?: boolean;
     /** Whether the facts are also erased from all commits and files. The ids must be those of at most 20 entries that are `erasable`. */
     erase?: boolean;
@@ -1432,7 +1405,7 @@ export interface LeaveOut {
 export interface LeaveOutResult {
     /** The `ifFrom` for the merge of the rest, which fails if the review has got later facts; absent if nothing was left out, because the request needs `withDependents` or `splitMoves` */
     commit?: string;
-    /** With the dependents */
+    /** The number of rows left out, including dependents */
     rows: number;
     dependents: number;
     /** The first 100 dependents */
@@ -1447,9 +1420,9 @@ export interface LeaveOutResult {
 
 /** When a branch is deleted. */
 export interface Lifetime {
-    /** After its last commit, unless it is protected, or has an open review, a release or an operation */
+    /** Delete the branch this many seconds after its last commit, unless it is protected, or has an open review, a release or an operation */
     ttlSeconds?: number;
-    /** By its merge, unless it has got another commit */
+    /** Delete the branch when it is merged, unless it has newer commits */
     deleteOnMerge?: boolean;
 }
 
@@ -1458,21 +1431,21 @@ export interface LoadForm {
     on?: string;
     message?: string;
     mode?: "merge" | "replace" | "insert" | "sync";
-    /** Previews the load. Nothing is written. */
-    preview?: boolean;
+    /** Report the changes without writing anything */
+    dryRun?: boolean;
     /** Words for null in CSV files, separated by commas. An empty field is always null. */
     nulls?: string;
-    /** Of the times without an offset, such as `Europe/Berlin` or `UTC`. Default: such times are refused. */
-    zone?: string;
-    /** Such as `Airport=airports.csv`. A name that ends with `.parquet` is a Parquet file. */
+    /** The time zone of the times without an offset, such as `Europe/Berlin` or `UTC`. Default: such times are rejected. */
+    timeZone?: string;
+    /** A node type and its file, such as `Airport=airports.csv`. A name that ends with `.parquet` is a Parquet file. */
     node?: string[];
-    /** Such as `Route=flights.csv:from=origin,to=destination,flights=count` */
+    /** A relationship type and its file, such as `Route=flights.csv:from=origin,to=destination,flights=count` */
     edge?: string[];
     /** The names of JSONL files */
     rows?: string[];
     /** The directories of exports, whose files have names such as `DIRECTORY/manifest.json` */
     export?: string[];
-    /** The names of files whose lines are batches of up to 4,096 rows: {@code {"type": "Item", "rows": 2, "columns": {"name": ["a", null]}}}. A column is a list, or packed as in the result of a query. Edges have `edge` in place of `type`, and in `from` and `to` a list with a column for each part of the key. */
+    /** The names of files whose lines are batches of up to 4,096 rows: {@code {"type": "Item", "rows": 2, "columns": {"name": ["a", null]}}}. A column is a list, or packed as in the result of a query. Relationships have `edge` in place of `type`, and in `from` and `to` a list with a column for each part of the key. */
     columns?: string[];
     /** In an open graph, such as `Customer=mail`: the property that identifies the nodes of a label, or parallel relationships of a type. A label that is no word needs backticks. */
     by?: string[];
@@ -1487,12 +1460,12 @@ export interface LoadImport {
     /** A branch that gets the rows directly. If the proposal was for it, its schema gets what that needs */
     on?: string;
     /** Whether the server only reports the changes, and keeps the files */
-    preview?: boolean;
+    dryRun?: boolean;
     /** Whether the files replace all manual edits of their rows, and the dataset takes ownership of these rows */
     overwrite?: boolean;
     /** Resolves the conflicts that `resolutions` does not name: `ours` keeps the graph's side, and `theirs` takes that of the files */
     policy?: "manual" | "ours" | "theirs";
-    /** For single conflicts, as in a merge */
+    /** The resolutions for single conflicts, as in a merge */
     resolutions?: Resolution[];
 }
 
@@ -1512,9 +1485,9 @@ export interface LoadedImport {
 /** The materialization lock of a graph. Only its holder changes releases. */
 export interface Lock {
     graph: string;
-    /** The present claim. It is absent when the lock is free. */
+    /** The current claim. It is absent when the lock is free. */
     held?: LockClaim;
-    /** For the header `X-Materialization-Lock-Token`. Only the holder gets it. */
+    /** The token for the header `X-Materialization-Lock-Token`. Only the holder gets it. */
     token?: string;
 }
 
@@ -1530,15 +1503,15 @@ export interface LockClaim {
 
 /** A request to suspend automatic replacement. */
 export interface Maintenance {
-    /** From now; 0 ends the maintenance */
+    /** The duration in seconds from now; 0 ends the maintenance */
     seconds: number;
 }
 
 /** A member. */
 export interface Member {
     /** The id of its instance */
-    node: string;
-    /** For other nodes, `HOST:PORT` */
+    id: string;
+    /** The address at which other members reach it, as `HOST:PORT` */
     address: string;
     /** `leader`, `voter`, or `learner`, which has a copy of the data and does not vote */
     role: "leader" | "voter" | "learner";
@@ -1548,7 +1521,7 @@ export interface Member {
 
 /** What a member stores. */
 export interface MemberChecksum {
-    node: string;
+    member: string;
     /** The timestamp at which the member was read */
     at: string;
     /** Rows of all graphs, tables and registries */
@@ -1559,7 +1532,7 @@ export interface MemberChecksum {
 
 /** The certificate of a member. */
 export interface MemberKey {
-    node: string;
+    member: string;
     /** How often its key was replaced */
     generation: number;
 }
@@ -1567,7 +1540,7 @@ export interface MemberKey {
 /** A memory as one caller uses it: `(:Fact {text, scope?, when?, pinned?, earlier?})-[:ABOUT]->(:Entity {name})`, and links between entities. The facts and links of a scope use its own `(:ScopedEntity {name, scope})`. */
 export interface Memory {
     graph: string;
-    /** Which the caller writes; absent if it may only read */
+    /** The branch that the caller writes to; absent if it may only read */
     branch?: string;
     /** Whether that is a standing branch */
     reviewed: boolean;
@@ -1580,7 +1553,7 @@ export interface MemoryBrief {
     moreFacts: number;
     /** The facts that the caller has added, changed or forgotten, and that no review has merged yet */
     waitingFacts: number;
-    /** Of all agents, counted up to 100; for a token that is bound to a scope, only its own */
+    /** The number of open reviews of all agents, counted up to 100; for a token that is bound to a scope, only its own */
     openReviews: number;
     /** The unanswered feedback that concerns the scope */
     notices: ReviewEvent[];
@@ -1595,16 +1568,16 @@ export interface MemoryLink {
 
 /** The review of a standing branch. */
 export interface MemoryProposal {
-    /** Absent if there is nothing to merge */
+    /** The id of the review; absent if there is nothing to merge */
     review?: string;
     /** `merged` if a rule has accepted it */
-    state?: "open" | "returned" | "merged" | "closed";
+    state?: "open" | "changes_requested" | "merged" | "closed";
     notices: ReviewEvent[];
 }
 
 /** The result of remembering or forgetting. A request that is repeated with its idempotency key gets the same ids, also those that are known or deleted, but no hints at similar facts or entities. */
 export interface MemoryWrite {
-    /** Of the given facts, in their order */
+    /** The ids of the given facts, in their order */
     ids: string[];
     /** Those of these ids whose text was there before */
     known: string[];
@@ -1618,7 +1591,7 @@ export interface MemoryWrite {
     deleted: string[];
     /** The number of all deleted facts */
     deletedFacts: number;
-    /** If the request has opened a review */
+    /** The review, if the request has opened a review */
     proposal?: MemoryProposal;
     notices: ReviewEvent[];
     warnings: string[];
@@ -1627,14 +1600,14 @@ export interface MemoryWrite {
 /** A request to merge a branch into another one. */
 export interface Merge {
     from: string;
-    /** Default: `main` */
+    /** The target branch; default: `main` */
     into?: string;
     resolutions?: Resolution[];
-    /** The default for conflicts without a resolution. `manual` refuses the merge. */
+    /** The default for conflicts without a resolution. `manual` rejects the merge. */
     policy?: "manual" | "ours" | "theirs";
-    /** The merge is refused if `from` has another head, so that it has no commit that you did not see */
+    /** The merge is rejected if `from` has another head, so that it has no commit that you did not see */
     ifFrom?: string;
-    /** The merge is refused if `into` has another head */
+    /** The merge is rejected if `into` has another head */
     ifHead?: string;
     message?: string;
     /** Why an administrator merges although the branch brings commits of another owner, or a check of its review fails */
@@ -1649,7 +1622,7 @@ export interface MergeChecks {
     checksNotRun: Record<string, string>;
 }
 
-/** The preview of a merge. With violations, the merge would be refused. */
+/** The preview of a merge. With violations, the merge would be rejected. */
 export interface MergePreview {
     graph: string;
     from: string;
@@ -1667,7 +1640,7 @@ export interface MergePreview {
     conflicts: Conflict[];
     /** The number of all conflicts */
     inConflict: number;
-    /** The constraints that the merged rows violate. The merge is refused. */
+    /** The constraints that the merged rows violate. The merge is rejected. */
     violations: Violation[];
     /** Whether there are more changes or conflicts than the response lists */
     truncated: boolean;
@@ -1677,13 +1650,13 @@ export interface MergePreview {
 
 /** A request to merge the branch of a review. */
 export interface MergeReview {
-    /** The merge is refused if `from` has another head. Default: the commit of the review. Required once the review has been updated with other commits. */
+    /** The merge is rejected if `from` has another head. Default: the commit of the review. Required once the review has been updated with other commits. */
     ifFrom?: string;
-    /** The merge is refused if `into` has another head */
+    /** The merge is rejected if `into` has another head */
     ifInto?: string;
-    /** The merge is refused if changes and decisions have another digest. Without it, the effect must be that from the opening of the review, and all decisions the caller's own. */
-    ifDecisions?: string;
-    /** Default: title and description of the review */
+    /** The merge is rejected if changes and resolutions have another digest. Without it, the effect must be that from the opening of the review, and all resolutions the caller's own. */
+    ifResolutions?: string;
+    /** The commit message; default: title and description of the review */
     message?: string;
     /** Why an administrator merges although a check fails, approvals are missing, or the branch brings commits of another owner */
     reason?: string;
@@ -1695,11 +1668,11 @@ export interface MergeRule {
     rows: number;
     /** The maximum number of deleted rows in a review, with those that lose a label, a key or a unique value, or are deleted and created again. Default: 0. */
     deletions?: number;
-    /** Of all reviews that the rule merges. Default: 100 times `rows`. */
+    /** The hourly limit on the changed rows of all reviews that the rule merges. Default: 100 times `rows`. */
     rowsPerHour?: number;
-    /** Default: 100 times `deletions` */
+    /** The hourly limit on deleted rows; default: 100 times `deletions` */
     deletionsPerHour?: number;
-    /** All that a changed node may have before and after, and the relationship types. Default: any. */
+    /** The labels that a changed node may have before and after, and the relationship types. Default: any. */
     labels?: string[];
     /** By label or relationship type, the properties of existing rows that may change. Default: none. */
     updates?: Record<string, string[]>;
@@ -1721,11 +1694,11 @@ export interface MovePlan {
     graphs: string[];
     from: string;
     to: string;
-    /** On disk, approximately */
+    /** The approximate size on disk */
     bytes: number;
 }
 
-/** A request to give a table or a range to a group. It has exactly one of the two. */
+/** A request to move either a table or a range to a Raft group. */
 export interface MoveRange {
     /** An existing group, or the next number for a new one */
     group: number;
@@ -1741,7 +1714,7 @@ export interface Mutate {
     /** A branch. Default: `main`. */
     on?: string;
     ops: Row[];
-    /** The write is refused if the branch has another head */
+    /** The write is rejected if the branch has another head */
     ifHead?: string;
     message?: string;
     return?: "diff";
@@ -1767,7 +1740,7 @@ export interface NewProperty {
     /** The node type or relationship type that gets it */
     owner: string;
     name: string;
-    /** Of its values, in the schema language */
+    /** The type of its values, in the schema language */
     type: string;
 }
 
@@ -1798,9 +1771,9 @@ export interface NodeCell {
     key: Json;
     id: string;
     properties: Record<string, Json>;
-    /** Only in an open graph */
+    /** The node's labels; only in an open graph */
     labels?: string[];
-    /** Only in an open graph: the node for people */
+    /** The node's display name; only in an open graph */
     caption?: string;
     /** With typed values: its caption as in a diff, unless only its key names it */
     name?: string;
@@ -1862,23 +1835,23 @@ export interface OidcClient {
     clientId: string;
     publicUrl: string;
     tokenEndpoint: string;
-    /** Of RFC 8628, if the provider has one */
+    /** The device authorization endpoint of RFC 8628, if the provider has one */
     deviceEndpoint?: string;
 }
 
 /** The OpenID Connect provider of a tenant. */
 export interface OidcProvider {
-    /** Its URL, exactly as in its tokens */
+    /** The provider's URL, exactly as in its tokens */
     issuer: string;
-    /** Of a public client with PKCE and the device flow */
+    /** The id of a public client with PKCE and the device flow */
     clientId: string;
-    /** At which browsers and agents reach Hedgerow */
+    /** The URL at which browsers and agents reach Hedgerow */
     publicUrl: string;
-    /** Of access tokens for REST and Bolt; default: the public URL. That of MCP is the public URL and `/mcp`. */
+    /** The audience of access tokens for REST and Bolt; default: the public URL. That of MCP is the public URL and `/mcp`. */
     audience?: string;
-    /** Default: `preferred_username` */
+    /** The claim that contains the user name; default: `preferred_username` */
     nameClaim?: string;
-    /** Default: `groups` */
+    /** The claim that contains the user's groups; default: `groups` */
     groupsClaim?: string;
 }
 
@@ -1887,7 +1860,7 @@ export interface OpenReview {
     /** The branch to merge */
     from: string;
     into?: string;
-    /** Default: the first line of the message */
+    /** The review's title; default: the first line of the message */
     title?: string;
     /** The description; a comment if the review exists */
     message?: string;
@@ -1938,7 +1911,7 @@ export interface OperationPage {
     operations: Operation[];
     /** The position of the next page, empty on the last one */
     next?: string;
-    /** Did not answer, so their operations are missing */
+    /** The cells that did not answer, so their operations are missing */
     silentCells?: string[];
 }
 
@@ -1956,9 +1929,9 @@ export interface Pick {
     /** The branch that gets the new commit. Default: `main`. */
     on?: string;
     resolutions?: Resolution[];
-    /** The default for conflicts without a resolution. `manual` refuses the request. */
+    /** The default for conflicts without a resolution. `manual` rejects the request. */
     policy?: "manual" | "ours" | "theirs";
-    /** The request is refused if the branch has another head */
+    /** The request is rejected if the branch has another head */
     ifHead?: string;
     message?: string;
 }
@@ -1990,7 +1963,7 @@ export interface Placement {
     destination?: string;
     /** Grows with each attempt to move it */
     epoch: number;
-    /** The URLs of the cell's nodes. Every other node forwards to them. */
+    /** The URLs of the cell's servers. Every other server forwards to them. */
     route: string[];
 }
 
@@ -2001,13 +1974,13 @@ export interface PlacementCandidate {
     freeBytes: number;
     /** Its graphs with the new one, divided by the free GiB of its disk. The lowest wins. */
     load: number;
-    /** Absent if it can take the graph */
+    /** Why the cell cannot take the graph; absent if it can */
     refusal?: string;
 }
 
 /** Where a new graph would go. */
 export interface PlacementExplanation {
-    /** Absent if no cell can take it */
+    /** The chosen cell; absent if no cell can take it */
     chosen?: string;
     candidates: PlacementCandidate[];
 }
@@ -2024,41 +1997,15 @@ export interface PlanStep {
     details: string;
 }
 
-/** A request to preview a merge. `limit` and `after` select conflicts. */
-export interface PreviewMerge {
-    from: string;
-    /** Default: `main` */
-    into?: string;
-    /** The preview is refused if `from` has another head */
-    ifFrom?: string;
-    /** The preview is refused if `into` has another head */
-    ifHead?: string;
-    /** The maximum number of listed conflicts */
-    limit?: number;
-    /** The `next` of the page of conflicts before */
-    after?: string;
-}
-
-/** A request to preview a revert or a cherry-pick. `limit` and `after` select conflicts. */
-export interface PreviewPick {
-    commit: string;
-    /** Default: `main` */
-    on?: string;
-    /** The maximum number of listed conflicts */
-    limit?: number;
-    /** The `next` of the page of conflicts before */
-    after?: string;
-}
-
 /** An error, as a problem document (RFC 9457). */
 export interface Problem {
     type: string;
     title: string;
     status: number;
-    /** One sentence with the place and the fix */
+    /** A message for people. Its wording can change, so programs must use `code` and `context`. */
     detail: string;
     code: string;
-    /** The variables of the error */
+    /** Structured details of the error */
     context?: Record<string, Json>;
     violations?: Violation[];
     conflicts?: Conflict[];
@@ -2082,21 +2029,21 @@ export interface Property {
 
 /** A request for a review. */
 export interface Propose {
-    /** For the reviewer. It answers the feedback of the scope, and so resubmits a returned review. */
+    /** A message for the reviewer. It answers the scope's feedback, and resubmits a review with requested changes. */
     message?: string;
-    /** Whose feedback the message answers */
+    /** The scope whose feedback the message answers */
     scope?: string;
 }
 
 /** The open graph that some files describe. */
 export interface ProposedGraph {
-    /** Such as "an edge list" */
+    /** The detected format, such as "an edge list" */
     format: string;
     nodes: number;
     relationships: number;
-    /** The number of nodes that have each */
+    /** The number of nodes by label */
     labels: Record<string, number>;
-    /** The number of relationships that have each */
+    /** The number of relationships by type */
     types: Record<string, number>;
     /** What the graph keeps differently from the files */
     notes: string[];
@@ -2177,11 +2124,11 @@ export interface ProviderTask {
     kind: "replace-instance" | "create-volume" | "grow-volume" | "snapshot-volume" | "delete-snapshot";
     /** An instance for the first two kinds, and otherwise a volume */
     target: string;
-    /** For a replacement; any in the zone by default */
+    /** The spare instance for a replacement; default: any in the same zone */
     spare?: string;
     /** The size of a new or grown volume */
     gibibytes?: number;
-    /** Its name */
+    /** The name of the snapshot */
     snapshot?: string;
 }
 
@@ -2205,17 +2152,17 @@ export interface Publish {
     to: string;
     /** Also sets a schedule with this interval */
     everyMs?: number;
-    /** Whether to start over in the place of the tenant's publication there */
+    /** Whether to overwrite the tenant's existing publication at that location */
     replace?: boolean;
 }
 
 /** A request to pull. */
 export interface PullGraph {
-    /** Whether to tag the present state and take a snapshot, whatever history the origin has */
+    /** Whether to tag the current state and take a snapshot, whatever history the origin has */
     reset?: boolean;
     /** The new address of the origin */
     address?: string;
-    /** For the origin's server. If an administrator gives one to a replica, it replaces the stored one. */
+    /** An access token for the origin's server. If an administrator gives one to a replica, it replaces the stored one. */
     token?: string;
 }
 
@@ -2238,13 +2185,13 @@ export interface Pulled {
 /** A request to push. */
 export interface PushBranch {
     branch: string;
-    /** For the review. Default: those of the local commits */
+    /** The message for the review. Default: those of the local commits */
     message?: string;
-    /** Of the branch in the origin. Default: the local one */
+    /** The name of the branch in the origin. Default: the local one */
     name?: string;
     /** Whether to close the review, delete its branch with what others have committed there, and start over */
     replace?: boolean;
-    /** For the origin's server; never stored */
+    /** An access token for the origin's server; never stored */
     token?: string;
 }
 
@@ -2269,27 +2216,27 @@ export interface PutSchedule {
     everyMs?: number;
     /** Minute, hour, day, month and weekday, as in crontab */
     cron?: string;
-    /** Of `cron`; default: UTC */
-    zone?: string;
+    /** The time zone of `cron`; default: UTC */
+    timeZone?: string;
 }
 
 /** All limits of a tier. */
 export interface PutTier {
-    /** Default: 100,000 */
+    /** The maximum number of graphs in one cell; default: 100,000 */
     slots?: number;
     graphBytes?: number;
     queryBytes?: number;
-    /** That may create graphs in it; default: all */
+    /** The tenants that may create graphs in it; default: all */
     tenants?: string[];
 }
 
 /** A request to post events to a URL. */
 export interface PutWebhook {
     url: string;
-    events: ("operation.failed" | "source.failed" | "instance.replaced" | "cell.silent" | "cell.recovered" | "cell.unwritable" | "cell.unstable" | "replacement.blocked" | "backup.overdue" | "disk.low" | "fleet.differs" | "graph.stale" | "graph.restored" | "review.opened" | "review.commented" | "review.returned" | "review.trimmed" | "review.merged" | "review.closed" | "branch.committed")[];
-    /** Default: all graphs; `branch.committed` needs one */
+    events: ("operation.failed" | "source.failed" | "instance.replaced" | "cell.silent" | "cell.recovered" | "cell.unwritable" | "cell.unstable" | "replacement.blocked" | "backup.overdue" | "disk.low" | "fleet.differs" | "graph.stale" | "graph.restored" | "review.opened" | "review.commented" | "review.changes_requested" | "review.trimmed" | "review.merged" | "review.closed" | "branch.committed")[];
+    /** The graph whose events are sent; default: all graphs; `branch.committed` needs one */
     graph?: string;
-    /** For `branch.committed`; default: `main` */
+    /** The branch for `branch.committed`; default: `main` */
     branch?: string;
 }
 
@@ -2297,13 +2244,13 @@ export interface PutWebhook {
 export interface Query {
     cypher: string;
     parameters?: Record<string, Json>;
-    /** A view, `main` when absent */
+    /** A branch, tag, commit or time; default: `main` */
     at?: string;
     /** The query fails with `behind` when its result cannot contain this commit, and with `commit_not_found` when the graph does not have it */
     minCommit?: string;
     timeoutMs?: number;
     maxRows?: number;
-    /** Whether a query that changes the graph is refused */
+    /** Whether a query that changes the graph is rejected */
     readOnly?: boolean;
     /** The message of the commit, if the query changes the graph */
     message?: string;
@@ -2313,13 +2260,13 @@ export interface Query {
     id?: string;
     /** Whether the query first waits, at most for its timeout, until the vectors of `@embed` are computed */
     waitForVectors?: boolean;
-    /** Whether a query is refused that creates, merges, reverts or deletes branches, or changes tags, graphs or users */
+    /** Whether a query is rejected that creates, merges, reverts or deletes branches, or changes tags, graphs or users */
     stayOnBranch?: boolean;
 }
 
 /** What a query would return and need, found without running it. */
 export interface QueryCheck {
-    /** Of the last statement; empty if it has problems */
+    /** The result columns of the last statement; empty if it has problems */
     columns: string[];
     /** Their names without the dollar sign */
     parameters: string[];
@@ -2436,7 +2383,7 @@ export interface Recalled {
     about: string[];
     /** Those of the facts; without arguments, those with the most facts and links */
     entities: string[];
-    /** Of these entities, and those that match the query, the best first */
+    /** The links of these entities, and those that match the query, the best first */
     links: MemoryLink[];
     /** A lower bound of the number of others */
     moreLinks: number;
@@ -2446,13 +2393,13 @@ export interface Recalled {
 
 /** A request to compare registry, cells and volumes. */
 export interface Reconcile {
-    /** Whether to make the proposed repairs, which change only the registry */
-    apply?: boolean;
+    /** Only list the repairs, without changing the registry */
+    dryRun?: boolean;
 }
 
 /** A request to remove the text of an event. */
 export interface RedactComment {
-    /** Its number in the timeline; 1 for the title and description */
+    /** The comment's number in the timeline; 1 for the title and description */
     comment: number;
 }
 
@@ -2489,9 +2436,9 @@ export interface RenameGraph {
 
 /** The copy of a group on one member. Its numbers are empty if the member does not answer. */
 export interface Replica {
-    node: string;
+    member: string;
     address: string;
-    /** As in `Member` */
+    /** `leader`, `voter` or `learner` */
     role: "leader" | "voter" | "learner";
     /** The committed log entries that it has not applied */
     behind?: number;
@@ -2501,14 +2448,24 @@ export interface Replica {
     clockOffsetMillis?: number;
 }
 
+/** A message for the author. */
+export interface RequestChanges {
+    /** What the author should change */
+    message: string;
+    /** The `fromCommit` that you have read, for `lastReview` */
+    ifFrom?: string;
+    /** The `intoCommit` that you have read */
+    ifInto?: string;
+}
+
 /** Where a new graph may be placed. All that are given must hold. */
 export interface Requirements {
-    /** Default: standard, unless a cell or a parent decides */
+    /** The required tier; default: standard, unless a cell or a parent decides */
     tier?: string;
-    /** Of a member of the cell */
+    /** An availability zone in which the cell must have a member */
     zone?: string;
     cell?: string;
-    /** A graph. The new one stays in its cell, and moves with it. */
+    /** The parent graph. The new graph stays in the parent's cell and moves with it. */
     parent?: string;
 }
 
@@ -2521,21 +2478,38 @@ export interface Resolution {
     value?: Json;
 }
 
+/** The resolution of a conflict; `take: none` withdraws it. */
+export interface ResolveConflict {
+    /** The id of the conflict */
+    conflict: string;
+    /** The conflict's `digest` when you read it */
+    digest: string;
+    /** The side to take; `none` withdraws the resolution */
+    take?: "ours" | "theirs" | "base" | "none";
+    /** A value, instead of `take` */
+    value?: Json;
+}
+
+/** A request to resolve conflicts. */
+export interface ResolveReview {
+    resolutions: ResolveConflict[];
+}
+
 /** A request to create a graph from a backup. */
 export interface RestoreBackup {
     /** The name at the time of the backup */
     graph: string;
-    /** Its id. Default: the newest, or the first after `at`. */
+    /** The id of the backup. Default: the newest, or the first after `at`. */
     backup?: string;
     /** A time, as in a view. A last commit returns `main` to its state at that time. */
     at?: string;
-    /** Of the new graph */
+    /** The name of the new graph */
     name: string;
 }
 
 /** A request to replace a graph with one of its backups. */
 export interface RestoreInPlace {
-    /** Its id. Default: the newest, or the first after `at`. */
+    /** The id of the backup. Default: the newest, or the first after `at`. */
     backup?: string;
     /** A time, as in a view. A last commit returns `main` to its state at that time. */
     at?: string;
@@ -2565,18 +2539,8 @@ export interface RestoreReport {
 
 /** The new retention of a graph. */
 export interface RetainGraph {
-    /** Absent to keep the whole history from now on */
+    /** How many days old commits stay readable; absent to keep the whole history from now on */
     days?: number;
-}
-
-/** A message for the author. */
-export interface ReturnReview {
-    /** What the author should change */
-    message: string;
-    /** The `fromCommit` that you have read, for `lastReview` */
-    ifFrom?: string;
-    /** The `intoCommit` that you have read */
-    ifInto?: string;
 }
 
 /** A request to revert a branch to an earlier state. */
@@ -2585,14 +2549,14 @@ export interface RevertTo {
     at: string;
     /** The branch to revert. Default: `main`. */
     on?: string;
-    /** The revert is refused if the branch has another head */
+    /** The revert is rejected if the branch has another head */
     ifHead?: string;
     message?: string;
     /** Whether to write nothing and list the first 1,000 changes */
-    preview?: boolean;
+    dryRun?: boolean;
 }
 
-/** A request to merge a branch, which waits for a caller who may. */
+/** A request to merge a branch, which waits for a reviewer. */
 export interface Review {
     /** Its number within the graph, from 1 */
     id: string;
@@ -2607,9 +2571,9 @@ export interface Review {
     createdAt: string;
     /** The newest commit of `from` when the author asked */
     commit: string;
-    /** `open`, `returned`, `merged` or `closed` */
-    state: "open" | "returned" | "merged" | "closed";
-    /** What the merge would do now, with the stored decisions. Absent if the review has ended, while the server is too busy, and in lists. */
+    /** `open`, `changes_requested`, `merged` or `closed` */
+    state: "open" | "changes_requested" | "merged" | "closed";
+    /** What the merge would do now, with the stored resolutions. Absent if the review has ended, while the server is too busy, and in lists. */
     effect?: ReviewEffect;
     /** Who merged or closed it */
     endedBy?: string;
@@ -2618,17 +2582,17 @@ export interface Review {
     merged?: string;
     /** All events, the oldest first; absent in lists */
     timeline?: ReviewEvent[];
-    /** How a reviewer has refused earlier work of a branch with this name, or of its parent */
+    /** How a reviewer has rejected earlier work of a branch with this name, or of its parent */
     earlier?: ReviewEvent;
-    /** The id of the event in which the caller last approved, returned, trimmed or commented on this open review; send it as `since` */
+    /** The id of the event in which the caller last approved, trimmed, commented on or requested changes to this open review; send it as `since` */
     lastReview?: number;
     /** The number of facts that a standing branch has proposed since `commit`. They wait for an update or for the next review. */
     newerFacts?: number;
     /** Why the rule of `into` has not merged it */
     notAutomatic?: string;
-    /** Absent if there are none and none are needed, and in lists */
+    /** Who has approved it; absent if there are none and none are needed, and in lists */
     approvals?: Approvals;
-    /** Absent in lists */
+    /** The actions that the caller cannot take, with reasons; absent in lists */
     refusals?: ReviewRefusals;
     /** Whether `from` is the standing branch of an agent's memory. The review then covers it up to `commit`, whatever its head is, and a reviewer who closes it reverts its rows. */
     standing: boolean;
@@ -2636,7 +2600,7 @@ export interface Review {
 
 /** A comment on a review. */
 export interface ReviewComment {
-    /** Plain text */
+    /** The comment, in plain text */
     message: string;
     /** The id of the row or group that it refers to */
     change?: string;
@@ -2646,10 +2610,10 @@ export interface ReviewComment {
     ifInto?: string;
 }
 
-/** A conflict, and the decision that applies to its present values. */
+/** A conflict, and the resolution that applies to its current values. */
 export interface ReviewConflict {
     conflict: Conflict;
-    decision?: Decision;
+    resolution?: ReviewResolution;
 }
 
 /** A page of the conflicts of a review. */
@@ -2658,27 +2622,27 @@ export interface ReviewConflictPage {
     fromCommit: string;
     intoCommit: string;
     conflicts: ReviewConflict[];
-    /** The number of all conflicts, with and without a decision */
+    /** The number of all conflicts, with and without a resolution */
     total: number;
     /** The position of the next page, empty on the last one */
     next?: string;
 }
 
-/** What the merge of a review would do now, with its decisions. */
+/** What the merge of a review would do now, with its resolutions. */
 export interface ReviewEffect {
     /** The newest merged commit of `from`; send it as `ifFrom` */
     fromCommit: string;
     /** The head of `into`; send it as `ifInto` */
     intoCommit: string;
-    /** A digest of the changes and the stored decisions; send it as `ifDecisions` */
-    decisions: string;
+    /** A digest of the changes and the stored resolutions; send it as `ifResolutions` */
+    resolutions: string;
     /** The numbers of rows that queries read differently afterwards, by type */
     counts: Record<string, Counts>;
     /** The number of nodes and relationships that were deleted and created again with the same element id and equal values. They are merged too, but are not in `counts`. */
     recreated: number;
-    /** The number of conflicts without a decision that applies */
+    /** The number of conflicts without a resolution that applies */
     openConflicts: number;
-    /** Why the merge would be refused otherwise */
+    /** Why the merge would be rejected otherwise */
     violations: Violation[];
     /** Checks of `into` that have rows on the result, or cannot run on it */
     failedChecks: string[];
@@ -2705,9 +2669,9 @@ export interface ReviewEffect {
 /** One change of a memory, with its whole texts. */
 export interface ReviewEntry {
     kind: "fact" | "link" | "entity";
-    /** Under which it is listed: an entity, or why it comes first. Entries with one heading follow each other. */
+    /** The heading under which it is listed: an entity, or why it comes first. Entries with one heading follow each other. */
     heading: string;
-    /** After the change; absent if it is deleted */
+    /** The text after the change; absent if it is deleted */
     text?: string;
     /** The texts that it replaces or deletes */
     before: string[];
@@ -2732,7 +2696,7 @@ export interface ReviewEvent {
     kind: "opened" | "commits-added" | "retitled" | "comment" | "changes-requested" | "resubmitted" | "left-out" | "conflict-resolved" | "approved" | "rejected" | "closed" | "merged" | "undone";
     actor: string;
     at: string;
-    /** Whether its actor could decide the review. Only such texts reach agents. */
+    /** Whether its actor could merge or reject the review. Only such texts reach agents. */
     byReviewer: boolean;
     /** A comment or reason, as unescaped plain text; for `retitled`, the former title */
     text?: string;
@@ -2740,7 +2704,7 @@ export interface ReviewEvent {
     commit?: string;
     /** The id of the row or group that a comment refers to */
     change?: string;
-    /** Of the rows or conflicts that it concerns */
+    /** The number of the rows or conflicts that it concerns */
     count: number;
     /** The first of them, an escaped line each; none after an erasure in the graph */
     changes: string[];
@@ -2772,14 +2736,24 @@ export interface ReviewRefusals {
     /** Absent if an administrator's reason would allow it. Without an `effect`, it covers only the rights. */
     merge?: string;
     approve?: string;
-    /** Applies to returning the review, resolving its conflicts and adding newer facts */
-    decide?: string;
+    /** Applies to requesting changes, resolving conflicts and adding newer facts */
+    resolve?: string;
     leaveOut?: string;
     close?: string;
     resubmit?: string;
     comment?: string;
     redact?: string;
     undo?: string;
+}
+
+/** The resolution of a conflict. */
+export interface ReviewResolution {
+    /** `ours`, `theirs`, `base` or `value` */
+    take: "ours" | "theirs" | "base" | "value";
+    /** The value instead of a side */
+    value?: Json;
+    actor: string;
+    at: string;
 }
 
 /** A revoked key. */
@@ -2792,23 +2766,23 @@ export interface RevokedKey {
 export interface RevokedToken {
     id: string;
     name: string;
-    /** Servers that did not confirm the revocation. They refuse the token after `token-cache-grace` at the latest. */
+    /** Servers that did not confirm the revocation. They reject the token after `token-cache-grace` at the latest. */
     unconfirmed?: string[];
 }
 
-/** One row of a mutation. A node row has a `type`. An edge row has an `edge`, and the keys of its ends in `from` and `to`. */
+/** One row of a mutation. A node row has a `type`. A relationship row has an `edge`, and the keys of its ends in `from` and `to`. */
 export interface Row {
-    /** Default: `merge` for types with a key, else `insert`. `upsert` replaces the whole row. */
+    /** The operation; default: `merge` for types with a key, else `insert`. `upsert` replaces the whole row. */
     op?: "insert" | "upsert" | "merge" | "update" | "delete";
     type?: string;
-    /** The edge type; `Source:TYPE:Target` if it connects several pairs of node types */
+    /** The relationship type; `Source:TYPE:Target` if it connects several pairs of node types */
     edge?: string;
     id?: string;
     /** The key of the source node. A composite key is an array. */
     from?: Json;
     /** The key of the target node. A composite key is an array. */
     to?: Json;
-    /** The write is refused if another commit changed the row since */
+    /** The write is rejected if another commit changed the row since */
     ifVersion?: string;
     /** The properties. To delete a node, those of its key. */
     data?: Record<string, Json>;
@@ -2836,7 +2810,7 @@ export interface RowProblem {
 /** A run of one query of a .gq file, which is not stored. */
 export interface RunGq {
     file: GqFile;
-    /** Of the query; optional if the file has only one */
+    /** The name of the query; optional if the file has only one */
     name?: string;
     /** JSON values, which take the declared types. A string is accepted for every type. */
     parameters?: Record<string, Json>;
@@ -2855,7 +2829,7 @@ export interface RunGq {
 }
 
 /** A run of a stored query. */
-export interface RunGraphQuery {
+export interface RunStoredQuery {
     /** JSON values, which take the declared types. A string is accepted for every type. */
     parameters?: Record<string, Json>;
     /** The view to read, or the branch to change. Default: `main`. */
@@ -2882,7 +2856,7 @@ export interface RunningQueries {
 /** A transaction. */
 export interface RunningQuery {
     id: string;
-    /** Absent when the graph was deleted */
+    /** The graph's name; absent when the graph was deleted */
     graph?: string;
     /** The first 1,000 characters of its running statement; empty between two */
     cypher: string;
@@ -2898,7 +2872,7 @@ export interface RunningQuery {
 }
 
 /** A query of the graph. Each of its parameters needs a type, a value, or both. */
-export interface SaveGraphQuery {
+export interface SaveStoredQuery {
     /** A query that writes if and only if its kind is `mutation` */
     cypher: string;
     /** JSON values; `{"$date": "2026-01-31"}` is a date. That of a parameter with a type is its default; the others are constants. */
@@ -2918,11 +2892,11 @@ export interface Schedule {
     branch?: string;
     everyMs?: number;
     cron?: string;
-    zone?: string;
+    timeZone?: string;
     paused: boolean;
-    /** Absent while it is paused */
+    /** The time of the next run; absent while it is paused */
     nextAt?: string;
-    /** Consecutive ones; ten pause it */
+    /** The number of consecutive failures; ten pause the schedule */
     failures: number;
     actor: string;
     lastOperation?: Operation;
@@ -2939,7 +2913,7 @@ export interface Schema {
     branch: string;
     commit: string;
     version: number;
-    /** In the schema language */
+    /** The schema in the schema language */
     text: string;
     /** Whether the graph takes any labels and properties. Then `nodes` and `edges` are what its entities look like, if `counts` was requested: each label, and each relationship type between two first labels. */
     open: boolean;
@@ -2949,7 +2923,7 @@ export interface Schema {
     captions: Record<string, string>;
     nodes: NodeType[];
     edges: EdgeType[];
-    /** The number of nodes or edges by type */
+    /** The number of nodes or relationships by type */
     counts?: Record<string, number>;
 }
 
@@ -2997,15 +2971,15 @@ export interface SchemaPlanStep {
     complete: boolean;
 }
 
-/** A node or an edge, without its vectors. */
+/** A node or a relationship, without its vectors. */
 export interface SearchHit {
     node?: NodeCell;
     edge?: EdgeCell;
     /** The sum of weight / (60 + rank) over the rankings */
     score: number;
-    /** From 1; absent if it is not among the best matches of the words */
+    /** The full-text rank, from 1; absent if the hit is not among the best matches */
     textRank?: number;
-    /** The same by meaning */
+    /** The vector rank, from 1; absent if the hit is not among the nearest neighbors */
     vectorRank?: number;
     passage?: Passage;
 }
@@ -3014,18 +2988,18 @@ export interface SearchHit {
 export interface SearchRequest {
     /** Plain words or a question; it has no syntax. Only a search with a vector can do without. */
     text?: string;
-    /** A view. Default: `main`. */
+    /** A branch, tag, commit or time. Default: `main`. */
     at?: string;
-    /** Only nodes and edges of these types, interfaces or labels */
+    /** Only nodes and relationships of these types, interfaces or labels */
     types?: string[];
     limit?: number;
-    /** Is compared instead of the vector of the text */
+    /** A vector to use instead of the embedding of the text */
     vector?: number[];
     /** Embeds the text for vector indexes without `@embed` */
     model?: string;
-    /** Of the ranking by words in the fusion; 0 leaves it out */
+    /** The weight of the full-text ranking in the fusion; 0 disables it */
     textWeight?: number;
-    /** Of the ranking by meaning */
+    /** The weight of the vector ranking in the fusion */
     vectorWeight?: number;
     /** Whether the search first waits, at most for its timeout, until no vector is missing */
     waitForVectors?: boolean;
@@ -3058,7 +3032,7 @@ export interface Self {
     scope?: string;
     /** Who has signed in, or owns the token */
     user?: string;
-    /** Of that user */
+    /** The grants of that user */
     grants?: Grant[];
 }
 
@@ -3104,25 +3078,25 @@ export interface SlowQueries {
 
 /** Queries with the same text. */
 export interface SlowQuery {
-    /** Absent when it was deleted */
+    /** The graph's name; absent when it was deleted */
     graph?: string;
     /** The text, with `?` for each value */
     cypher: string;
     count: number;
     /** How many ended without a result, for example at their deadline */
     failures: number;
-    /** The milliseconds that one half exceeds */
+    /** The median duration in milliseconds */
     p50Ms: number;
-    /** The milliseconds that one of a hundred exceeds */
+    /** The 99th percentile of the duration in milliseconds */
     p99Ms: number;
     totalMs: number;
-    /** The most memory for rows that one kept */
+    /** The peak memory that one execution used for rows */
     memoryBytes: number;
     lastAt: string;
     plan: PlanStep[];
 }
 
-/** The database or directory to which some types of a graph's main are kept equal. */
+/** A database or directory that some types on a graph's main branch are synchronized with. */
 export interface Source {
     graph: string;
     address: string;
@@ -3132,23 +3106,23 @@ export interface Source {
     state: "fresh" | "stale" | "behind" | "paused";
     /** Since when and why it is not fresh */
     behind?: SourcePeriod;
-    tenant?: SourceTenant;
+    where?: SourceFilter;
     quietMs: number;
     limitMs: number;
     allowProtected: boolean;
     log?: SourceLog;
-    /** The last one, also if it is over */
+    /** The last failure, even if the source has recovered. The code `migration_required` asks for the action `migrate`. */
     failure?: SourceFailure;
     /** The id of the latest rebuild or promotion */
     operation?: string;
-    /** Those that belong to it */
+    /** The types that the source owns */
     types: string[];
     notes: string[];
     /** Rows that are left out, by table and key */
     skipped: string[];
     /** The last 100 times in which it was not fresh, oldest first */
     history: SourcePeriod[];
-    /** Only in a response about one source */
+    /** The table mapping; only in a response about one source */
     mapping?: Record<string, Json>[];
 }
 
@@ -3160,13 +3134,19 @@ export interface SourceFailure {
     rows: Violation[];
 }
 
+/** Restricts every table that has the column to the rows with this value. */
+export interface SourceFilter {
+    column: string;
+    value: string;
+}
+
 /** The change log of a followed source. */
 export interface SourceLog {
-    /** Shared by the sources with the same address; in PostgreSQL the name of the replication slot */
+    /** The log subscription, shared by the sources with the same address; in PostgreSQL the name of the replication slot */
     slot: string;
     /** Main has every transaction before it */
     position?: string;
-    /** Of its log that the database keeps for the slot */
+    /** The size of the log that the database retains for the slot */
     retainedBytes: number;
 }
 
@@ -3187,32 +3167,26 @@ export interface SourcePeriod {
 export interface SourcePlan {
     mode: string;
     mapping: Record<string, Json>[];
-    /** Absent if there are problems */
+    /** The proposed schema; absent if there are problems */
     schema?: string;
     /** Guesses and omissions */
     notes: string[];
     problems: Violation[];
 }
 
-/** Restricts every table that has the column to the rows with this value. */
-export interface SourceTenant {
-    column: string;
-    value: string;
-}
-
 /** What a source reads. */
 export interface SourceUpstream {
     /** `postgresql://USER@HOST/DATABASE`, `jdbc:DRIVER://USER@HOST:PORT/DATABASE`, `dynamodb://TABLE`, `s3://BUCKET/PREFIX`, or a directory of the server */
     address: string;
-    /** Stored encrypted, and never returned */
+    /** The database password; stored encrypted, and never returned */
     password?: string;
-    /** Default: `follow` for PostgreSQL and DynamoDB */
+    /** Whether to follow the change log or refresh from snapshots; default: `follow` for PostgreSQL and DynamoDB */
     mode?: "follow" | "refresh";
     /** Names or patterns such as `public.*`. Default: all */
     tables?: string[];
-    /** In the place of `tables`: that of a plan, edited */
+    /** An edited mapping from a plan, instead of `tables` */
     mapping?: Record<string, Json>[];
-    tenant?: SourceTenant;
+    where?: SourceFilter;
 }
 
 /** A part of a word diff. */
@@ -3225,7 +3199,7 @@ export interface Span {
 export interface StartExport {
     /** An empty directory of the server, or `s3://BUCKET/PREFIX`, that its operator has allowed */
     to: string;
-    /** A view; main by default */
+    /** A branch, tag, commit or time; default: `main` */
     at?: string;
     /** `parquet`, which is the default, or `csv` */
     format?: string;
@@ -3264,6 +3238,32 @@ export interface Step {
     ms?: number;
 }
 
+/** A stored query: one that belongs to a graph and is versioned with its branches. A token that is limited to queries sees neither texts nor constants. */
+export interface StoredQuery {
+    name: string;
+    /** `saved`: people and programs run it. `mutation`: the same for a query that writes. `watched`: reviews show how its result changes. `check`: it must have no rows, and a merge that gives it rows needs a reason. */
+    kind: "saved" | "watched" | "check" | "mutation";
+    /** Its text, if that is Cypher */
+    cypher?: string;
+    /** Its text, if that is a declaration of a .gq file, in edition 2 */
+    gq?: string;
+    /** The defaults of parameters with a type, and the constant values of the others */
+    parameters: Record<string, Json>;
+    /** The parameters that a caller gives, with their types in the schema language. Absent: none. */
+    types?: Record<string, string>;
+    description?: string;
+    /** The commit that saved it */
+    commit: string;
+}
+
+/** Queries at a commit, ordered by name. `next` is the position of the next page. */
+export interface StoredQueryPage {
+    graph: string;
+    commit: string;
+    queries: StoredQuery[];
+    next?: string;
+}
+
 /** A permanent name for a commit. It can be read wherever a branch can. */
 export interface Tag {
     graph: string;
@@ -3292,7 +3292,7 @@ export interface Target {
 
 /** An action that runs as an operation. */
 export interface Task {
-    /** By which other tasks of the request refer to it; default: the action */
+    /** The name by which other tasks of the request refer to it; default: the action */
     name?: string;
     action: string;
     graph: string;
@@ -3322,13 +3322,13 @@ export interface TenantPage {
 /** A class of cells, with the limits of the graphs in them. */
 export interface Tier {
     name: string;
-    /** Graphs in one cell */
+    /** The maximum number of graphs in one cell */
     slots: number;
-    /** Of one graph on disk, with its history; absent for no limit */
+    /** The maximum size of one graph on disk, with its history; absent for no limit */
     graphBytes?: number;
-    /** The working memory of one token on one node; absent for the limit of the node */
+    /** The working memory of one token on one server; absent for the limit of the server */
     queryBytes?: number;
-    /** That may create graphs in it; absent for all. Only the operator sees them. */
+    /** The tenants that may create graphs in it; absent for all. Only the operator sees them. */
     tenants?: string[];
 }
 
@@ -3376,7 +3376,7 @@ export interface Transaction {
     commit?: string;
 }
 
-/** So many graphs would move from one cell to another. */
+/** The number of graphs that would move from one cell to another. */
 export interface Transfer {
     source: string;
     destination: string;
@@ -3400,7 +3400,7 @@ export interface TreeEntry {
 
 /** A request to undelete a graph. */
 export interface UndeleteGraph {
-    /** Default: the name that it had */
+    /** The name of the restored graph; default: its former name */
     name?: string;
 }
 
@@ -3408,14 +3408,14 @@ export interface UndeleteGraph {
 export interface Unify {
     /** The merged branch, which gets the commit */
     from: string;
-    /** Default: `main` */
+    /** The target branch; default: `main` */
     into?: string;
     message?: string;
 }
 
 /** What a graph, or a tenant, used on one day. */
 export interface Usage {
-    /** In UTC, such as `2030-01-31` */
+    /** The date in UTC, such as `2030-01-31` */
     day: string;
     tenant: string;
     /** Absent in the sum of a tenant */
@@ -3442,13 +3442,13 @@ export interface UsagePage {
 export interface User {
     id: string;
     name: string;
-    /** Of the identity provider; absent for a user with a password */
+    /** The URL of the identity provider; absent for a user with a password */
     issuer?: string;
-    /** That the provider has named last */
+    /** The groups that the provider reported last */
     groups: string[];
     disabled: boolean;
     createdAt: string;
-    /** The last time, to a day */
+    /** The time of the last sign-in, accurate to a day */
     signedInAt?: string;
 }
 
@@ -3462,7 +3462,7 @@ export interface UserPage {
 export interface ValueCount {
     /** `text` for a string, which has no quotes */
     kind: "text" | "value";
-    /** Ends in an ellipsis after 300 characters */
+    /** The value, truncated with an ellipsis after 300 characters */
     text: string;
     rows: number;
     /** Whether it is at least ten times less frequent than the column's typical value */
@@ -3475,7 +3475,7 @@ export interface ValueCount {
 export interface ValueOrigin {
     /** `entity` stands for the creation or deletion of the node or relationship */
     kind: "entity" | "label" | "property";
-    /** Of the label or property; empty for the entity */
+    /** The name of the label or property; empty for the entity */
     name: string;
     /** The value of a property in short, safe to print */
     text?: string;
@@ -3532,7 +3532,7 @@ export interface VolumePage {
     volumes: Volume[];
     /** The position of the next page, empty on the last one */
     next?: string;
-    /** Did not answer, so their volumes are missing */
+    /** The cells that did not answer, so their volumes are missing */
     silentCells?: string[];
 }
 
@@ -3547,12 +3547,12 @@ export interface VolumeSnapshot {
 /** A receiver of events. */
 export interface Webhook {
     name: string;
-    /** Scheme, host and port of its URL, whose rest can be a credential */
+    /** The scheme, host and port of the URL. The rest is hidden because it can contain a credential. */
     origin: string;
     events: string[];
     graph?: string;
     branch?: string;
-    /** Verifies signatures; only the response that creates it has it */
+    /** The key that verifies signatures; returned only when the webhook is created */
     secret?: string;
     /** The newest delivery */
     lastOperation?: Operation;
@@ -3561,7 +3561,7 @@ export interface Webhook {
 /** The webhooks of a tenant. */
 export interface Webhooks {
     webhooks: Webhook[];
-    /** Did not answer, so their webhooks are missing */
+    /** The cells that did not answer, so their webhooks are missing */
     silentCells?: string[];
 }
 
@@ -3574,14 +3574,14 @@ export interface WriteResult {
     counts: Record<string, Counts>;
     /** Whether this is the first response to a repeated request */
     replayed: boolean;
-    /** Whether this is a preview. `commit` is then the head. */
-    preview?: boolean;
+    /** Whether this is a dry run. `commit` is then the head. */
+    dryRun?: boolean;
     /** The changed rows, if the request asked for them. After a commit it is absent, and never partial, if they are more than 100,000 or do not fit into memory: read the diff of `commit` then */
     diff?: Change[];
     /** For a load, the number of rows read, also rows without a change */
     read?: number;
-    /** For a merge, a revert and its preview, what changes in the schema, including indexes and constraints */
+    /** For a merge, a revert and its dry run, what changes in the schema, including indexes and constraints */
     schema?: string[];
-    /** For a revert to an earlier state and its preview, what changes in the checks and stored queries */
+    /** For a revert to an earlier state and its dry run, what changes in the checks and stored queries */
     queries?: string[];
 }

@@ -1,8 +1,8 @@
-/** Whether the node answers, and whether it knows the browser. All views show the same state. */
+/** Whether the server answers, and whether it knows the browser. All views show the same state. */
 import { useSyncExternalStore } from "react";
 
 export interface Connection {
-    /** When the node stopped to answer; null while it answers. */
+    /** When the server stopped to answer; null while it answers. */
     lostAt: number | null;
     /** Whether the session ended or there was none. */
     signedOut: boolean;
@@ -30,12 +30,12 @@ export function useConnection(): Connection {
     );
 }
 
-/** Calls the function whenever the node answers again. */
+/** Calls the function whenever the server answers again. */
 export function onReturn(callback: () => void): void {
     returns.add(callback);
 }
 
-/** Records that the node did not answer, and asks until it does. */
+/** Records that the server did not answer, and asks until it does. */
 export function lost(): void {
     if (state.lostAt === null) {
         change({ lostAt: Date.now() });

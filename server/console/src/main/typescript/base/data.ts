@@ -1,6 +1,6 @@
-/** What the views read from the node. Old data stays visible until new data arrives. */
+/** What the views read from the server. Old data stays visible until new data arrives. */
 import { QueryClient, keepPreviousData, useInfiniteQuery, useQuery } from "@tanstack/react-query";
-import type { Branch, BranchTree, Commit, Graph, GraphQuery, OperationPage, Schema, Self, TagPage } from "./api";
+import type { Branch, BranchTree, Commit, Graph, StoredQuery, OperationPage, Schema, Self, TagPage } from "./api";
 import { onReturn } from "./connection";
 import { isLive, listen, refreshMs } from "./live";
 import { NoAnswer, request } from "./request";
@@ -90,10 +90,10 @@ export const useTags = (graph: string) =>
     });
 
 /** The queries that are saved with the graph. */
-export const useGraphQueries = (graph: string, enabled = true) =>
+export const useStoredQueries = (graph: string, enabled = true) =>
     useQuery({
         queryKey: ["queries", graph],
-        queryFn: ({ signal }) => get<{ queries: GraphQuery[] }>(`${graphPath(graph)}/queries?limit=1000`, signal),
+        queryFn: ({ signal }) => get<{ queries: StoredQuery[] }>(`${graphPath(graph)}/stored-queries?limit=1000`, signal),
         enabled,
     });
 
@@ -104,7 +104,7 @@ export const useCommits = (graph: string, branch = "main") =>
         queryKey: ["commits", graph, branch],
         queryFn: ({ signal, pageParam }) =>
             get<{ commits: Commit[]; next?: string }>(
-                `${graphPath(graph)}/commits?on=${encodeURIComponent(branch)}&limit=${COMMITS}${after(pageParam)}`,
+                `${graphPath(graph)}/log?on=${encodeURIComponent(branch)}&limit=${COMMITS}${after(pageParam)}`,
                 signal,
             ),
         initialPageParam: "",

@@ -1,5 +1,5 @@
 /**
- * A worker that all tabs share. It reads the events of the node, because browsers open only a few connections to one
+ * A worker that all tabs share. It reads the events of the server, because browsers open only a few connections to one
  * host. After a lost connection it continues where it was.
  */
 import { sessionHeader } from "./secret";

@@ -1,4 +1,4 @@
-/** Reads again what an event of the node names. Without events, the views ask from time to time. */
+/** Reads again what an event of the server names. Without events, the views ask from time to time. */
 import type { QueryClient } from "@tanstack/react-query";
 import type { Message, ServerEvent, Shown } from "./events";
 import { secret } from "./secret";
@@ -16,7 +16,7 @@ let shownGraph: string | null = null;
 /** How often views ask for data that events can announce. */
 export const refreshMs = (): number => (live ? ASK_RARELY_MS : ASK_MS);
 
-/** Whether events announce every change, also those while the node did not answer. */
+/** Whether events announce every change, also those while the server did not answer. */
 export const isLive = (): boolean => live;
 
 /** The queries whose result an event changes, by the first part of their key. */

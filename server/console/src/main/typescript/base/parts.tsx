@@ -114,7 +114,7 @@ export const Placeholder = ({ lines = 4 }: { lines?: number }) => (
     </Later>
 );
 
-/** The sentence of the node about a failure, and what can be done about it. */
+/** The sentence of the server about a failure, and what can be done about it. */
 export function Failure({ error, retry, place }: { error: Error; place?: ReactNode; retry?: () => void }) {
     const violations = error instanceof Problem ? error.violations : [];
     const details = violations.filter((each) => !error.message.includes(each.problem));

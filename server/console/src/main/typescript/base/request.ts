@@ -1,9 +1,9 @@
-/** Requests to the REST API of the node that served the page. */
+/** Requests to the REST API of the server that served the page. */
 import type { Conflict, Problem as ProblemDocument, Violation } from "./api";
 import { answered, lost, setSignedOut } from "./connection";
 import { sessionHeader } from "./secret";
 
-/** A problem document of the node. Its message is a sentence for people. */
+/** A problem document of the server. Its message is a sentence for people. */
 export class Problem extends Error {
     readonly code: string;
     readonly status: number;
@@ -21,7 +21,7 @@ export class Problem extends Error {
     }
 }
 
-/** The node did not answer: it is away, or the network is. */
+/** The server did not answer: it is away, or the network is. */
 export class NoAnswer extends Error {
     constructor() {
         super("The server does not answer.");
@@ -108,7 +108,7 @@ const TRIES_MAX = 400;
 const UNCERTAIN = new Set(["not_ready", "shutting_down", "unavailable", "outcome_unknown", "overloaded"]);
 
 /**
- * Sends a write, and repeats it with the same key until its outcome is known. The node makes it once.
+ * Sends a write, and repeats it with the same key until its outcome is known. The server makes it once.
  *
  * @param onLost called when an answer was lost
  */
@@ -152,7 +152,7 @@ export async function* lineGroups(response: Response): AsyncGenerator<unknown[]>
             }
         }
     } finally {
-        // this also stops the work of the node
+        // this also stops the work of the server
         await reader.cancel().catch(() => undefined);
     }
 }

@@ -1,6 +1,6 @@
 import type { Change, Json, Schema } from "./api";
 /**
- * Values of query results. The node names the types that JSON does not have: `{"$date": "2026-01-31"}`. So a map of the
+ * Values of query results. The server names the types that JSON does not have: `{"$date": "2026-01-31"}`. So a map of the
  * graph is never taken for a node.
  */
 

@@ -1,6 +1,6 @@
 /**
  * Changes of rows that are not committed yet. The browser stores each at once, for all windows, so that neither a
- * restart of the node nor the end of a session loses what was typed.
+ * restart of the server nor the end of a session loses what was typed.
  */
 import { useSyncExternalStore } from "react";
 import type { Branch, Json, Property, Schema } from "../base/api";
@@ -30,7 +30,7 @@ export interface Edit {
     theirs?: Record<string, Json>;
     /** Whether others have deleted the row meanwhile. */
     isGone?: boolean;
-    /** What the node says about a value; `""` for the row. */
+    /** What the server says about a value; `""` for the row. */
     problems?: Record<string, string>;
 }
 
@@ -295,7 +295,7 @@ export async function commit(
     throw new Error(`${target} gets new commits all the time. Try again.`);
 }
 
-/** Whether a commit without an answer is complete now. The node writes it once. */
+/** Whether a commit without an answer is complete now. The server writes it once. */
 async function repeated(graph: string, { key, body }: { key: string; body: Json }): Promise<boolean> {
     try {
         await send(graph, key, body);

@@ -9,7 +9,7 @@ import { type Edit, propertyIn } from "./edits";
 import { RELATED, type Selection } from "./rows";
 import { editable, isNumber, isTypable, problem } from "./values";
 
-/** A row of the node, a new one, or a changed one of another page. */
+/** A row of the server, a new one, or a changed one of another page. */
 export interface ShownRow {
     id: string;
     values: Record<string, Json>;

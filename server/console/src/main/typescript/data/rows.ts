@@ -1,4 +1,4 @@
-/** The rows of a type. The node filters, sorts and pages them. */
+/** The rows of a type. The server filters, sorts and pages them. */
 import { useQuery } from "@tanstack/react-query";
 import type { EdgeType, Json, NodeType, Property, Schema } from "../base/api";
 import { type EdgeCell, type NodeCell, captionProperty, cell } from "../base/values";

@@ -45,7 +45,7 @@ export function problem(property: Property, typed: string): string | undefined {
     return format && !format[1].test(typed) ? `Expected ${format[2]}` : undefined;
 }
 
-/** The JSON for a write. The node reads values of all simple types from text. */
+/** The JSON for a write. The server reads values of all simple types from text. */
 export function written(property: Property, typed: string): Json {
     if (typed === "") {
         return property.nullable ? null : "";

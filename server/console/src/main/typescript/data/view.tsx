@@ -1,4 +1,4 @@
-/** The rows of a type: filtered, sorted and paged by the node, changed in place, and committed together. */
+/** The rows of a type: filtered, sorted and paged by the server, changed in place, and committed together. */
 import { useEffect, useRef, useState } from "react";
 import { useMutation } from "@tanstack/react-query";
 import { ChevronLeft, ChevronRight, GitCommitHorizontal, GitPullRequestArrow, Plus, Table2 } from "lucide-react";

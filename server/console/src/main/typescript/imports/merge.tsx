@@ -1,4 +1,4 @@
-/** The merge of files with a graph that exists: its preview, and the decisions about its conflicts. */
+/** The merge of files with a graph that exists: its preview, and the resolutions about its conflicts. */
 import type { LoadImport, LoadedImport, ReviewConflict } from "../base/api";
 import { count, plural } from "../base/format";
 
@@ -13,12 +13,12 @@ export const POLICIES = {
 export type Policy = keyof typeof POLICIES;
 
 export const resolutions = (conflicts: ReviewConflict[]) =>
-    conflicts.flatMap(({ conflict: { entity, property }, decision }) =>
-        decision
+    conflicts.flatMap(({ conflict: { entity, property }, resolution }) =>
+        resolution
             ? {
                   entity,
                   ...(property && { property }),
-                  ...(decision.take === "value" ? { value: decision.value ?? null } : { take: decision.take }),
+                  ...(resolution.take === "value" ? { value: resolution.value ?? null } : { take: resolution.take }),
               }
             : [],
     );

@@ -1,6 +1,6 @@
 /**
- * An import of files. The node keeps what it has received for a while; this page keeps the files, and sends them again
- * to a node that does not have them.
+ * An import of files. The server keeps what it has received for a while; this page keeps the files, and sends them again
+ * to a server that does not have them.
  */
 import type { FileChoice, ImportChoices, ImportProposal, LoadImport, LoadedImport } from "../base/api";
 import { count } from "../base/format";
@@ -8,7 +8,7 @@ import { answered, lost, setSignedOut } from "../base/connection";
 import { NoAnswer, Problem, newKey, request, send } from "../base/request";
 import { sessionHeader } from "../base/secret";
 
-/** What the user decides instead of the node. */
+/** What the user decides instead of the server. */
 export type Choices = ImportChoices & { files: Record<string, FileChoice> };
 
 export interface Progress {
@@ -110,7 +110,7 @@ export class ImportRun {
         this.isSent = true;
     }
 
-    /** Asks again after the files were sent, if the node does not have them. */
+    /** Asks again after the files were sent, if the server does not have them. */
     private async withFiles<T>(work: () => Promise<T>, onProgress: OnProgress, signal: AbortSignal): Promise<T> {
         if (this.isSent) {
             try {
@@ -143,7 +143,7 @@ export class ImportRun {
         );
     }
 
-    /** Loads or previews what the last proposal showed. A node without it makes it again first. */
+    /** Loads or previews what the last proposal showed. A server without it makes it again first. */
     async load(
         choices: Choices,
         target: LoadImport,
@@ -153,7 +153,7 @@ export class ImportRun {
     ): Promise<LoadedImport> {
         const names = this.files.map((file) => file.name).join(", ");
         const body = { ...target, message: `Import ${names}`.slice(0, 200) };
-        const action = target.preview ? "Comparing" : "Loading";
+        const action = target.dryRun ? "Comparing" : "Loading";
         const load = async () => {
             onProgress({ text: `${action} the rows`, done: 0, total: rows });
             const response = await send("POST", `${this.path}/load${this.query}`, {
@@ -176,7 +176,7 @@ export class ImportRun {
         return load();
     }
 
-    /** Cancels what the node does for the import, and deletes the files there. */
+    /** Cancels what the server does for the import, and deletes the files there. */
     async end(): Promise<void> {
         if (this.isBegun) {
             this.isBegun = false;

@@ -1,7 +1,7 @@
-/** Files on their way into a graph: the proposal of the node, the corrections of the user, and the load. */
+/** Files on their way into a graph: the proposal of the server, the corrections of the user, and the load. */
 import { useEffect, useRef, useState } from "react";
 import { Check } from "lucide-react";
-import type { Decision, ImportProposal, LoadImport, LoadedImport, ReviewConflict } from "../base/api";
+import type { ReviewResolution, ImportProposal, LoadImport, LoadedImport, ReviewConflict } from "../base/api";
 import { client, useGraphs, useSchema } from "../base/data";
 import { count, plural } from "../base/format";
 import { Button, Failure, Placeholder } from "../base/parts";
@@ -80,7 +80,7 @@ function NoFiles({ onFiles }: { onFiles: (files: Iterable<File>) => void }) {
     );
 }
 
-/** The state of one import. Requests of the node follow the choices of the user. */
+/** The state of one import. Requests of the server follow the choices of the user. */
 function useImport(files: File[], graph: string | undefined, policy: Policy) {
     const [choices, setChoices] = useState<Choices>({
         ...(graph === undefined ? {} : { graph }),
@@ -143,13 +143,13 @@ function useImport(files: File[], graph: string | undefined, policy: Policy) {
         }
     };
     const compare = async (decided: ReviewConflict[], signal: AbortSignal) => {
-        if (graph !== undefined && decided.every((each) => each.decision)) {
-            setPreview(await merge({ graph, preview: true }, decided, 0, signal));
+        if (graph !== undefined && decided.every((each) => each.resolution)) {
+            setPreview(await merge({ graph, dryRun: true }, decided, 0, signal));
         }
     };
-    const decide = (item: ReviewConflict, chosen: Partial<Decision>) => {
-        const decision: Decision = { take: "value", actor: "", at: "", ...chosen };
-        const decided = conflicts.map((each) => (each === item ? { ...each, decision } : each));
+    const decide = (item: ReviewConflict, chosen: Partial<ReviewResolution>) => {
+        const resolution: ReviewResolution = { take: "value", actor: "", at: "", ...chosen };
+        const decided = conflicts.map((each) => (each === item ? { ...each, resolution } : each));
         setConflicts(decided);
         setPreview(undefined);
         void act((_, signal) => compare(decided, signal));

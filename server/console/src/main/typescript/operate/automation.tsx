@@ -35,7 +35,7 @@ export function Schedules({ graph }: { graph: string }) {
                         cells: [
                             each.name,
                             `${each.action} ${each.branch ?? ""}`,
-                            each.everyMs ? `every ${count(each.everyMs / 1000)} s` : `${each.cron} ${each.zone}`,
+                            each.everyMs ? `every ${count(each.everyMs / 1000)} s` : `${each.cron} ${each.timeZone}`,
                             each.nextAt ? new Date(each.nextAt).toLocaleString() : "paused",
                             last(each.lastOperation),
                             <Button

@@ -25,7 +25,7 @@ const State = ({ of: { state, silent, maintainedUntil, replacementBlocked, write
     </Chip>
 );
 
-/** A node that runs alone shows nothing. */
+/** A server that runs alone shows nothing. */
 export function CellsView() {
     const { busy, error, run } = useAction();
     const fleet = useQuery({
@@ -74,7 +74,7 @@ export function CellsView() {
                                 "Cell",
                                 "State",
                                 "Tier",
-                                "Nodes",
+                                "Servers",
                                 "Graphs",
                                 "Stored",
                                 "Memory",

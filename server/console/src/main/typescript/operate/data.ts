@@ -1,4 +1,4 @@
-/** What the node and its cluster do and have. */
+/** What the server and its cluster do and have. */
 import { useState } from "react";
 import { useInfiniteQuery, useQuery } from "@tanstack/react-query";
 import type { GraphPage, Json, Operation } from "../base/api";

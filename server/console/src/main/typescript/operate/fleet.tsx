@@ -31,7 +31,7 @@ function Transfer({ member, leader, onClose }: { member: Member; leader: Member 
             <form
                 onSubmit={(event) => {
                     event.preventDefault();
-                    void run("/v1/cluster/leader", { node: member.node }).then((done) => done && onClose());
+                    void run("/v1/cluster/leader", { member: member.id }).then((done) => done && onClose());
                 }}
             >
                 <h2>Make {member.address} the leader?</h2>
@@ -101,9 +101,9 @@ function Ranges() {
                             label={`Replicas of group ${group}`}
                             head={["Replica", "Role", "Log", "On disk"]}
                             rows={replicas.map((each) => ({
-                                key: each.node,
+                                key: each.member,
                                 cells: [
-                                    <code title={each.node}>{each.address}</code>,
+                                    <code title={each.member}>{each.address}</code>,
                                     <Role of={each} />,
                                     <Progress of={each} />,
                                     each.bytes !== undefined && bytes(each.bytes),
@@ -135,9 +135,9 @@ function Members() {
                         label="Members"
                         head={["Address", "Role", "Answers", ""]}
                         rows={members.map((member) => ({
-                            key: member.node,
+                            key: member.id,
                             cells: [
-                                <code title={member.node}>{member.address}</code>,
+                                <code title={member.id}>{member.address}</code>,
                                 <Role of={member} />,
                                 (member.silentMillis ?? 0) > SILENT_MS ? (
                                     <Chip tone="bad">

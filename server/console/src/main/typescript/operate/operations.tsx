@@ -1,4 +1,4 @@
-/** What the node does in the background: the time of each step, why an operation waits or failed, and what helps. */
+/** What the server does in the background: the time of each step, why an operation waits or failed, and what helps. */
 import { useState } from "react";
 import { CircleStop, RotateCcw } from "lucide-react";
 import type { Operation } from "../base/api";

@@ -1,4 +1,4 @@
-/** The open transactions, and the queries that took most time on this node, with the plan of each. */
+/** The open transactions, and the queries that took most time on this server, with the plan of each. */
 import { useState } from "react";
 import { useMutation, useQuery } from "@tanstack/react-query";
 import { ChevronRight } from "lucide-react";
@@ -54,11 +54,11 @@ function state({ cypher, idleMs, waitsFor }: RunningQuery) {
 function Running() {
     const open = useQuery({
         queryKey: ["running"],
-        queryFn: () => request<RunningQueries>("GET", "/v1/queries"),
+        queryFn: () => request<RunningQueries>("GET", "/v1/running-queries"),
         refetchInterval: 2000,
     });
     const cancel = useMutation({
-        mutationFn: (id: string) => request("DELETE", `/v1/queries/${encodeURIComponent(id)}`),
+        mutationFn: (id: string) => request("DELETE", `/v1/running-queries/${encodeURIComponent(id)}`),
         onSettled: () => open.refetch(),
     });
     const row = (query: RunningQuery) => ({
@@ -94,7 +94,7 @@ function Running() {
 export function QueriesView() {
     const [sort, setSort] = useState<Order>("total");
     const [open, setOpen] = useState<string | null>(null);
-    const queries = usePages<Next & { queries: SlowQuery[] }>(["slow", sort], `/v1/queries/slow?sort=${sort}`);
+    const queries = usePages<Next & { queries: SlowQuery[] }>(["slow", sort], `/v1/slow-queries?sort=${sort}`);
     const row = (query: SlowQuery) => {
         const key = `${query.graph} ${query.cypher}`;
         return {

@@ -1,4 +1,4 @@
-/** The views of the node and its cluster. They load together, after the first page. */
+/** The views of the server and its cluster. They load together, after the first page. */
 import type { Place } from "../base/place";
 import { AccessView } from "./access";
 import { FleetView } from "./fleet";

@@ -5,7 +5,7 @@ import { count } from "../base/format";
 import { KEYWORDS } from "./cypher";
 import { name } from "./names";
 
-/** `QueryCheckTest` compares this list with the functions of the node. */
+/** `QueryCheckTest` compares this list with the functions of the server. */
 export const FUNCTIONS = (
     "abs avg ceil coalesce collect count date datetime duration elementId endNode exp floor head keys labels " +
     "last left length log max min nodes percentileCont properties rand range relationships replace reverse " +

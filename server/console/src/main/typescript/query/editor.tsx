@@ -33,7 +33,7 @@ export interface EditorOptions {
     schema: Schema | undefined;
     onChange: (text: string) => void;
     onRun: () => void;
-    /** Asks the node for problems in the text. */
+    /** Asks the server for problems in the text. */
     check: (text: string) => Promise<QueryCheck | null>;
 }
 

@@ -41,7 +41,7 @@ export function SaveButton({
         event.preventDefault();
         const form = new FormData(event.currentTarget);
         try {
-            const path = `${graphPath(graph)}/queries/${encodeURIComponent(String(form.get("name")).trim())}`;
+            const path = `${graphPath(graph)}/stored-queries/${encodeURIComponent(String(form.get("name")).trim())}`;
             const typed = Object.keys(parameters).map((name) => [name, String(form.get(`$${name}`)).trim()] as const);
             const types = Object.fromEntries(typed.filter(([, type]) => type !== ""));
             // an empty field of the editor is no default

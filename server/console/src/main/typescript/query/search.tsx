@@ -15,7 +15,7 @@ const TIME_MS = 5000;
 /** The characters that are shown before the first matching word. */
 const LEAD = 24;
 
-/** The best nodes among the hits. Edges have no page to open. */
+/** The best nodes among the hits. Relationships have no page to open. */
 export async function searchNodes(graph: string, text: string, signal: AbortSignal): Promise<Match[]> {
     const result = await request<SearchResult>(
         "POST",

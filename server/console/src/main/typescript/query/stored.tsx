@@ -1,6 +1,6 @@
 /** Runs a stored query by its name, with a field for each parameter. */
 import { type FormEvent, useState } from "react";
-import type { GraphQuery, Json, QueryResult } from "../base/api";
+import type { StoredQuery, Json, QueryResult } from "../base/api";
 import { client, graphPath } from "../base/data";
 import { plural, short, totals } from "../base/format";
 import { Button, Failure } from "../base/parts";
@@ -12,7 +12,7 @@ import { Brief } from "./vector";
 
 const ROWS_MAX = 100;
 
-/** The node parses text as the declared type, so only JSON is parsed here. */
+/** The server parses text as the declared type, so only JSON is parsed here. */
 function argument(type: string, typed: string): Json {
     return type.startsWith("Json") ? (JSON.parse(typed) as Json) : typed;
 }
@@ -55,7 +55,7 @@ function Outcome({ result }: { result: QueryResult }) {
     );
 }
 
-export function RunStored({ graph, query, onClose }: { graph: string; query: GraphQuery; onClose: () => void }) {
+export function RunStored({ graph, query, onClose }: { graph: string; query: StoredQuery; onClose: () => void }) {
     const [outcome, setOutcome] = useState<QueryResult | Error | "running" | null>(null);
     const types = Object.entries(query.types ?? {});
     const writes = query.kind === "mutation";
@@ -67,7 +67,7 @@ export function RunStored({ graph, query, onClose }: { graph: string; query: Gra
         try {
             const given = types.filter(([name]) => typed(name) !== "");
             const parameters = Object.fromEntries(given.map(([name, type]) => [name, argument(type, typed(name))]));
-            const path = `${graphPath(graph)}/queries/${encodeURIComponent(query.name)}/run?numbers=safe&values=typed`;
+            const path = `${graphPath(graph)}/stored-queries/${encodeURIComponent(query.name)}/run?numbers=safe&values=typed`;
             // the text that this dialog shows is that of main
             const body = { parameters, at: form.get("at"), definedAt: "main", maxRows: ROWS_MAX };
             setOutcome(await request<QueryResult>("POST", path, { body, key: newKey() }));

@@ -132,7 +132,7 @@ interface ConflictOptions {
     isMemory?: boolean;
     /** Why the caller cannot decide. */
     refusal?: string | undefined;
-    /** Stores a decision. */
+    /** Stores a resolution. */
     decide: (item: ReviewConflict, chosen: { take: Take } | { value: Json }) => Promise<void> | void;
     /** The reviewer has committed to the branch. An import has none. */
     onCommitted?: () => void;
@@ -145,9 +145,9 @@ function OpenConflict({
     ...options
 }: ConflictOptions & { item: ReviewConflict; next: (() => void) | undefined }) {
     const { graph, branches, schema, decide } = options;
-    const { conflict, decision } = item;
-    const [take, setTake] = useState<Take | "value" | null>(decision?.take ?? null);
-    const [typed, setTyped] = useState(decision?.take === "value" ? text(decision.value) : "");
+    const { conflict, resolution } = item;
+    const [take, setTake] = useState<Take | "value" | null>(resolution?.take ?? null);
+    const [typed, setTyped] = useState(resolution?.take === "value" ? text(resolution.value) : "");
     const [error, setError] = useState<Error | null>(null);
     const [busy, setBusy] = useState(false);
     const [type, key] = entity(conflict);
@@ -344,16 +344,16 @@ function Duplicate({ item: { conflict }, ...options }: ConflictOptions & { item:
 }
 
 function DecidedConflict({ item, open }: { item: ReviewConflict; open: () => void }) {
-    const { conflict, decision } = item;
-    const value = decision && (decision.take === "value" ? decision.value : conflict[decision.take].value);
+    const { conflict, resolution } = item;
+    const value = resolution && (resolution.take === "value" ? resolution.value : conflict[resolution.take].value);
     return (
         <button type="button" className="decided" data-row onClick={open}>
-            {decision ? <CircleCheck className="added" aria-label="resolved" /> : <span className="dot" />}
+            {resolution ? <CircleCheck className="added" aria-label="resolved" /> : <span className="dot" />}
             <span className="ellipsis">
                 {conflict.caption ?? entity(conflict).join(" ")} <code className="faint">{conflict.property}</code>
             </span>
             <span className="space" />
-            {decision ? (
+            {resolution ? (
                 <code className="ellipsis">{outcome(conflict, value)}</code>
             ) : (
                 <span className="changed">open</span>
@@ -373,13 +373,13 @@ export function ConflictSection({
     more: ReactNode;
 }) {
     const [chosen, setChosen] = useState<string | null>(null);
-    const firstOpen = conflicts.find((each) => !each.decision);
+    const firstOpen = conflicts.find((each) => !each.resolution);
     const current = conflicts.find((each) => each.conflict.id === chosen) ?? firstOpen;
-    const resolved = conflicts.filter((each) => each.decision).length;
-    /** The next conflict without a decision, after the current one. */
+    const resolved = conflicts.filter((each) => each.resolution).length;
+    /** The next conflict without a resolution, after the current one. */
     const next = () => {
         const index = conflicts.findIndex((each) => each === current);
-        const following = [...conflicts.slice(index + 1), ...conflicts.slice(0, index)].find((each) => !each.decision);
+        const following = [...conflicts.slice(index + 1), ...conflicts.slice(0, index)].find((each) => !each.resolution);
         setChosen(following?.conflict.id ?? null);
     };
     if (total === 0) {
@@ -402,7 +402,7 @@ export function ConflictSection({
             {conflicts.map((each) =>
                 each === current && each.conflict.kind === "duplicate" ? (
                     <Duplicate key={each.conflict.id} item={each} {...options} />
-                ) : each === current || (options.isMemory && !each.decision && isRivalry(each.conflict)) ? (
+                ) : each === current || (options.isMemory && !each.resolution && isRivalry(each.conflict)) ? (
                     <OpenConflict
                         key={`${each.conflict.id} ${each.conflict.digest}`}
                         item={each}

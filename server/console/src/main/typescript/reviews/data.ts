@@ -2,11 +2,11 @@
 import { useEffect, useRef, useState } from "react";
 import { type InfiniteData, useInfiniteQuery, useQuery } from "@tanstack/react-query";
 import type { ChangeGroup, ChangeGroupPage, Comparison, Diff, Json, Review, ReviewConflict } from "../base/api";
-import { after, get, graphPath, useGraphQueries } from "../base/data";
+import { after, get, graphPath, useStoredQueries } from "../base/data";
 import { refreshMs } from "../base/live";
 import { Problem, lineGroups, request, send } from "../base/request";
 
-export type ReviewState = "open" | "returned" | "merged" | "closed";
+export type ReviewState = "open" | "changes_requested" | "merged" | "closed";
 
 export type Take = "base" | "ours" | "theirs";
 
@@ -55,14 +55,14 @@ export interface Seen {
     review: string;
     fromCommit: string;
     intoCommit: string;
-    decisions: string;
+    resolutions: string;
     /** The event whose version the changes are compared with, instead of the target branch. */
     since?: number | undefined;
 }
 
 export const hasEntries = (groups: ChangeGroup[]): boolean => groups.some((group) => group.entry);
 
-/** Whether a decision was refused because the review is no longer what the page shows. */
+/** Whether a resolution was refused because the review is no longer what the page shows. */
 export const isStale = (error: unknown): boolean => error instanceof Problem && error.code === "precondition_failed";
 
 const pinned = ({ intoCommit, since }: Seen): string =>
@@ -117,7 +117,7 @@ export interface Comparisons {
 /** Runs the checks and watched queries on the result of the merge. Each is shown when it is known. */
 export function useComparisons(graph: string, { id, into }: Review, version: string): Comparisons {
     // without a query, the merge need not be computed in memory
-    const saved = useGraphQueries(graph, into === "main");
+    const saved = useStoredQueries(graph, into === "main");
     const isNeeded =
         into !== "main" ||
         (saved.data?.queries.some(({ kind }) => kind === "check" || kind === "watched") ?? saved.isError);

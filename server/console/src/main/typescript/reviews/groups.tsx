@@ -288,7 +288,7 @@ export function Groups({
     options: RowOptions;
 }) {
     const { author, merged, refusals = {} } = review;
-    const offersLeaveOut = !merged && !seen.since && !refusals.decide;
+    const offersLeaveOut = !merged && !seen.since && !refusals.resolve;
     const leaveOutRefusal = offersLeaveOut ? (refusals.leaveOut ?? selectionRefusal) : undefined;
     const [topic, setTopic] = useState<Topic | null>(null);
     const [chosen, setChosen] = useState<Chosen | null>(null);

@@ -16,7 +16,7 @@ export function ReviewRow({ graph, review }: { graph: string; review: Review }) 
             <b>
                 {review.title || review.from} <span className="muted">#{review.id}</span>
             </b>
-            <span className="states">{review.state === "returned" && <Chip tone="warn">returned</Chip>}</span>
+            <span className="states">{review.state === "changes_requested" && <Chip tone="warn">changes requested</Chip>}</span>
             <span className="muted ellipsis">{review.author}</span>
             <span className="muted time">
                 <Time of={review.endedAt ?? review.createdAt} />
@@ -65,7 +65,7 @@ function NewReview({ graph }: { graph: string }) {
 
 const empty: Record<ReviewState, string> = {
     open: "No review is open. An agent opens one when it asks for a merge, and you can review any branch.",
-    returned: "No review waits for its author.",
+    changes_requested: "No review waits for its author.",
     merged: "No review has been merged yet.",
     closed: "No review was closed without a merge.",
 };
@@ -84,7 +84,7 @@ export function ReviewsView({ graph }: { graph: string }) {
                     onChange={setState}
                     options={[
                         { value: "open", icon: <GitPullRequestArrow />, text: "Open" },
-                        { value: "returned", icon: <Undo2 />, text: "Returned" },
+                        { value: "changes_requested", icon: <Undo2 />, text: "Changes requested" },
                         { value: "merged", icon: <GitMerge />, text: "Merged" },
                         { value: "closed", icon: <X />, text: "Closed" },
                     ]}

@@ -146,7 +146,7 @@ const mergeText = ({ schema, datasets, recreated }: ReviewEffect, changes: numbe
 const OUTDATED = "The review has changed: show the new changes first";
 
 /** What a reviewer can answer instead of a merge. */
-type Answer = "return" | "close";
+type Answer = "request-changes" | "close";
 
 function AnswerForm({
     answer,
@@ -171,7 +171,7 @@ function AnswerForm({
             }}
         >
             <label htmlFor="answer">
-                {answer === "return" ? `What should ${author} change?` : `Why is it not merged? ${author} reads this.`}
+                {answer === "request-changes" ? `What should ${author} change?` : `Why is it not merged? ${author} reads this.`}
             </label>
             <textarea
                 id="answer"
@@ -183,7 +183,7 @@ function AnswerForm({
                 onChange={(event) => setText(event.target.value)}
             />
             <Button primary type="submit" disabled={busy}>
-                {answer === "return" ? "Send back" : "Reject the changes"}
+                {answer === "request-changes" ? "Request changes" : "Reject the changes"}
             </Button>
             <Button onClick={onCancel}>Cancel</Button>
         </form>
@@ -223,12 +223,12 @@ export function MergeCard({
         refusals.merge ??
         (!isCurrent ? OUTDATED : needsReason && reason.trim() === "" ? "Enter a reason to merge anyway" : undefined);
     const approveRefusal = refusals.approve ?? (isCurrent ? undefined : OUTDATED);
-    const reasons = new Set([mergeRefusal, offersApproval && approveRefusal, refusals.decide, refusals.close]);
+    const reasons = new Set([mergeRefusal, offersApproval && approveRefusal, refusals.resolve, refusals.close]);
     const unless = (refusal: string | undefined) => ({ disabled: action.busy || !!refusal, title: refusal });
     const path = reviewPath(graph, review.id);
     const merge = () =>
         action.run((onLost) => {
-            const seen = { ifFrom: effect.fromCommit, ifDecisions: effect.decisions };
+            const seen = { ifFrom: effect.fromCommit, ifResolutions: effect.resolutions };
             const body = { ...seen, ...(needsReason ? { reason } : {}) };
             return requestOnce(`${path}/merge`, body, onLost);
         });
@@ -278,7 +278,7 @@ export function MergeCard({
                                 void action.run((onLost) =>
                                     requestOnce(
                                         `${path}/approve`,
-                                        { ifFrom: effect.fromCommit, ifDecisions: effect.decisions },
+                                        { ifFrom: effect.fromCommit, ifResolutions: effect.resolutions },
                                         onLost,
                                     ),
                                 )
@@ -287,8 +287,8 @@ export function MergeCard({
                             Approve
                         </Button>
                     )}
-                    <Button {...unless(refusals.decide)} onClick={() => setAnswer("return")}>
-                        Send back
+                    <Button {...unless(refusals.resolve)} onClick={() => setAnswer("request-changes")}>
+                        Request changes
                     </Button>
                     <Button {...unless(refusals.close)} onClick={() => setAnswer("close")}>
                         Reject
@@ -312,7 +312,7 @@ export function MergeCard({
                         void action.run((onLost) =>
                             requestOnce(
                                 `${path}/${answer}`,
-                                answer === "return"
+                                answer === "request-changes"
                                     ? { message: text, ifFrom: effect.fromCommit, ifInto: effect.intoCommit }
                                     : { reason: text, ifFrom: review.standing ? effect.fromCommit : undefined },
                                 onLost,
@@ -335,7 +335,7 @@ export function MergeCard({
     );
 }
 
-/** A busy node leaves the effect out. */
+/** A busy server leaves the effect out. */
 export function NoEffectCard({ review }: { review: Review }) {
     return (
         <section className="card merge-card">

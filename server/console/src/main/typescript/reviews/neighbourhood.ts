@@ -189,7 +189,7 @@ class Collection {
 const total = ({ inserted, updated, deleted }: Counts): number => inserted + updated + deleted;
 
 /**
- * Reads what is around the changes. The node compares both versions, so decisions about conflicts count.
+ * Reads what is around the changes. The server compares both versions, so resolutions about conflicts count.
  *
  * @param schemas of the branch, and of the target branch
  */

@@ -1,4 +1,4 @@
-/** One changed row, as the node presents it. */
+/** One changed row, as the server presents it. */
 import { type KeyboardEvent, createContext, use, useState } from "react";
 import { ArrowRight, CircleMinus, MessageSquare } from "lucide-react";
 import type { Caption, Change, ChangedField, Json, Schema } from "../base/api";

@@ -11,7 +11,7 @@ const isBreak = (part: string): boolean => part === "\\n" || part === "\\u{D}\\n
 /** Plain pieces at even positions, and one escape at each odd one. */
 const pieces = (escapedText: string): string[] => escapedText.split(ESCAPE);
 
-/** A value with the escapes that the node gives the texts of a change. */
+/** A value with the escapes that the server gives the texts of a change. */
 export const escaped = (text: string): string =>
     text.replace(INVISIBLE, (found) => SHORT[found] ?? `\\u{${found.codePointAt(0)!.toString(16).toUpperCase()}}`);
 
@@ -38,7 +38,7 @@ const direction = (text: string): "ltr" | "rtl" =>
     2 * (text.match(RIGHT_TO_LEFT)?.length ?? 0) > (text.match(/\p{L}/gu)?.length ?? 0) ? "rtl" : "ltr";
 
 /**
- * @param of with the escapes of the node
+ * @param of with the escapes of the server
  * @param inline whether it stays on one line, as a caption does
  */
 export function Text({ of, inline = false }: { of: string; inline?: boolean }) {

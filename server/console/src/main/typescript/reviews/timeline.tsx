@@ -26,7 +26,7 @@ export const verb = ({ kind, count, related }: ReviewEvent): string =>
         "changes-requested": "sent it back",
         resubmitted: "resubmitted it",
         "left-out": `left out ${plural(count, "row")}`,
-        "conflict-resolved": `decided ${plural(count, "conflict")}`,
+        "conflict-resolved": `resolved ${plural(count, "conflict")}`,
         approved: "approved it",
         rejected: "rejected it",
         closed: "closed it",
@@ -176,7 +176,7 @@ export function CommentForm({ review, seen, topic, onClose }: Context & { topic?
                 <Button type="submit" disabled={action.busy || !message.trim()}>
                     Comment
                 </Button>
-                {!topic && isAuthor && review.state === "returned" && (
+                {!topic && isAuthor && review.state === "changes_requested" && (
                     <Button
                         primary
                         title={refusals.resubmit}

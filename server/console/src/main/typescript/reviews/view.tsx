@@ -92,7 +92,7 @@ function Heading({ review }: { review: Review }) {
                     {(earlier.text || earlier.redactedBy) && ":"} <EventText of={earlier} />
                 </p>
             )}
-            {review.state === "returned" && returned && (
+            {review.state === "changes_requested" && returned && (
                 <p className="message returned">
                     <b>{returned.actor}</b> sent it back: <EventText of={returned} />
                 </p>
@@ -113,8 +113,8 @@ function NewerFacts({ review, onAdded }: { review: Review; onAdded: () => Promis
                 {author} has {plural(newerFacts, "newer fact")} for the next review.
                 <Button
                     small
-                    title={refusals?.decide}
-                    disabled={action.busy || !!refusals?.decide}
+                    title={refusals?.resolve}
+                    disabled={action.busy || !!refusals?.resolve}
                     onClick={() => void add()}
                 >
                     Add to this review
@@ -210,7 +210,7 @@ function OpenReview({
         document.getElementById("since")?.scrollIntoView({ block: "nearest" });
     };
     const startRound = () => {
-        // A comment can come in the middle of reading, but a decision ends the round.
+        // A comment can come in the middle of reading, but a resolution ends the round.
         const decided = review.timeline?.find(({ id }) => id === review.lastReview)?.kind !== "comment";
         if (since === undefined || decided) {
             setLastReview(review.lastReview);
@@ -221,10 +221,10 @@ function OpenReview({
     // commits on the target that leave the effect as it is are offered, but do not block the merge
     const differs =
         seen.fromCommit !== effect.fromCommit ||
-        (pending === 0 && seen.decisions !== effect.decisions) ||
+        (pending === 0 && seen.resolutions !== effect.resolutions) ||
         (committed && seen.failedChecks.join() !== effect.failedChecks.join());
     const moved = committed || differs;
-    const version = `${seen.fromCommit} ${seen.intoCommit} ${seen.decisions}`;
+    const version = `${seen.fromCommit} ${seen.intoCommit} ${seen.resolutions}`;
     const comparisons = useComparisons(graph, review, version);
     const conflicts = useConflicts(graph, review.id, version);
     const state = { graph, review: review.id, ...shown(seen) };
@@ -237,7 +237,7 @@ function OpenReview({
         await client.invalidateQueries({ queryKey: ["review", graph, review.id] });
         return client.getQueryData<Review>(["review", graph, review.id])?.effect;
     };
-    /** The reviewer's own decision is shown at once, with all others. The digest also covers the changes, so new commits still need a look. */
+    /** The reviewer's own resolution is shown at once, with all others. The digest also covers the changes, so new commits still need a look. */
     const deciding = async (store: () => Promise<unknown>) => {
         setPending((before) => before + 1);
         const stored = store();
@@ -247,7 +247,7 @@ function OpenReview({
                 (found) =>
                     found &&
                     setSeen((before) =>
-                        before.intoCommit === found.intoCommit ? { ...before, decisions: found.decisions } : before,
+                        before.intoCommit === found.intoCommit ? { ...before, resolutions: found.resolutions } : before,
                     ),
                 () => undefined,
             )
@@ -272,7 +272,7 @@ function OpenReview({
                     <p className="moved" role="status">
                         {committed
                             ? `${seen.intoCommit === effect.intoCommit ? review.from : review.into} has new commits.`
-                            : "Someone else has decided about conflicts."}
+                            : "Someone else has resolved conflicts."}
                         <Button
                             small
                             onClick={() => {
@@ -306,7 +306,7 @@ function OpenReview({
                         branches={review}
                         schema={schema}
                         decide={(item, chosen) => deciding(() => decide(graph, review.id, item, chosen))}
-                        refusal={review.refusals?.decide}
+                        refusal={review.refusals?.resolve}
                         isMemory={review.standing || hasEntries(groups)}
                         onCommitted={() => void commit()}
                         conflicts={conflicts.data.pages.flatMap((page) => page.conflicts)}
@@ -376,7 +376,7 @@ function OpenReview({
 /** What the merge of a review has changed. */
 function MergedChanges({ graph, review, schema }: { graph: string; review: Review; schema: Schema }) {
     const [type, setType] = useState("");
-    const seen = { graph, review: review.id, fromCommit: review.merged!, intoCommit: "", decisions: "" };
+    const seen = { graph, review: review.id, fromCommit: review.merged!, intoCommit: "", resolutions: "" };
     const changes = useGroups(seen, type, review.standing);
     const groups = changes.data?.pages.flatMap((page) => page.groups) ?? [];
     return (
@@ -404,12 +404,12 @@ function MergedChanges({ graph, review, schema }: { graph: string; review: Revie
     );
 }
 
-/** The commits and decisions that the reviewer has seen: the merge is refused if there are others. */
-const shown = ({ fromCommit, intoCommit, decisions }: ReviewEffect) => ({ fromCommit, intoCommit, decisions });
+/** The commits and resolutions that the reviewer has seen: the merge is refused if there are others. */
+const shown = ({ fromCommit, intoCommit, resolutions }: ReviewEffect) => ({ fromCommit, intoCommit, resolutions });
 
-const isOpen = (review: Review): boolean => review.state === "open" || review.state === "returned";
+const isOpen = (review: Review): boolean => review.state === "open" || review.state === "changes_requested";
 
-/** A busy node leaves the effect out. The last one stays, and with it what the reviewer types. */
+/** A busy server leaves the effect out. The last one stays, and with it what the reviewer types. */
 function useLastEffect(review: Review | undefined): ReviewEffect | undefined {
     const [last, setLast] = useState(review?.effect);
     if (review?.effect && review.effect !== last) {

@@ -28,7 +28,7 @@ import { Difference } from "./difference";
 import { Rules } from "./rules";
 import { TagList } from "./tags";
 
-/** The rows that are shown at first. Each asks the node for its details. */
+/** The rows that are shown at first. Each asks the server for its details. */
 const PAGE = 50;
 
 interface BranchOptions {
@@ -152,7 +152,7 @@ function BranchDetails({ graph, entry, branch, branches, reviews }: BranchOption
     );
 }
 
-/** The node counts no further. */
+/** The server counts no further. */
 const commits = (number: number): string => (number < 100 ? count(number) : "99+");
 
 interface RowOptions extends BranchOptions {
@@ -291,7 +291,7 @@ function unfolded(all: TreeEntry[], folded: ReadonlySet<string>): TreeEntry[] {
 }
 
 function Tree({ graph, all, filter }: { graph: string; all: TreeEntry[]; filter: string }) {
-    const reviews = [useReviews(graph, "open"), useReviews(graph, "returned")].flatMap(
+    const reviews = [useReviews(graph, "open"), useReviews(graph, "changes_requested")].flatMap(
         (each) => each.data?.reviews ?? [],
     );
     const [limit, setLimit] = useState(PAGE);

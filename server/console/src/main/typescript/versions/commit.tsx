@@ -10,7 +10,7 @@ export default function CommitView({ graph, id }: { graph: string; id: string })
     const log = useQuery({
         queryKey: ["commit", graph, id],
         queryFn: ({ signal }) =>
-            get<{ commits: [Commit] }>(`${graphPath(graph)}/commits?on=${encodeURIComponent(id)}&limit=1`, signal),
+            get<{ commits: [Commit] }>(`${graphPath(graph)}/log?on=${encodeURIComponent(id)}&limit=1`, signal),
         placeholderData: undefined,
     });
     return (

@@ -54,7 +54,7 @@ export function CommitDetails({
         queryKey: ["before", graph, logged, at],
         queryFn: ({ signal }) =>
             get<{ commits: Commit[] }>(
-                `${graphPath(graph)}/commits?on=${encodeURIComponent(logged)}&limit=1&after=${at}`,
+                `${graphPath(graph)}/log?on=${encodeURIComponent(logged)}&limit=1&after=${at}`,
                 signal,
             ),
     });
@@ -176,7 +176,7 @@ function CommitGraph({
             queryKey: ["log", graph, name, commit],
             queryFn: ({ signal }: { signal: AbortSignal }) =>
                 get<{ commits: Commit[] }>(
-                    `${graphPath(graph)}/commits?on=${encodeURIComponent(name)}&limit=${OTHER_COMMITS}`,
+                    `${graphPath(graph)}/log?on=${encodeURIComponent(name)}&limit=${OTHER_COMMITS}`,
                     signal,
                 ),
         })),

@@ -71,7 +71,7 @@ function Pick({ graph, branch, commit, kind, close }: PickOptions & { close: () 
     const preview = useQuery({
         queryKey: [kind, graph, branch, commit.commit],
         queryFn: ({ signal }) =>
-            request<MergePreview>("POST", `${path}/preview`, {
+            request<MergePreview>("POST", `${path}/dry-run`, {
                 body: { commit: commit.commit, on: branch, limit: CONFLICTS },
                 signal,
             }),

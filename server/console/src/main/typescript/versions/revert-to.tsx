@@ -43,7 +43,7 @@ function RevertTo({
         queryKey: ["revert-to", graph, branch, commit.commit],
         queryFn: ({ signal }) =>
             request<Preview>("POST", path, {
-                body: { at: commit.commit, on: branch, preview: true },
+                body: { at: commit.commit, on: branch, dryRun: true },
                 signal,
             }),
     });

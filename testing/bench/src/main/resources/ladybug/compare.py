@@ -185,7 +185,7 @@ class Hedgerow:
 
         def stop():
             try:
-                self.call("DELETE", "/v1/queries/" + name)
+                self.call("DELETE", "/v1/running-queries/" + name)
             except RuntimeError:
                 pass
         return limited(self.cpu, limit, lambda: self.ask(query, parameters, id=name)["rows"], stop)

@@ -227,18 +227,18 @@ class CommandsTest {
     @Test
     void currentGraphIsSetOnceAndWrittenAsAPoint() {
         String commits = "{\"graph\": \"flights\", \"branch\": \"dev\", \"commits\": []}";
-        node.answers("/v1/graphs/flights/commits", commits);
+        node.answers("/v1/graphs/flights/log", commits);
         assertThat(run("log", ".")).isEqualTo(2);
         assertThat(err()).contains("There is no current graph", "hedgerow use GRAPH");
 
         assertThat(run("use", "flights@dev")).isZero();
         assertThat(run("log", ".")).isZero();
-        assertThat(node.asked().getLast()).startsWith("GET /v1/graphs/flights/commits?on=dev");
+        assertThat(node.asked().getLast()).startsWith("GET /v1/graphs/flights/log?on=dev");
         assertThat(run("log", ".@main")).isZero();
-        assertThat(node.asked().getLast()).startsWith("GET /v1/graphs/flights/commits?on=main");
-        node.answers("/v1/graphs/other/commits", commits);
+        assertThat(node.asked().getLast()).startsWith("GET /v1/graphs/flights/log?on=main");
+        node.answers("/v1/graphs/other/log", commits);
         assertThat(run(Map.of("HEDGEROW_GRAPH", "other"), "log", ".")).isZero();
-        assertThat(node.asked().getLast()).startsWith("GET /v1/graphs/other/commits");
+        assertThat(node.asked().getLast()).startsWith("GET /v1/graphs/other/log");
         node.forget();
         assertThat(run("use")).isZero();
         assertThat(out()).isEqualTo("The current graph is flights@dev; write it '.'\n");
@@ -282,9 +282,9 @@ class CommandsTest {
                 "/v1/ranges",
                 """
                 {"ranges": [], "groups": [{"group": 0, "term": 1, "committed": 9, "replicas": [
-                  {"node": "in_1", "address": "a:1", "role": "leader", "behind": 0, "clockOffsetMillis": 2},
-                  {"node": "in_2", "address": "b:1", "role": "voter", "behind": 0, "clockOffsetMillis": -60000},
-                  {"node": "in_3", "address": "c:1", "role": "voter"}]}]}\
+                  {"member": "in_1", "address": "a:1", "role": "leader", "behind": 0, "clockOffsetMillis": 2},
+                  {"member": "in_2", "address": "b:1", "role": "voter", "behind": 0, "clockOffsetMillis": -60000},
+                  {"member": "in_3", "address": "c:1", "role": "voter"}]}]}\
                 """);
         node.answers("/v1/version", "{\"version\": \"9\"}");
         node.answers("/readyz", "{\"status\": \"ready\", \"checks\": []}");
@@ -401,7 +401,7 @@ class CommandsTest {
     void outputOntoAFullDiskFails(String command) throws IOException {
         node.answers("/v1/graphs/g/export", "{}\n".repeat(10_000));
         node.answers("/v1/graphs/g/query", "{\"columns\": [], \"rows\": [], \"statistics\": {}}");
-        node.answers("/v1/graphs/g/commits", "{\"commits\": []}");
+        node.answers("/v1/graphs/g/log", "{\"commits\": []}");
         node.answers("/v1/operations", NO_OPERATIONS);
 
         try (var full = new FileOutputStream("/dev/full")) {
@@ -440,7 +440,7 @@ class CommandsTest {
     @Test
     void checksRunAtOneCommitAndAFailureSetsTheExitCode() {
         node.answers(
-                "/v1/graphs/g/queries",
+                "/v1/graphs/g/stored-queries",
                 """
                 {"graph": "g", "commit": "co_1", "queries": [
                  {"name": "priced", "kind": "check", "cypher": "RETURN 1", "parameters": {}, "commit": "co_0"},
@@ -455,7 +455,8 @@ class CommandsTest {
         assertThat(run("check", "run", "g@dev")).isEqualTo(4);
 
         assertThat(out()).isEqualTo("FAILED  priced\n  sku\n  tea\n");
-        assertThat(node.asked().getLast()).contains("/queries/priced/run", "\"at\":\"co_1\"");
+        assertThat(node.asked().getLast())
+                .contains("/stored-queries/priced/run", "\"at\":\"co_1\"");
     }
 
     @Test

@@ -7,11 +7,11 @@ import dev.hedgerow.api.BranchEndpoints;
 import dev.hedgerow.api.BranchEndpoints.ChangeBranchRequest;
 import dev.hedgerow.api.BranchEndpoints.CreateBranchRequest;
 import dev.hedgerow.api.BranchEndpoints.CreateTagRequest;
-import dev.hedgerow.api.BranchEndpoints.ListCommitsRequest;
 import dev.hedgerow.api.BranchEndpoints.OfBranch;
 import dev.hedgerow.api.BranchEndpoints.OfTag;
 import dev.hedgerow.api.BranchEndpoints.PageOfGraph;
 import dev.hedgerow.api.BranchEndpoints.RevertToRequest;
+import dev.hedgerow.api.BranchEndpoints.ShowLogRequest;
 import dev.hedgerow.api.Endpoint;
 import dev.hedgerow.api.FindResult;
 import dev.hedgerow.api.Graph;
@@ -19,10 +19,10 @@ import dev.hedgerow.api.GraphEndpoints;
 import dev.hedgerow.api.GraphEndpoints.ForkGraphRequest;
 import dev.hedgerow.api.History;
 import dev.hedgerow.api.MergeEndpoints;
+import dev.hedgerow.api.MergeEndpoints.DryRunMergeRequest;
+import dev.hedgerow.api.MergeEndpoints.DryRunPickRequest;
 import dev.hedgerow.api.MergeEndpoints.MergeInGraph;
 import dev.hedgerow.api.MergeEndpoints.PickRequest;
-import dev.hedgerow.api.MergeEndpoints.PreviewMergeRequest;
-import dev.hedgerow.api.MergeEndpoints.PreviewPickRequest;
 import dev.hedgerow.api.MergeEndpoints.UnifyDuplicatesRequest;
 import dev.hedgerow.api.OfGraph;
 import dev.hedgerow.api.Operation;
@@ -39,14 +39,14 @@ import dev.hedgerow.api.ReleaseEndpoints.ShowReleaseRequest;
 import dev.hedgerow.api.Review;
 import dev.hedgerow.api.ReviewEndpoints;
 import dev.hedgerow.api.ReviewEndpoints.CloseReviewRequest;
-import dev.hedgerow.api.ReviewEndpoints.DecideReviewRequest;
 import dev.hedgerow.api.ReviewEndpoints.ListReviewChangesRequest;
 import dev.hedgerow.api.ReviewEndpoints.ListReviewConflictsRequest;
 import dev.hedgerow.api.ReviewEndpoints.ListReviewsRequest;
 import dev.hedgerow.api.ReviewEndpoints.MergeReviewRequest;
 import dev.hedgerow.api.ReviewEndpoints.OfReview;
 import dev.hedgerow.api.ReviewEndpoints.OpenReviewRequest;
-import dev.hedgerow.api.ReviewEndpoints.ReturnReviewRequest;
+import dev.hedgerow.api.ReviewEndpoints.RequestChangesRequest;
+import dev.hedgerow.api.ReviewEndpoints.ResolveReviewRequest;
 import dev.hedgerow.api.Row;
 import dev.hedgerow.api.RowEndpoints;
 import dev.hedgerow.api.RowEndpoints.DiffRequest;
@@ -174,8 +174,8 @@ public final class GraphClient {
     /** The history of a branch, newest first. */
     public History.Log log(String branch, Optional<Integer> limit, Optional<String> after) {
         return transport.call(
-                BranchEndpoints.LIST_COMMITS,
-                new ListCommitsRequest(graph, Optional.of(branch), PageRequest.of(limit, after)));
+                BranchEndpoints.SHOW_LOG,
+                new ShowLogRequest(graph, Optional.of(branch), PageRequest.of(limit, after)));
     }
 
     /** A node by its key. A composite key is a JSON array. */
@@ -213,10 +213,13 @@ public final class GraphClient {
 
     /**
      * @param rows of type {@link Row}, or maps of the same form
-     * @param key the idempotency key; generated when null
+     * @param idempotencyKey generated when null
      */
     public WriteResult mutate(
-            String branch, List<?> rows, Optional<String> message, @Nullable String key) {
+            String branch,
+            List<?> rows,
+            Optional<String> message,
+            @Nullable String idempotencyKey) {
         var body =
                 new Row.Mutate(
                         Optional.of(branch),
@@ -224,7 +227,7 @@ public final class GraphClient {
                         Optional.empty(),
                         message,
                         Optional.empty());
-        return transport.call(RowEndpoints.MUTATE, new MutateRequest(graph, body), key);
+        return transport.call(RowEndpoints.MUTATE, new MutateRequest(graph, body), idempotencyKey);
     }
 
     /** Sends files, which are loaded as one commit or not at all. */
@@ -267,16 +270,16 @@ public final class GraphClient {
     }
 
     /** Previews a merge. Changes nothing. */
-    public History.MergePreview previewMerge(String from, String into) {
+    public History.MergePreview dryRunMerge(String from, String into) {
         var body =
-                new History.PreviewMerge(
+                new History.DryRunMerge(
                         from,
                         Optional.of(into),
                         Optional.empty(),
                         Optional.empty(),
                         Optional.empty(),
                         Optional.empty());
-        return transport.call(MergeEndpoints.PREVIEW_MERGE, new PreviewMergeRequest(graph, body));
+        return transport.call(MergeEndpoints.DRY_RUN_MERGE, new DryRunMergeRequest(graph, body));
     }
 
     /**
@@ -323,15 +326,15 @@ public final class GraphClient {
     }
 
     /** Previews a revert or cherry-pick. Changes nothing. */
-    public History.MergePreview previewPick(Pick kind, String commit, String branch) {
+    public History.MergePreview dryRunPick(Pick kind, String commit, String branch) {
         var body =
-                new History.PreviewPick(
+                new History.DryRunPick(
                         commit, Optional.of(branch), Optional.empty(), Optional.empty());
         var endpoint =
                 kind == Pick.REVERT
-                        ? MergeEndpoints.PREVIEW_REVERT
-                        : MergeEndpoints.PREVIEW_CHERRY_PICK;
-        return transport.call(endpoint, new PreviewPickRequest(graph, body));
+                        ? MergeEndpoints.DRY_RUN_REVERT
+                        : MergeEndpoints.DRY_RUN_CHERRY_PICK;
+        return transport.call(endpoint, new DryRunPickRequest(graph, body));
     }
 
     /** Creates an independent graph with the schema and the rows of a view. */
@@ -399,9 +402,9 @@ public final class GraphClient {
     }
 
     /** Stores decisions about conflicts of a review. */
-    public Review decideReview(String id, Review.DecideReview decisions) {
+    public Review resolveReview(String id, Review.ResolveReview decisions) {
         return transport.call(
-                ReviewEndpoints.DECIDE_REVIEW, new DecideReviewRequest(graph, id, decisions));
+                ReviewEndpoints.RESOLVE_REVIEW, new ResolveReviewRequest(graph, id, decisions));
     }
 
     /**
@@ -421,15 +424,15 @@ public final class GraphClient {
     }
 
     /** Gives a review back to its author, with a message that says what to change. */
-    public Review returnReview(String id, String message) {
-        return returnReview(
-                id, new Review.ReturnReview(message, Optional.empty(), Optional.empty()));
+    public Review requestChanges(String id, String message) {
+        return requestChanges(
+                id, new Review.RequestChanges(message, Optional.empty(), Optional.empty()));
     }
 
     /** The same, with the commit that the caller has read. */
-    public Review returnReview(String id, Review.ReturnReview request) {
+    public Review requestChanges(String id, Review.RequestChanges request) {
         return transport.call(
-                ReviewEndpoints.RETURN_REVIEW, new ReturnReviewRequest(graph, id, request));
+                ReviewEndpoints.REQUEST_CHANGES, new RequestChangesRequest(graph, id, request));
     }
 
     /**

@@ -48,13 +48,13 @@ public final class Graphs {
 
     /**
      * @param file the file name in error messages
-     * @param key the idempotency key; generated when null
+     * @param idempotencyKey generated when null
      */
-    public Graph create(String name, String schema, String file, @Nullable String key) {
+    public Graph create(String name, String schema, String file, @Nullable String idempotencyKey) {
         var body =
                 new Graph.CreateGraph(
                         name, Optional.of(schema), Optional.of(file), Optional.empty());
-        return transport.call(GraphEndpoints.CREATE_GRAPH, body, key);
+        return transport.call(GraphEndpoints.CREATE_GRAPH, body, idempotencyKey);
     }
 
     /** Creates a graph, possibly in a certain tier, zone or cell. */
@@ -212,8 +212,8 @@ public final class Graphs {
     }
 
     /** What {@link #move} would do. Changes nothing. */
-    public Graph.MovePlan previewMove(String name, String cell) {
-        return transport.call(FleetEndpoints.PLAN_MOVE, new Graph.Move(name, cell));
+    public Graph.MovePlan dryRunMove(String name, String cell) {
+        return transport.call(FleetEndpoints.DRY_RUN_MOVE, new Graph.Move(name, cell));
     }
 
     /**

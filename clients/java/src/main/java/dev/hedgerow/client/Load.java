@@ -42,7 +42,7 @@ import org.jspecify.annotations.Nullable;
  *     Route=flights.csv:from=origin,to=destination}
  * @param rows JSONL files, or the directories of Parquet or CSV exports
  * @param message of the commit, may be empty
- * @param key the idempotency key; generated when null
+ * @param idempotencyKey generated when null
  * @param options how rows are read and written
  */
 public record Load(
@@ -51,7 +51,7 @@ public record Load(
         List<String> edges,
         List<Path> rows,
         String message,
-        @Nullable String key,
+        @Nullable String idempotencyKey,
         Options options) {
     private static final Pattern COLUMNS =
             Pattern.compile(":(?=(@id|[\\p{L}_][\\p{L}\\p{Nd}_]*|(`[^`]*`){1,64})=)");
@@ -74,8 +74,8 @@ public record Load(
             List<String> edges,
             List<Path> rows,
             String message,
-            @Nullable String key) {
-        this(branch, nodes, edges, rows, message, key, Options.NONE);
+            @Nullable String idempotencyKey) {
+        this(branch, nodes, edges, rows, message, idempotencyKey, Options.NONE);
     }
 
     /**
@@ -83,8 +83,8 @@ public record Load(
      *
      * @param mode {@code merge}, {@code replace}, {@code insert} or {@code sync}
      * @param nulls words that mean null in CSV files, besides the empty field
-     * @param preview whether the server only reports the changes and writes nothing
-     * @param zone of the times without an offset, such as {@code Europe/Berlin}; else they are
+     * @param dryRun whether the server only reports the changes and writes nothing
+     * @param timeZone of the times without an offset, such as {@code Europe/Berlin}; else they are
      *     refused
      * @param by in an open graph, the key properties of labels and relationship types, as {@code
      *     Customer=mail}
@@ -92,8 +92,8 @@ public record Load(
     public record Options(
             String mode,
             List<String> nulls,
-            boolean preview,
-            Optional<String> zone,
+            boolean dryRun,
+            Optional<String> timeZone,
             List<String> by) {
         /** The default options: rows are merged, and only the empty field is null. */
         public static final Options NONE = new Options("merge", List.of(), false);
@@ -104,8 +104,8 @@ public record Load(
         }
 
         /** Options without a zone and keys. */
-        public Options(String mode, List<String> nulls, boolean preview) {
-            this(mode, nulls, preview, Optional.empty(), List.of());
+        public Options(String mode, List<String> nulls, boolean dryRun) {
+            this(mode, nulls, dryRun, Optional.empty(), List.of());
         }
     }
 
@@ -169,7 +169,7 @@ public record Load(
                         false);
         HttpRequest.Builder request =
                 transport
-                        .withKey(transport.request(RowEndpoints.LOAD, target), key)
+                        .withKey(transport.request(RowEndpoints.LOAD, target), idempotencyKey)
                         .header("Content-Type", "multipart/form-data; boundary=" + BOUNDARY)
                         .POST(BodyPublishers.fromPublisher(body, total));
         return LongRunningCall.await(transport, request, listener::working);
@@ -188,10 +188,10 @@ public record Load(
         if (!options.nulls().isEmpty()) {
             parts.add(Part.field("nulls", String.join(",", options.nulls())));
         }
-        options.zone().ifPresent(zone -> parts.add(Part.field("zone", zone)));
+        options.timeZone().ifPresent(zone -> parts.add(Part.field("timeZone", zone)));
         options.by().forEach(key -> parts.add(Part.field("by", key)));
-        if (options.preview()) {
-            parts.add(Part.field("preview", "true"));
+        if (options.dryRun()) {
+            parts.add(Part.field("dryRun", "true"));
         }
         nodes.forEach(mapping -> parts.add(Part.field("node", mapping)));
         edges.forEach(mapping -> parts.add(Part.field("edge", mapping)));

@@ -1,16 +1,15 @@
 package dev.hedgerow.client;
 
-import dev.hedgerow.api.GraphQuery;
-import dev.hedgerow.api.GraphQuery.GraphQueries;
 import dev.hedgerow.api.PageRequest;
 import dev.hedgerow.api.QueryEndpoints.ValueForm;
 import dev.hedgerow.api.QueryResult;
+import dev.hedgerow.api.StoredQuery;
 import dev.hedgerow.api.StoredQueryEndpoints;
-import dev.hedgerow.api.StoredQueryEndpoints.DeleteGraphQueryRequest;
-import dev.hedgerow.api.StoredQueryEndpoints.ListGraphQueriesRequest;
+import dev.hedgerow.api.StoredQueryEndpoints.DeleteStoredQueryRequest;
+import dev.hedgerow.api.StoredQueryEndpoints.ListStoredQueriesRequest;
 import dev.hedgerow.api.StoredQueryEndpoints.RunGqRequest;
-import dev.hedgerow.api.StoredQueryEndpoints.RunGraphQueryRequest;
-import dev.hedgerow.api.StoredQueryEndpoints.SaveGraphQueryRequest;
+import dev.hedgerow.api.StoredQueryEndpoints.RunStoredQueryRequest;
+import dev.hedgerow.api.StoredQueryEndpoints.SaveStoredQueryRequest;
 import dev.hedgerow.api.StoredQueryEndpoints.StoreGqRequest;
 import dev.hedgerow.client.http.Transport;
 import java.util.ArrayList;
@@ -28,67 +27,67 @@ public final class StoredQueries {
     }
 
     /** All stored queries of a view, read at one commit. */
-    public GraphQueries list(Optional<String> at) {
-        GraphQueries page = page(at, Optional.empty());
+    public StoredQuery.Page list(Optional<String> at) {
+        StoredQuery.Page page = page(at, Optional.empty());
         var all = new ArrayList<>(page.queries());
         while (page.next().isPresent()) {
             page = page(Optional.of(page.commit()), page.next());
             all.addAll(page.queries());
         }
-        return new GraphQueries(page.graph(), page.commit(), all, Optional.empty());
+        return new StoredQuery.Page(page.graph(), page.commit(), all, Optional.empty());
     }
 
-    private GraphQueries page(Optional<String> at, Optional<String> after) {
+    private StoredQuery.Page page(Optional<String> at, Optional<String> after) {
         var page = new PageRequest(PageRequest.LIMIT_MAX, after);
         return transport.call(
-                StoredQueryEndpoints.LIST_GRAPH_QUERIES,
-                new ListGraphQueriesRequest(graph, at, page));
+                StoredQueryEndpoints.LIST_STORED_QUERIES,
+                new ListStoredQueriesRequest(graph, at, page));
     }
 
     /** Adds or replaces a query of a branch, as one commit. */
-    public GraphQueries save(String branch, String name, GraphQuery.SaveGraphQuery query) {
+    public StoredQuery.Page save(String branch, String name, StoredQuery.SaveStoredQuery query) {
         return transport.call(
-                StoredQueryEndpoints.SAVE_GRAPH_QUERY,
-                new SaveGraphQueryRequest(graph, name, Optional.of(branch), query));
+                StoredQueryEndpoints.SAVE_STORED_QUERY,
+                new SaveStoredQueryRequest(graph, name, Optional.of(branch), query));
     }
 
     /** Adds or replaces all queries of a {@code .gq} file, as one commit. */
-    public GraphQueries save(String branch, GraphQuery.GqFile file) {
+    public StoredQuery.Page save(String branch, StoredQuery.GqFile file) {
         return transport.call(
                 StoredQueryEndpoints.STORE_GQ,
                 new StoreGqRequest(graph, Optional.of(branch), file));
     }
 
     /** Deletes a query of a branch, as one commit. */
-    public GraphQueries delete(String branch, String name) {
+    public StoredQuery.Page delete(String branch, String name) {
         return transport.call(
-                StoredQueryEndpoints.DELETE_GRAPH_QUERY,
-                new DeleteGraphQueryRequest(graph, name, Optional.of(branch)));
+                StoredQueryEndpoints.DELETE_STORED_QUERY,
+                new DeleteStoredQueryRequest(graph, name, Optional.of(branch)));
     }
 
     /** Runs a stored query. A mutation makes one commit. */
-    public QueryResult run(String name, GraphQuery.RunGraphQuery run) {
+    public QueryResult run(String name, StoredQuery.RunStoredQuery run) {
         return transport.call(
-                StoredQueryEndpoints.RUN_GRAPH_QUERY,
-                new RunGraphQueryRequest(graph, name, ValueForm.PLAIN, run));
+                StoredQueryEndpoints.RUN_STORED_QUERY,
+                new RunStoredQueryRequest(graph, name, ValueForm.PLAIN, run));
     }
 
     /** The same with rows that are read while the server computes them; the caller closes it. */
-    public QueryRows rows(String name, GraphQuery.RunGraphQuery run) {
+    public QueryRows rows(String name, StoredQuery.RunStoredQuery run) {
         return QueryRows.open(
                 transport,
-                StoredQueryEndpoints.RUN_GRAPH_QUERY,
-                new RunGraphQueryRequest(graph, name, ValueForm.PLAIN, run));
+                StoredQueryEndpoints.RUN_STORED_QUERY,
+                new RunStoredQueryRequest(graph, name, ValueForm.PLAIN, run));
     }
 
     /** Runs one query of a {@code .gq} file without storing it. */
-    public QueryResult run(GraphQuery.RunGq run) {
+    public QueryResult run(StoredQuery.RunGq run) {
         return transport.call(
                 StoredQueryEndpoints.RUN_GQ, new RunGqRequest(graph, ValueForm.PLAIN, run));
     }
 
     /** The same with rows that are read while the server computes them; the caller closes it. */
-    public QueryRows rows(GraphQuery.RunGq run) {
+    public QueryRows rows(StoredQuery.RunGq run) {
         return QueryRows.open(
                 transport,
                 StoredQueryEndpoints.RUN_GQ,

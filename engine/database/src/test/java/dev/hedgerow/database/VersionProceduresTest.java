@@ -345,7 +345,7 @@ final class VersionProceduresTest {
         assertFails(Failure.ALREADY_EXISTS, () -> dev.run("CALL hedgerow.tag.create('v1')"));
         assertThat(rows(dev, "CALL hedgerow.changes() YIELD changed RETURN changed"))
                 .isEqualTo("[[[n]]]");
-        assertThat(rows(main, "CALL hedgerow.merge('dev', {preview: true}) YIELD outcome"))
+        assertThat(rows(main, "CALL hedgerow.merge('dev', {dryRun: true}) YIELD outcome"))
                 .isEqualTo("[[mergeable]]");
         String commit =
                 main.run("CALL hedgerow.merge($from)", Map.of("from", "dev"))
@@ -385,7 +385,7 @@ final class VersionProceduresTest {
                 .forEach(cypher -> assertFails(Failure.CYPHER_INVALID, () -> main.run(cypher)));
         Stream.of(
                         "CALL hedgerow.merge('dev', {take: 'ours'})",
-                        "CALL hedgerow.merge('dev', {preview: 1})",
+                        "CALL hedgerow.merge('dev', {dryRun: 1})",
                         "CALL hedgerow.branch.create('x', {ttl: 5})",
                         "CALL hedgerow.reviews()")
                 .forEach(cypher -> assertFails(Failure.INVALID_REQUEST, () -> main.run(cypher)));

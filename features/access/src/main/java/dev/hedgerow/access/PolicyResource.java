@@ -122,7 +122,7 @@ record PolicyResource(Core core) {
                             name -> Users.isTaken(now, principal.tenant(), name));
         }
         Optional<List<String>> changes = Optional.of(changes(old.policy(), policy));
-        if (body.preview().orElse(false)) {
+        if (body.dryRun().orElse(false)) {
             return new AccessPolicy(
                     requireVersion(old, body), body.text(), changes, Optional.empty());
         }

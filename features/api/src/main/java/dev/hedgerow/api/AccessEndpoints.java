@@ -15,7 +15,7 @@ public interface AccessEndpoints {
             Endpoint.post("/v1/tenants", Token.CreateTenant.class, Token.Tenant.class)
                     .withStatus(201);
 
-    /** Creates a further token that administers the tenant. */
+    /** Creates an additional token that administers the tenant. */
     Endpoint<OfTenant, Token.Tenant> CREATE_TENANT_TOKEN =
             Endpoint.post("/v1/tenants/{tenant}/tokens", OfTenant.class, Token.Tenant.class)
                     .withStatus(201);
@@ -24,15 +24,15 @@ public interface AccessEndpoints {
 
     /**
      * Lists the tenant's tokens, oldest first, without their secrets. A user who does not
-     * administer all graphs gets the own ones.
+     * administer all graphs sees only their own.
      */
     Endpoint<PageRequest, Token.Page> LIST_TOKENS =
             Endpoint.get("/v1/tokens", PageRequest.class, Token.Page.class);
 
     /**
      * Creates a token for the caller's tenant. Only this response contains the secret, in {@code
-     * token}. A repeated request with the same Idempotency-Key gets the response without it. Users
-     * create tokens for themselves; others need the right to administer all graphs.
+     * token}. A repeated request with the same Idempotency-Key returns the response without it.
+     * Users create tokens for themselves; others need the right to administer all graphs.
      */
     Endpoint<Token.CreateToken, Token> CREATE_TOKEN =
             Endpoint.post("/v1/tokens", Token.CreateToken.class, Token.class).withStatus(201);
@@ -41,7 +41,7 @@ public interface AccessEndpoints {
     Endpoint<NoParameters, Token.Self> SHOW_OWN_TOKEN =
             Endpoint.get("/v1/tokens/self", NoParameters.class, Token.Self.class).at(Site.NODE);
 
-    /** Revokes a token. The next request with it is refused. */
+    /** Revokes a token. The next request with it is rejected. */
     Endpoint<OfToken, Token.Revoked> REVOKE_TOKEN =
             Endpoint.delete("/v1/tokens/{token}", OfToken.class, Token.Revoked.class);
 

@@ -9,7 +9,7 @@ import java.util.Optional;
 /**
  * An access key for the DynamoDB API.
  *
- * @param secret only the first response to the request contains it
+ * @param secret the secret key; only the first response to the request contains it
  */
 public record AccessKey(
         String id,
@@ -38,7 +38,7 @@ public record AccessKey(
      *     empty list means none.
      * @param actions actions of DynamoDB, or {@code read}, {@code write} and {@code admin}.
      *     Default: {@code read}. An empty list means none.
-     * @param validSeconds default: never expires
+     * @param validSeconds the lifetime in seconds; default: never expires
      */
     public record CreateKey(
             @Constraint(min = 1, max = 64, pattern = "^[A-Za-z0-9_+=,.@-]+$") String name,

@@ -6,9 +6,9 @@ import java.util.Optional;
 /**
  * The policy of a tenant.
  *
- * @param version 0 before the first
- * @param text in YAML, as it was applied
- * @param changes of an application or its preview: the rules and groups that differ
+ * @param version the version number; 0 if no policy was ever applied
+ * @param text the policy in YAML, as it was applied
+ * @param changes the rules and groups that changed, or that would change in a dry run
  * @param unconfirmed servers that did not confirm it. It holds for them after {@code
  *     token-cache-grace} at the latest.
  */
@@ -20,16 +20,16 @@ public record AccessPolicy(
     /**
      * A request to replace the policy.
      *
-     * @param preview only checks it, and lists the changes
-     * @param ifVersion fails unless the present policy has this version
+     * @param dryRun only validate the policy and list the changes
+     * @param ifVersion fails unless the current policy has this version
      */
-    public record ApplyPolicy(String text, Optional<Boolean> preview, Optional<Long> ifVersion) {}
+    public record ApplyPolicy(String text, Optional<Boolean> dryRun, Optional<Long> ifVersion) {}
 
     /**
      * Whether a user may do something.
      *
-     * @param rule the first one that grants it
-     * @param reason a sentence, also about the protection of the branch
+     * @param rule the first rule that grants the action
+     * @param reason an explanation, which also covers branch protection
      */
     public record Explanation(boolean allowed, Optional<String> rule, String reason) {}
 }

@@ -2,15 +2,16 @@ package dev.hedgerow.api;
 
 import dev.hedgerow.api.Endpoint.Site;
 import dev.hedgerow.api.schema.Constraint;
+import dev.hedgerow.api.schema.Preview;
 import java.util.Optional;
 
 /** Exports, archived backups and hibernation. */
 public interface ArchiveEndpoints {
 
     /**
-     * Exports all nodes, then all edges, as one JSON row a line. {@code load} accepts the same
-     * format. The header {@code Hedgerow-Commit} has the commit. If the export fails, the last line
-     * is {@code {"problem": {…}}}.
+     * Exports all nodes, then all relationships, as one JSON row a line. {@code load} accepts the
+     * same format. The header {@code Hedgerow-Commit} has the commit. If the export fails, the last
+     * line is {@code {"problem": {…}}}.
      *
      * <p>Parquet and CSV come as a ZIP archive with a directory for each type. Its last file is
      * {@code manifest.json}, or {@code problem.json} if the export fails.
@@ -36,7 +37,7 @@ public interface ArchiveEndpoints {
 
     /**
      * Starts an operation that writes a commit as Parquet or CSV to a location of the setting
-     * {@code export-locations}. It needs the right to administer. Its output has {@code to}, {@code
+     * {@code export-locations}. Requires the right to administer. Its output has {@code to}, {@code
      * commit} and {@code rows}.
      */
     Endpoint<StartExportRequest, Operation> START_EXPORT =
@@ -47,9 +48,10 @@ public interface ArchiveEndpoints {
 
     /**
      * Starts an operation that creates or updates a publication, from which other servers can clone
-     * and pull what readers of main see. It needs the right to administer. Its output has {@code
+     * and pull what readers of main see. Requires the right to administer. Its output has {@code
      * to}, {@code commit} and {@code sequence}.
      */
+    @Preview
     Endpoint<PublishRequest, Operation> PUBLISH_GRAPH =
             Endpoint.post("/v1/graphs/{graph}/publish", PublishRequest.class, Operation.class)
                     .withStatus(202);
@@ -62,14 +64,14 @@ public interface ArchiveEndpoints {
      * @param to a directory of the server or {@code s3://BUCKET/PREFIX}, within the setting {@code
      *     export-locations}
      * @param everyMs also sets a schedule with this interval
-     * @param replace whether to start over in the place of the tenant's publication there
+     * @param replace whether to overwrite the tenant's existing publication at that location
      */
     record Publish(
             String to,
             @Constraint(min = 5_000) Optional<Long> everyMs,
             Optional<Boolean> replace) {}
 
-    /** Keeps the rows of the graph in the archive location, until the next request for them. */
+    /** Moves the graph's rows to the archive location until a request needs them. */
     Endpoint<OfGraph, Operation> HIBERNATE_GRAPH =
             Endpoint.post("/v1/graphs/{graph}/hibernate", OfGraph.class, Operation.class)
                     .withStatus(202);
@@ -83,7 +85,7 @@ public interface ArchiveEndpoints {
 
     /** Backs the graph up to the archive location, incrementally. */
     Endpoint<OfGraph, Operation> BACK_UP_GRAPH =
-            Endpoint.post("/v1/graphs/{graph}/backup", OfGraph.class, Operation.class)
+            Endpoint.post("/v1/graphs/{graph}/backups", OfGraph.class, Operation.class)
                     .withStatus(202);
 
     /** Backs the cell of this server up to the archive location now, incrementally. */
@@ -98,22 +100,23 @@ public interface ArchiveEndpoints {
      */
     Endpoint<CheckGraphBackupRequest, Operation> CHECK_GRAPH_BACKUP =
             Endpoint.post(
-                            "/v1/graphs/{graph}/backup/check",
+                            "/v1/graphs/{graph}/backups/check",
                             CheckGraphBackupRequest.class,
                             Operation.class)
                     .withStatus(202);
 
     record CheckGraphBackupRequest(String graph, Graph.CheckBackup body) {}
 
-    /** The same check for a backup of this server's cell. */
+    /**
+     * Starts an operation that reads an archived backup of this server's cell and verifies its
+     * checksums.
+     */
     Endpoint<Graph.CheckBackup, Operation> CHECK_CELL_BACKUP =
             Endpoint.post("/v1/backups/check", Graph.CheckBackup.class, Operation.class)
                     .withStatus(202)
                     .at(Site.NODE);
 
-    /**
-     * The archived backups of the graphs that have had a name, or else those of this server's cell.
-     */
+    /** Lists the archived backups of a graph, or by default those of this server's cell. */
     Endpoint<ListBackupsRequest, Graph.ArchivedBackups> LIST_BACKUPS =
             Endpoint.get("/v1/backups", ListBackupsRequest.class, Graph.ArchivedBackups.class)
                     .at(Site.NODE);
@@ -121,7 +124,7 @@ public interface ArchiveEndpoints {
     /**
      * The request of {@link #LIST_BACKUPS}.
      *
-     * @param graph a name
+     * @param graph the current or a former name of the graph
      */
     record ListBackupsRequest(Optional<String> graph) {}
 
@@ -137,9 +140,9 @@ public interface ArchiveEndpoints {
     /**
      * Replaces a graph with one of its backups, atomically. It gets a new id, and keeps its name
      * and its current tokens, grants, protections, retention, schedules and webhooks. The earlier
-     * state becomes a deleted graph without tokens. This needs the right to administer all
-     * branches. A backup that is older than an erasure fails with {@code precondition_failed},
-     * unless the request allows it.
+     * state becomes a deleted graph without tokens. Requires the right to administer all branches.
+     * A backup that is older than an erasure fails with {@code precondition_failed}, unless the
+     * request allows it.
      */
     Endpoint<RestoreInPlaceRequest, Graph> RESTORE_IN_PLACE =
             Endpoint.post("/v1/graphs/{graph}/restore", RestoreInPlaceRequest.class, Graph.class);

@@ -11,13 +11,13 @@ import java.util.Optional;
  *
  * @param user the name, or the id after the deletion of the user
  * @param client the name of the token or agent, or of the rule or work of the server that has acted
- * @param token its id, or that of the session
- * @param address of the client
- * @param graph its name at that time
- * @param outcome {@code requested} was written before an action that can have failed
+ * @param token the id of the token or session
+ * @param address the client's network address
+ * @param graph the graph's name at that time
+ * @param outcome {@code requested} is logged before the action runs, so the action may have failed
  * @param result the id of a commit or operation, a setting, or the code of a refusal
- * @param count of sign-ins, refusals or checks of the right to read, in the minute before {@code
- *     time}; else 1
+ * @param count the number of sign-ins, refusals or checks of the right to read, in the minute
+ *     before {@code time}; else 1
  */
 public record AuditEntry(
         Instant time,
@@ -35,9 +35,9 @@ public record AuditEntry(
     /**
      * Entries of all cells. A page can be empty although more follow.
      *
-     * @param cursor continues after them, also later
+     * @param cursor the position after these entries; it stays valid for later requests
      * @param more whether the cells that have answered have further entries now
-     * @param silentCells did not answer. The cursor keeps their positions.
+     * @param silentCells the cells that did not answer. The cursor keeps their positions.
      */
     @SchemaName("AuditPage")
     public record Page(

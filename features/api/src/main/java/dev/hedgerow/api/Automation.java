@@ -15,7 +15,7 @@ public final class Automation {
     /**
      * An action that runs as an operation.
      *
-     * @param name by which other tasks of the request refer to it; default: the action
+     * @param name the name by which other tasks of the request refer to it; default: the action
      * @param runsAfter tasks, or ids of operations, that must end first
      * @param dependsOn tasks, or ids of operations, that must succeed first
      * @param maxWaitMs how long it waits for these before it fails
@@ -34,20 +34,20 @@ public final class Automation {
      * A request to run an action regularly, with either an interval or a cron expression.
      *
      * @param cron minute, hour, day, month and weekday, as in crontab
-     * @param zone of {@code cron}; default: UTC
+     * @param timeZone the time zone of {@code cron}; default: UTC
      */
     public record PutSchedule(
             String action,
             Optional<String> branch,
             @Constraint(min = 1000) Optional<Long> everyMs,
             @Constraint(examples = "0 3 * * *") Optional<String> cron,
-            Optional<String> zone) {}
+            Optional<String> timeZone) {}
 
     /**
      * An action that runs regularly.
      *
-     * @param nextAt absent while it is paused
-     * @param failures consecutive ones; ten pause it
+     * @param nextAt the time of the next run; absent while it is paused
+     * @param failures the number of consecutive failures; ten pause the schedule
      */
     public record Schedule(
             String graph,
@@ -56,7 +56,7 @@ public final class Automation {
             Optional<String> branch,
             Optional<Long> everyMs,
             Optional<String> cron,
-            Optional<String> zone,
+            Optional<String> timeZone,
             boolean paused,
             Optional<Instant> nextAt,
             int failures,
@@ -69,8 +69,9 @@ public final class Automation {
     /**
      * A request to post events to a URL.
      *
-     * @param graph default: all graphs; {@code branch.committed} needs one
-     * @param branch for {@code branch.committed}; default: {@code main}
+     * @param graph the graph whose events are sent; default: all graphs; {@code branch.committed}
+     *     needs one
+     * @param branch the branch for {@code branch.committed}; default: {@code main}
      */
     public record PutWebhook(
             @Constraint(max = 2000) String url,
@@ -91,7 +92,7 @@ public final class Automation {
                                 "graph.restored",
                                 "review.opened",
                                 "review.commented",
-                                "review.returned",
+                                "review.changes_requested",
                                 "review.trimmed",
                                 "review.merged",
                                 "review.closed",
@@ -104,8 +105,9 @@ public final class Automation {
     /**
      * A receiver of events.
      *
-     * @param origin scheme, host and port of its URL, whose rest can be a credential
-     * @param secret verifies signatures; only the response that creates it has it
+     * @param origin the scheme, host and port of the URL. The rest is hidden because it can contain
+     *     a credential.
+     * @param secret the key that verifies signatures; returned only when the webhook is created
      * @param lastOperation the newest delivery
      */
     public record Webhook(
@@ -120,7 +122,7 @@ public final class Automation {
     /**
      * The webhooks of a tenant.
      *
-     * @param silentCells did not answer, so their webhooks are missing
+     * @param silentCells the cells that did not answer, so their webhooks are missing
      */
     public record Webhooks(List<Webhook> webhooks, Optional<List<String>> silentCells) {}
 }

@@ -18,7 +18,7 @@ public interface AutomationEndpoints {
     Endpoint<OfGraph, Automation.Schedules> LIST_SCHEDULES =
             Endpoint.get("/v1/graphs/{graph}/schedules", OfGraph.class, Automation.Schedules.class);
 
-    /** Creates or replaces a schedule. Needs the right to administer. */
+    /** Creates or replaces a schedule. Requires the right to administer. */
     Endpoint<PutScheduleRequest, Automation.Schedule> PUT_SCHEDULE =
             Endpoint.put(
                             "/v1/graphs/{graph}/schedules/{name}",
@@ -55,7 +55,7 @@ public interface AutomationEndpoints {
                             Automation.Schedule.class)
                     .withoutKey();
 
-    /** Lists the webhooks. Needs the right to administer all graphs. */
+    /** Lists the webhooks. Requires the right to administer all graphs. */
     Endpoint<NoParameters, Automation.Webhooks> LIST_WEBHOOKS =
             Endpoint.get("/v1/webhooks", NoParameters.class, Automation.Webhooks.class)
                     .at(Site.ALL_CELLS);

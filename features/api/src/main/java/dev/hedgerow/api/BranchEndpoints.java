@@ -17,8 +17,8 @@ public interface BranchEndpoints {
                     "/v1/graphs/{graph}/branches/{branch}", OfBranch.class, History.Branch.class);
 
     /**
-     * Lists a branch with all its forks and theirs, in one response. The tree of {@code main} has
-     * every branch. It compares no branches, so it is much cheaper than their list.
+     * Lists a branch with all its descendants, in one response. The tree of {@code main} has every
+     * branch. It compares no branches, so it is much cheaper than their list.
      */
     Endpoint<OfBranch, History.BranchTree> SHOW_BRANCH_TREE =
             Endpoint.get(
@@ -37,8 +37,8 @@ public interface BranchEndpoints {
     record CreateBranchRequest(String graph, History.CreateBranch body) {}
 
     /**
-     * Protects a branch, or ends its protection. Only merges of reviews change a protected branch,
-     * and callers with the right to administer, which this request needs too.
+     * Protects or unprotects a branch. Only merged reviews and administrators can change a
+     * protected branch. Requires the right to administer.
      */
     Endpoint<ChangeBranchRequest, History.Branch> CHANGE_BRANCH =
             Endpoint.put(
@@ -57,10 +57,10 @@ public interface BranchEndpoints {
                     "/v1/graphs/{graph}/branches/{branch}", OfBranch.class, History.Branch.class);
 
     /**
-     * Deletes a branch with all its forks and theirs, but nothing unless the caller may delete
-     * each, and none is protected, standing or under review. A tree that does not fit into one
-     * transaction is deleted leaves first. An obstacle that arises meanwhile stops that, and the
-     * problem has the number of branches that are gone in {@code deleted}.
+     * Deletes a branch with all its descendants, but nothing unless the caller may delete each, and
+     * none is protected, standing or under review. A tree that does not fit into one transaction is
+     * deleted leaves first. An obstacle that arises meanwhile stops that, and the problem has the
+     * number of branches that are gone in {@code deleted}.
      */
     Endpoint<OfBranch, History.DeletedTree> DELETE_BRANCH_TREE =
             Endpoint.delete(
@@ -84,28 +84,28 @@ public interface BranchEndpoints {
 
     record CreateTagRequest(String graph, History.CreateTag body) {}
 
-    /** Deletes a tag. Needs the right to administer. */
+    /** Deletes a tag. Requires the right to administer. */
     Endpoint<OfTag, History.DeletedTag> DELETE_TAG =
             Endpoint.delete("/v1/graphs/{graph}/tags/{tag}", OfTag.class, History.DeletedTag.class);
 
     record OfTag(String graph, String tag) {}
 
     /** Lists the commits of a branch, newest first. */
-    Endpoint<ListCommitsRequest, History.Log> LIST_COMMITS =
-            Endpoint.get("/v1/graphs/{graph}/commits", ListCommitsRequest.class, History.Log.class);
+    Endpoint<ShowLogRequest, History.Log> SHOW_LOG =
+            Endpoint.get("/v1/graphs/{graph}/log", ShowLogRequest.class, History.Log.class);
 
     /**
-     * The request of {@link #LIST_COMMITS}.
+     * The request of {@link #SHOW_LOG}.
      *
      * @param on a branch, tag, commit or time, at which the log ends. Default: {@code main}.
      */
-    record ListCommitsRequest(String graph, Optional<String> on, PageRequest page) {}
+    record ShowLogRequest(String graph, Optional<String> on, PageRequest page) {}
 
     /**
-     * Reverts a branch to the nodes and edges that it had at a commit or time, as one new commit.
-     * Later commits stay in the history, and the branch keeps its schema: properties that were
-     * added since then get their default. During a large revert, other writers of the branch are
-     * refused with {@code locked}. If no row differs, the response has the head. A client that
+     * Reverts a branch to the nodes and relationships that it had at a commit or time, as one new
+     * commit. Later commits stay in the history, and the branch keeps its schema: properties that
+     * were added since then get their default. During a large revert, other writers of the branch
+     * are rejected with {@code locked}. If no row differs, the response has the head. A client that
      * disconnects from its events cancels it.
      */
     Endpoint<RevertToRequest, WriteResult> REVERT_TO =

@@ -7,18 +7,19 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * One store of a fleet: a node, or a cluster. The sizes are those of one member at the last
+ * One store of a fleet: a server, or a cluster. The sizes are those of one member at the last
  * heartbeat.
  *
  * @param number 0 for the control cell
  * @param silent whether its heartbeats are missing
- * @param graphs its taken slots: with deleted and arriving graphs, without subgraphs
- * @param memoryBytes of the graphs that are loaded for queries
+ * @param graphs the number of occupied slots, including deleted and arriving graphs but not
+ *     subgraphs
+ * @param memoryBytes the memory use of the graphs that are loaded for queries
  * @param maintainedUntil until then, its instance is not replaced automatically
  * @param replacementBlocked the rule that keeps its silent instance from being replaced
  * @param writeFailure why it could not commit at its last heartbeat; it then gets no new graphs
- * @param token for {@code hedgerow up --cell-token}, valid once within an hour. Only the first
- *     response to the creation contains it.
+ * @param token the token for {@code hedgerow up --cell-token}, valid once within an hour. Only the
+ *     first response to the creation contains it.
  */
 public record Cell(
         String name,
@@ -38,7 +39,7 @@ public record Cell(
         Optional<String> writeFailure,
         Optional<Operation> lastOperation,
         Optional<String> token) {
-    /** A node of a cell. */
+    /** A server of a cell. */
     @SchemaName("CellMember")
     public record Member(String instance, String url, String zone, List<String> volumes) {}
 
@@ -48,25 +49,27 @@ public record Cell(
     /**
      * A request to add a cell.
      *
-     * @param tier default: standard
+     * @param tier the cell's tier; default: standard
      */
     public record CreateCell(String name, Optional<String> tier) {}
 
     /**
      * A request to suspend automatic replacement.
      *
-     * @param seconds from now; 0 ends the maintenance
+     * @param seconds the duration in seconds from now; 0 ends the maintenance
      */
     public record Maintenance(@Constraint(min = 0, max = 2_592_000) int seconds) {}
 
     /**
      * A class of cells, with the limits of the graphs in them.
      *
-     * @param slots graphs in one cell
-     * @param graphBytes of one graph on disk, with its history; absent for no limit
-     * @param queryBytes the working memory of one token on one node; absent for the limit of the
-     *     node
-     * @param tenants that may create graphs in it; absent for all. Only the operator sees them.
+     * @param slots the maximum number of graphs in one cell
+     * @param graphBytes the maximum size of one graph on disk, with its history; absent for no
+     *     limit
+     * @param queryBytes the working memory of one token on one server; absent for the limit of the
+     *     server
+     * @param tenants the tenants that may create graphs in it; absent for all. Only the operator
+     *     sees them.
      */
     public record Tier(
             String name,
@@ -81,8 +84,8 @@ public record Cell(
     /**
      * All limits of a tier.
      *
-     * @param slots default: 100,000
-     * @param tenants that may create graphs in it; default: all
+     * @param slots the maximum number of graphs in one cell; default: 100,000
+     * @param tenants the tenants that may create graphs in it; default: all
      */
     public record PutTier(
             @Constraint(min = 1, max = 1_000_000) Optional<Integer> slots,
@@ -93,9 +96,9 @@ public record Cell(
     /**
      * Where a new graph may be placed. All that are given must hold.
      *
-     * @param tier default: standard, unless a cell or a parent decides
-     * @param zone of a member of the cell
-     * @param parent a graph. The new one stays in its cell, and moves with it.
+     * @param tier the required tier; default: standard, unless a cell or a parent decides
+     * @param zone an availability zone in which the cell must have a member
+     * @param parent the parent graph. The new graph stays in the parent's cell and moves with it.
      */
     public record Requirements(
             Optional<String> tier,
@@ -109,7 +112,7 @@ public record Cell(
      * @param owner who created it
      * @param destination the cell to which it is moving
      * @param epoch grows with each attempt to move it
-     * @param route the URLs of the cell's nodes. Every other node forwards to them.
+     * @param route the URLs of the cell's servers. Every other server forwards to them.
      */
     public record Placement(
             String graph,
@@ -127,7 +130,7 @@ public record Cell(
     /**
      * Where a new graph would go.
      *
-     * @param chosen absent if no cell can take it
+     * @param chosen the chosen cell; absent if no cell can take it
      */
     @SchemaName("PlacementExplanation")
     public record Explanation(Optional<String> chosen, List<Candidate> candidates) {}
@@ -137,7 +140,7 @@ public record Cell(
      *
      * @param load its graphs with the new one, divided by the free GiB of its disk. The lowest
      *     wins.
-     * @param refusal absent if it can take the graph
+     * @param refusal why the cell cannot take the graph; absent if it can
      */
     @SchemaName("PlacementCandidate")
     public record Candidate(
@@ -147,15 +150,15 @@ public record Cell(
     @SchemaName("FleetPlan")
     public record Plan(List<Transfer> transfers) {}
 
-    /** So many graphs would move from one cell to another. */
+    /** The number of graphs that would move from one cell to another. */
     public record Transfer(String source, String destination, long graphs) {}
 
     /**
      * A request to compare registry, cells and volumes.
      *
-     * @param apply whether to make the proposed repairs, which change only the registry
+     * @param dryRun only list the repairs, without changing the registry
      */
-    public record Reconcile(Optional<Boolean> apply) {}
+    public record Reconcile(Optional<Boolean> dryRun) {}
 
     /**
      * A page of placements. {@code next} is the position of the next page, empty on the last one.

@@ -52,9 +52,9 @@ public record ChangeView(
     /**
      * The name of a node.
      *
-     * @param label as that of a row
-     * @param key only if another node of the page, or of a review or its target, has a caption that
-     *     looks the same
+     * @param label the node's labels, joined by colons
+     * @param key the node's key, present only if another node of the page, or of a review or its
+     *     target, has a caption that looks the same
      * @param warning only if the text or a key mixes scripts, such as {@code mixes Latin and
      *     Cyrillic}
      */
@@ -147,7 +147,7 @@ public record ChangeView(
      * A value and its frequency in a column.
      *
      * @param kind {@code text} for a string, which has no quotes
-     * @param text ends in an ellipsis after 300 characters
+     * @param text the value, truncated with an ellipsis after 300 characters
      * @param rare whether it is at least ten times less frequent than the column's typical value
      * @param change the id of the first row with a rare value; absent if the review is too large to
      *     select rows
@@ -193,9 +193,9 @@ public record ChangeView(
     /**
      * One change of a memory, with its whole texts.
      *
-     * @param heading under which it is listed: an entity, or why it comes first. Entries with one
-     *     heading follow each other.
-     * @param text after the change; absent if it is deleted
+     * @param heading the heading under which it is listed: an entity, or why it comes first.
+     *     Entries with one heading follow each other.
+     * @param text the text after the change; absent if it is deleted
      * @param before the texts that it replaces or deletes
      * @param about the entities of a fact, after the change or before its deletion
      * @param notes whatever else it changes, a sentence each

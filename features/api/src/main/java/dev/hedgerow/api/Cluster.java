@@ -10,7 +10,7 @@ import java.util.Optional;
  * A cluster with its members.
  *
  * @param retentionDays how long old versions of tables, operations and tokens are kept
- * @param format of the data and messages that the members write
+ * @param format the format version of the data and messages that the members write
  */
 public record Cluster(String id, List<Member> members, int retentionDays, int format) {
     /**
@@ -18,19 +18,19 @@ public record Cluster(String id, List<Member> members, int retentionDays, int fo
      *
      * @param generation how often its key was replaced
      */
-    public record MemberKey(String node, long generation) {}
+    public record MemberKey(String member, long generation) {}
 
     /**
      * A member.
      *
-     * @param node the id of its instance
-     * @param address for other nodes, {@code HOST:PORT}
+     * @param id the id of its instance
+     * @param address the address at which other members reach it, as {@code HOST:PORT}
      * @param role {@code leader}, {@code voter}, or {@code learner}, which has a copy of the data
      *     and does not vote
      * @param silentMillis the time since its last answer to the leader
      */
     public record Member(
-            String node,
+            String id,
             String address,
             @Constraint(oneOf = {"leader", "voter", "learner"}) String role,
             Optional<Long> silentMillis) {}
@@ -43,9 +43,9 @@ public record Cluster(String id, List<Member> members, int retentionDays, int fo
      * @param crc CRC-32C of all rows, in hexadecimal digits
      */
     @SchemaName("MemberChecksum")
-    public record Checksum(String node, String at, long rows, String crc) {}
+    public record Checksum(String member, String at, long rows, String crc) {}
 
-    /** A token with which one node can join. */
+    /** A token with which one server can join. */
     public record JoinToken(String token, Instant expiresAt) {}
 
     /** The ranges of the store in the order of their keys, and the groups that own them. */
@@ -68,7 +68,7 @@ public record Cluster(String id, List<Member> members, int retentionDays, int fo
             Optional<String> content) {}
 
     /**
-     * A request to give a table or a range to a group. It has exactly one of the two.
+     * A request to move either a table or a range to a Raft group.
      *
      * @param group an existing group, or the next number for a new one
      * @param segment only these items of the table, as in a parallel scan: {@code 0/2} is the first
@@ -98,13 +98,13 @@ public record Cluster(String id, List<Member> members, int retentionDays, int fo
     /**
      * The copy of a group on one member. Its numbers are empty if the member does not answer.
      *
-     * @param role as in {@link Member}
+     * @param role {@code leader}, {@code voter} or {@code learner}
      * @param behind the committed log entries that it has not applied
      * @param bytes the approximate size of the member's storage for all groups
      * @param clockOffsetMillis how far the member's wall clock is ahead of the cluster's time
      */
     public record Replica(
-            String node,
+            String member,
             String address,
             @Constraint(oneOf = {"leader", "voter", "learner"}) String role,
             Optional<Long> behind,
@@ -116,5 +116,5 @@ public record Cluster(String id, List<Member> members, int retentionDays, int fo
 
     /** A request to change the leader. */
     public record ChangeLeader(
-            String node, @Constraint(min = 0, byDefault = "0") Optional<Integer> group) {}
+            String member, @Constraint(min = 0, byDefault = "0") Optional<Integer> group) {}
 }

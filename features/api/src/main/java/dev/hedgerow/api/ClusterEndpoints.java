@@ -17,7 +17,7 @@ public interface ClusterEndpoints {
 
     /**
      * Splits a table from its range, and gives it to a Raft group. Reads and writes continue. A
-     * repeated request changes nothing. This needs the right to administer all graphs.
+     * repeated request changes nothing. Requires the right to administer all graphs.
      */
     Endpoint<Cluster.Move, Cluster.Ranges> MOVE_RANGE =
             Endpoint.post("/v1/ranges/move", Cluster.Move.class, Cluster.Ranges.class)
@@ -25,8 +25,8 @@ public interface ClusterEndpoints {
                     .at(Site.NODE);
 
     /**
-     * Creates a token with which one node can join the cluster. Only this response contains it.
-     * This needs the right to administer all graphs.
+     * Creates a token with which one server can join the cluster. Only this response contains it.
+     * Requires the right to administer all graphs.
      */
     Endpoint<NoParameters, Cluster.JoinToken> CREATE_JOIN_TOKEN =
             Endpoint.post("/v1/cluster/tokens", NoParameters.class, Cluster.JoinToken.class)
@@ -35,8 +35,8 @@ public interface ClusterEndpoints {
                     .at(Site.NODE);
 
     /**
-     * Gives a new node its certificate. The node signs the request with a join token, whose secret
-     * it does not send.
+     * Gives a new server its certificate. The server signs the request with a join token, whose
+     * secret it does not send.
      */
     Endpoint<NoParameters, Object> JOIN_CLUSTER =
             Endpoint.post("/v1/cluster/join", NoParameters.class, Object.class)
@@ -44,14 +44,14 @@ public interface ClusterEndpoints {
                     .withoutKey()
                     .withoutToken();
 
-    /** Makes another member the leader. This needs the right to administer all graphs. */
+    /** Makes another member the leader. Requires the right to administer all graphs. */
     Endpoint<Cluster.ChangeLeader, Cluster> CHANGE_LEADER =
             Endpoint.post("/v1/cluster/leader", Cluster.ChangeLeader.class, Cluster.class)
                     .withoutKey()
                     .at(Site.NODE);
 
     /**
-     * Activates the newest format. All members must run and support it. This needs the right to
+     * Activates the newest format. All members must run and support it. Requires the right to
      * administer.
      */
     Endpoint<NoParameters, Cluster> UPGRADE_CLUSTER =
@@ -59,10 +59,10 @@ public interface ClusterEndpoints {
                     .withoutKey()
                     .at(Site.NODE);
 
-    /** Gives a running member a new key and certificate. This needs the right to administer. */
+    /** Gives a running member a new key and certificate. Requires the right to administer. */
     Endpoint<OfMember, Cluster.MemberKey> ROTATE_MEMBER_KEY =
             Endpoint.post(
-                            "/v1/cluster/members/{node}/rotate",
+                            "/v1/cluster/members/{member}/rotate",
                             OfMember.class,
                             Cluster.MemberKey.class)
                     .withoutKey()
@@ -71,13 +71,13 @@ public interface ClusterEndpoints {
     /**
      * Names one member.
      *
-     * @param node the id of the member
+     * @param member the id of the member
      */
-    record OfMember(@Constraint(pattern = "^in_[0-9a-z]{26}$") String node) {}
+    record OfMember(@Constraint(pattern = "^in_[0-9a-z]{26}$") String member) {}
 
     /**
      * Sets how long old versions of tables are kept on all members. A shorter retention deletes
-     * history within minutes. This needs the right to administer all graphs.
+     * history within minutes. Requires the right to administer all graphs.
      */
     Endpoint<Cluster.ChangeRetention, Cluster> CHANGE_RETENTION =
             Endpoint.post("/v1/cluster/retention", Cluster.ChangeRetention.class, Cluster.class)
@@ -85,21 +85,21 @@ public interface ClusterEndpoints {
                     .at(Site.NODE);
 
     /**
-     * Removes a member permanently. It is refused if the remaining members that run are no
-     * majority. This needs the right to administer all graphs.
+     * Removes a member permanently. It is rejected if the remaining live members would not form a
+     * majority. Requires the right to administer all graphs.
      */
     Endpoint<OfMember, Cluster> REMOVE_MEMBER =
-            Endpoint.delete("/v1/cluster/members/{node}", OfMember.class, Cluster.class)
+            Endpoint.delete("/v1/cluster/members/{member}", OfMember.class, Cluster.class)
                     .withoutKey()
                     .at(Site.NODE);
 
     /**
      * Reads everything that a member stores. Members with different checksums at the same timestamp
-     * do not have the same data. This needs the right to administer all graphs.
+     * do not have the same data. Requires the right to administer all graphs.
      */
     Endpoint<ChecksumMemberRequest, Cluster.Checksum> CHECKSUM_MEMBER =
             Endpoint.get(
-                            "/v1/cluster/members/{node}/checksum",
+                            "/v1/cluster/members/{member}/checksum",
                             ChecksumMemberRequest.class,
                             Cluster.Checksum.class)
                     .at(Site.NODE);
@@ -107,9 +107,9 @@ public interface ClusterEndpoints {
     /**
      * The request of {@link #CHECKSUM_MEMBER}.
      *
-     * @param node the id of a member
+     * @param member the id of a member
      * @param at the timestamp of an earlier checksum, to compare with it
      */
     record ChecksumMemberRequest(
-            @Constraint(pattern = "^in_[0-9a-z]{26}$") String node, Optional<String> at) {}
+            @Constraint(pattern = "^in_[0-9a-z]{26}$") String member, Optional<String> at) {}
 }

@@ -18,12 +18,12 @@ import org.jspecify.annotations.Nullable;
  * @param mergedCommit for a merge, the head of {@code from}
  * @param counts the numbers of added ({@code inserted}), changed ({@code updated}) and removed
  *     ({@code deleted}) rows
- * @param added the first of these rows
- * @param removed the first of these rows
+ * @param added the first added rows
+ * @param removed the first removed rows
  * @param changed rows that have the same first columns in both results, and other values
  * @param truncated whether a list does not have all rows, or a result has more than 100,000 rows,
  *     which are not compared
- * @param ms for both results
+ * @param ms the time to compute both results, in milliseconds
  * @param problem why the query has no result, as in the response of a failed request
  */
 public record Comparison(
@@ -51,7 +51,7 @@ public record Comparison(
      * @param queries names of queries of the graph. Default: its checks and watched queries, as
      *     {@code into} has them.
      * @param cypher a query, instead of {@code queries}
-     * @param parameters for {@code cypher}
+     * @param parameters the parameters for {@code cypher}
      * @param from the first version, a view. Default: {@code into} of the merge, else {@code main}.
      * @param to the second version: a view, or an object with {@code merge} or {@code review}
      * @param limit the maximum number of rows in each list
@@ -67,7 +67,7 @@ public record Comparison(
     /**
      * A view as text, or an object with the result of a merge or review.
      *
-     * @param review the merge that a review asks for, with its decisions
+     * @param review the merge that a review asks for, with its resolutions
      */
     public record CompareTarget(
             Optional<String> view, Optional<CompareMerge> merge, Optional<String> review) {
@@ -81,9 +81,9 @@ public record Comparison(
     }
 
     /**
-     * A merge that is not made.
+     * A hypothetical merge, which is not committed.
      *
-     * @param into default: {@code main}
+     * @param into the target branch; default: {@code main}
      */
     public record CompareMerge(
             String from, Optional<String> into, Optional<List<ConflictChoice>> resolutions) {}

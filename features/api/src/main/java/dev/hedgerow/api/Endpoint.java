@@ -19,12 +19,14 @@ public final class Endpoint<Q, R> {
     public static final String EVENTS = "text/event-stream";
     public static final String BYTES = "application/octet-stream";
 
-    /** Which cell of a fleet answers. The node that the client has reached forwards the request. */
+    /**
+     * Which cell of a fleet answers. The server that the client has reached forwards the request.
+     */
     public enum Site {
-        /** The node that is asked. */
+        /** The server that is asked. */
         NODE,
         /**
-         * The cell of the graph in the parameter {@code graph}, or this node without one. The
+         * The cell of the graph in the parameter {@code graph}, or this server without one. The
          * default below {@code /v1/graphs/{graph}}.
          */
         OWNER,
@@ -40,7 +42,9 @@ public final class Endpoint<Q, R> {
     public enum Effect {
         /** It changes nothing. The default of GET. */
         READ,
-        /** With the same {@code Idempotency-Key} it gets the first response. The other default. */
+        /**
+         * With the same {@code Idempotency-Key} it returns the first response. The other default.
+         */
         KEYED_WRITE,
         /** It is executed again. */
         WRITE
@@ -122,7 +126,7 @@ public final class Endpoint<Q, R> {
         return with(copy -> copy.effect = Effect.WRITE);
     }
 
-    /** Without a tenant to look up, the node that is asked answers. */
+    /** Without a tenant to look up, the server that is asked answers. */
     Endpoint<Q, R> withoutToken() {
         return at(Site.NODE).with(copy -> copy.needsToken = false);
     }

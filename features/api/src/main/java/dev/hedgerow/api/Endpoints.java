@@ -10,7 +10,7 @@ import java.util.Map;
  * and the numbers of changed rows. Each response to a read has the commit that was read. A view of
  * a graph is a branch ({@code main}), a commit ({@code co_…}) or an RFC 3339 time.
  *
- * <p>A write with an {@code Idempotency-Key} can be repeated, and gets the first response. A key
+ * <p>A write with an {@code Idempotency-Key} can be repeated, and returns the first response. A key
  * belongs to the token that sent it. An error is a problem (RFC 9457) with a {@code code} from a
  * closed list.
  *
@@ -20,6 +20,8 @@ import java.util.Map;
  *
  * <p>Lists are pages. {@code limit} is the maximum number of items, and {@code next} of a page is
  * the {@code after} of the next request.
+ *
+ * <p>Operations marked {@code x-stability: preview} can change in any release.
  */
 public final class Endpoints {
 

@@ -17,7 +17,7 @@ public final class FindResult {
     /**
      * A page, in the order of the keys.
      *
-     * @param rows either nodes or edges
+     * @param rows either nodes or relationships
      * @param next the position of the next page. Absent on the last page.
      */
     @SchemaName("Found")
@@ -43,12 +43,12 @@ public final class FindResult {
             String elementId) {}
 
     /**
-     * A node, which has a type, a key and an id, or an edge, which has its type as {@code edge} and
-     * the keys of its ends.
+     * A node, which has a type, a key and an id, or a relationship, which has its type as {@code
+     * edge} and the keys of its ends.
      *
      * @param version the commit that wrote it
-     * @param labels of a node of an open graph, whose {@code type} is the first of them
-     * @param caption of a node of an open graph: the node for people
+     * @param labels the labels of a node of an open graph, whose {@code type} is the first of them
+     * @param caption the display name of a node in an open graph
      */
     @SchemaName("FoundRow")
     public record Row(
@@ -66,9 +66,9 @@ public final class FindResult {
     /**
      * A search by property values.
      *
-     * @param type a node type, an edge type or an interface
+     * @param type a node type, a relationship type or an interface
      * @param where the values of properties, as in a row. {@code null} finds rows without a value.
-     * @param at a view. Default: {@code main}.
+     * @param at a branch, tag, commit or time. Default: {@code main}.
      * @param after {@code next} of the previous page
      */
     public record FindRequest(
@@ -83,12 +83,12 @@ public final class FindResult {
      *
      * @param text plain words or a question; it has no syntax. Only a search with a vector can do
      *     without.
-     * @param at a view. Default: {@code main}.
-     * @param types only nodes and edges of these types, interfaces or labels
-     * @param vector is compared instead of the vector of the text
+     * @param at a branch, tag, commit or time. Default: {@code main}.
+     * @param types only nodes and relationships of these types, interfaces or labels
+     * @param vector a vector to use instead of the embedding of the text
      * @param model embeds the text for vector indexes without {@code @embed}
-     * @param textWeight of the ranking by words in the fusion; 0 leaves it out
-     * @param vectorWeight of the ranking by meaning
+     * @param textWeight the weight of the full-text ranking in the fusion; 0 disables it
+     * @param vectorWeight the weight of the vector ranking in the fusion
      * @param waitForVectors whether the search first waits, at most for its timeout, until no
      *     vector is missing
      */
@@ -134,11 +134,12 @@ public final class FindResult {
             List<String> warnings) {}
 
     /**
-     * A node or an edge, without its vectors.
+     * A node or a relationship, without its vectors.
      *
      * @param score the sum of weight / (60 + rank) over the rankings
-     * @param textRank from 1; absent if it is not among the best matches of the words
-     * @param vectorRank the same by meaning
+     * @param textRank the full-text rank, from 1; absent if the hit is not among the best matches
+     * @param vectorRank the vector rank, from 1; absent if the hit is not among the nearest
+     *     neighbors
      */
     @SchemaName("SearchHit")
     public record Hit(

@@ -1,16 +1,18 @@
 package dev.hedgerow.api;
 
 import dev.hedgerow.api.Endpoint.Site;
+import dev.hedgerow.api.schema.Preview;
 import java.util.Optional;
 
 /** Cells, tiers, placements, instances and volumes. */
+@Preview
 public interface FleetEndpoints {
 
     /** Lists the cells of the fleet. Only the tenant {@code default} operates it. */
     Endpoint<NoParameters, Cell.Cells> LIST_CELLS =
             Endpoint.get("/v1/cells", NoParameters.class, Cell.Cells.class);
 
-    /** Adds a cell. For one that has no node yet, it replaces the token. */
+    /** Adds a cell. For one that has no server yet, it replaces the token. */
     Endpoint<Cell.CreateCell, Cell> CREATE_CELL =
             Endpoint.post("/v1/cells", Cell.CreateCell.class, Cell.class).withStatus(201);
 
@@ -21,21 +23,22 @@ public interface FleetEndpoints {
     /**
      * The request of {@link #REMOVE_CELL}.
      *
-     * @param lost it is silent and will not return: give up its graphs, and free their names
+     * @param lost remove a cell that is permanently unreachable: abandon its graphs and free their
+     *     names
      */
     record RemoveCellRequest(String cell, boolean lost) {}
 
-    /** The cell serves its graphs, and gets no new ones. */
+    /** Stops placing new graphs in a cell. It keeps serving its existing graphs. */
     Endpoint<OfCell, Cell> CORDON_CELL =
             Endpoint.post("/v1/cells/{cell}/cordon", OfCell.class, Cell.class);
 
     record OfCell(String cell) {}
 
-    /** The cell gets new graphs again. */
+    /** Resumes placing new graphs in a cell. */
     Endpoint<OfCell, Cell> UNCORDON_CELL =
             Endpoint.post("/v1/cells/{cell}/uncordon", OfCell.class, Cell.class);
 
-    /** For a time, the instance of the cell is not replaced automatically. */
+    /** Suspends the automatic replacement of the cell's instance for a given time. */
     Endpoint<MaintainCellRequest, Cell> MAINTAIN_CELL =
             Endpoint.post("/v1/cells/{cell}/maintain", MaintainCellRequest.class, Cell.class);
 
@@ -57,16 +60,16 @@ public interface FleetEndpoints {
 
     record ListCellGraphsRequest(String cell, PageRequest page) {}
 
-    /** Says what a rebalance would move, or the drain of a cell. */
-    Endpoint<PlanMovesRequest, Cell.Plan> PLAN_MOVES =
-            Endpoint.get("/v1/fleet/plan", PlanMovesRequest.class, Cell.Plan.class);
+    /** Lists the moves that a rebalance, or the drain of a cell, would make. */
+    Endpoint<DryRunMovesRequest, Cell.Plan> DRY_RUN_MOVES =
+            Endpoint.get("/v1/fleet/dry-run", DryRunMovesRequest.class, Cell.Plan.class);
 
     /**
-     * The request of {@link #PLAN_MOVES}.
+     * The request of {@link #DRY_RUN_MOVES}.
      *
-     * @param drain the name of a cell
+     * @param drain the cell to drain; default: plan a rebalance
      */
-    record PlanMovesRequest(Optional<String> drain) {}
+    record DryRunMovesRequest(Optional<String> drain) {}
 
     /** Moves graphs until the cells of each tier have a similar load. */
     Endpoint<NoParameters, Operation> REBALANCE_FLEET =
@@ -74,7 +77,8 @@ public interface FleetEndpoints {
                     .withStatus(202);
 
     /**
-     * Compares registry, cells and volumes. The output of the operation has the {@code findings}.
+     * Compares registry, cells and volumes, and repairs the registry. The output of the operation
+     * has the {@code findings}.
      */
     Endpoint<Cell.Reconcile, Operation> RECONCILE_FLEET =
             Endpoint.post("/v1/fleet/reconcile", Cell.Reconcile.class, Operation.class)
@@ -94,20 +98,20 @@ public interface FleetEndpoints {
     Endpoint<OfGraph, Cell.Placement> SHOW_PLACEMENT =
             Endpoint.get("/v1/placements/{graph}", OfGraph.class, Cell.Placement.class);
 
-    /** Says which cell would get a new graph of this name, and why the others would not. */
+    /** Shows which cell would get a new graph of this name, and why the others would not. */
     Endpoint<ExplainPlacementRequest, Cell.Explanation> EXPLAIN_PLACEMENT =
             Endpoint.get(
-                    "/v1/allocations/{name}",
+                    "/v1/placements/{name}/explanation",
                     ExplainPlacementRequest.class,
                     Cell.Explanation.class);
 
     /**
      * The request of {@link #EXPLAIN_PLACEMENT}.
      *
-     * @param tier in a cell of this tier; default: standard
-     * @param zone in a cell with a node in this zone
-     * @param cell in this cell
-     * @param parent as a subgraph, always in the cell of this graph
+     * @param tier place the graph in a cell of this tier; default: standard
+     * @param zone place the graph in a cell that has a server in this availability zone
+     * @param cell place the graph in this cell
+     * @param parent place it as a subgraph, in the cell of this graph
      */
     record ExplainPlacementRequest(
             String name,
@@ -124,8 +128,8 @@ public interface FleetEndpoints {
             Endpoint.post("/v1/moves", Graph.Move.class, Operation.class).withStatus(202);
 
     /** Checks a move. Changes nothing. */
-    Endpoint<Graph.Move, Graph.MovePlan> PLAN_MOVE =
-            Endpoint.post("/v1/moves/plan", Graph.Move.class, Graph.MovePlan.class).readOnly();
+    Endpoint<Graph.Move, Graph.MovePlan> DRY_RUN_MOVE =
+            Endpoint.post("/v1/moves/dry-run", Graph.Move.class, Graph.MovePlan.class).readOnly();
 
     /** Lists the instances, ordered by id. */
     Endpoint<PageRequest, Instance.Page> LIST_INSTANCES =
@@ -144,7 +148,7 @@ public interface FleetEndpoints {
             Endpoint.get("/v1/provider", NoParameters.class, Volume.Provider.class);
 
     /**
-     * Replaces an instance, or creates, grows or snapshots a volume. This needs the right to
+     * Replaces an instance, or creates, grows or snapshots a volume. Requires the right to
      * administer the fleet.
      */
     Endpoint<Volume.ProviderTask, Operation> START_PROVIDER_TASK =

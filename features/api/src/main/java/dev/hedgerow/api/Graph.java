@@ -13,11 +13,11 @@ import java.util.Optional;
  *
  * @param branch the default branch
  * @param commit the head of the default branch
- * @param counts the number of nodes or edges by type
+ * @param counts the number of nodes or relationships by type
  * @param hibernated whether its rows are in the archive location, until the next request for them
- * @param restored only in the response to a restore, or to the load of a dump
+ * @param restored the restore report; only in the response to a restore, or to the load of a dump
  * @param recentExecutionMs only in the order by usage: the execution time of the last seven days,
- *     in its present cell
+ *     in its current cell
  */
 public record Graph(
         String id,
@@ -76,8 +76,9 @@ public record Graph(
      * A page of graphs.
      *
      * @param next the position of the next page, empty on the last one
-     * @param offline in the order by name: further graphs of this page
-     * @param silentCells in other orders: they did not answer, so their graphs are missing
+     * @param offline when sorted by name, the graphs of this page whose cell did not answer
+     * @param silentCells in other sort orders, the cells that did not answer, and whose graphs are
+     *     missing
      */
     @SchemaName("GraphPage")
     public record Page(
@@ -116,13 +117,15 @@ public record Graph(
      * The retention of a graph, and its size on the server that answers. The sizes of a large graph
      * can be some minutes old.
      *
-     * @param retentionDays how long a commit stays readable after the next one; absent for ever
+     * @param retentionDays how long a commit stays readable after the next one; absent if history
+     *     is kept forever
      * @param readableSince every state from this time on is readable; absent if the whole history
      *     is
-     * @param stateBytes of the current rows, indexes and logs of all branches, before compression
-     * @param historyBytes of older versions and deleted rows, before compression
-     * @param diskBytes of both on disk, approximately. This counts against the tenant's quota. It
-     *     is 0 while the graph is hibernated.
+     * @param stateBytes the size of the current rows, indexes and logs of all branches, before
+     *     compression
+     * @param historyBytes the size of older versions and deleted rows, before compression
+     * @param diskBytes the approximate total size on disk, which counts against the tenant's quota;
+     *     0 while the graph is hibernated
      */
     @SchemaName("GraphStorage")
     public record Storage(
@@ -136,7 +139,8 @@ public record Graph(
     /**
      * The new retention of a graph.
      *
-     * @param days absent to keep the whole history from now on
+     * @param days how many days old commits stay readable; absent to keep the whole history from
+     *     now on
      */
     public record RetainGraph(@Constraint(min = 1, max = 36500) Optional<Integer> days) {}
 
@@ -158,15 +162,15 @@ public record Graph(
     /**
      * A request to undelete a graph.
      *
-     * @param name default: the name that it had
+     * @param name the name of the restored graph; default: its former name
      */
     public record UndeleteGraph(
             @Constraint(pattern = "^[A-Za-z][A-Za-z0-9._/-]{0,99}$") Optional<String> name) {}
 
     /**
-     * The node to erase. It is in the body, because addresses get into logs.
+     * The node to erase. It is in the body, because URLs are logged.
      *
-     * @param key the values of its key as text, or its generated id
+     * @param key the values of its key as a string, or its generated id
      */
     public record EraseNode(String type, List<String> key) {}
 
@@ -175,7 +179,7 @@ public record Graph(
      *
      * @param to an empty directory of the server, or {@code s3://BUCKET/PREFIX}, that its operator
      *     has allowed
-     * @param at a view; main by default
+     * @param at a branch, tag, commit or time; default: {@code main}
      * @param format {@code parquet}, which is the default, or {@code csv}
      */
     public record StartExport(String to, Optional<String> at, Optional<String> format) {}
@@ -193,21 +197,21 @@ public record Graph(
      * What a move would do.
      *
      * @param graphs the graph and its subgraphs
-     * @param bytes on disk, approximately
+     * @param bytes the approximate size on disk
      */
     public record MovePlan(List<String> graphs, String from, String to, long bytes) {}
 
     /**
      * A backup in the archive location.
      *
-     * @param at it has every commit before this time
+     * @param at the backup contains every commit before this time
      */
     public record ArchivedBackup(String id, Instant at) {}
 
     /**
      * A request to check an archived backup.
      *
-     * @param backup its id. Default: the newest.
+     * @param backup the id of the backup. Default: the newest.
      */
     public record CheckBackup(Optional<String> backup) {}
 
@@ -218,9 +222,9 @@ public record Graph(
      * A request to create a graph from a backup.
      *
      * @param graph the name at the time of the backup
-     * @param backup its id. Default: the newest, or the first after {@code at}.
+     * @param backup the id of the backup. Default: the newest, or the first after {@code at}.
      * @param at a time, as in a view. A last commit returns {@code main} to its state at that time.
-     * @param name of the new graph
+     * @param name the name of the new graph
      */
     public record RestoreBackup(
             String graph,
@@ -231,7 +235,7 @@ public record Graph(
     /**
      * A request to replace a graph with one of its backups.
      *
-     * @param backup its id. Default: the newest, or the first after {@code at}.
+     * @param backup the id of the backup. Default: the newest, or the first after {@code at}.
      * @param at a time, as in a view. A last commit returns {@code main} to its state at that time.
      * @param formerName the name of the graph at the time of the backup. Default: its current name.
      * @param allowErased whether to accept a backup that is older than an erasure, and thus brings

@@ -50,8 +50,7 @@ public interface GraphEndpoints {
     /**
      * The request of {@link #DELETE_GRAPH}.
      *
-     * @param purge ends the graph at once, also one that is deleted already, and erases it from all
-     *     files
+     * @param purge erase the graph permanently from all files, even if it is already deleted
      */
     record DeleteGraphRequest(String graph, boolean purge) {}
 
@@ -73,7 +72,7 @@ public interface GraphEndpoints {
 
     /**
      * Writes the graph with its schemas, branches, tags, reviews, releases and all retained
-     * history, while writers continue. This needs the right to administer. If the dump fails, the
+     * history, while writers continue. Requires the right to administer. If the dump fails, the
      * last line is {@code {"problem": {…}}}. The lines are a header, pages with checksums, and a
      * trailer.
      */
@@ -82,8 +81,8 @@ public interface GraphEndpoints {
 
     /**
      * Creates a graph with this name from a dump, with a new id and the same commit ids. It appears
-     * complete or not at all. A damaged or cut dump is refused with its position. This needs the
-     * right to administer all graphs.
+     * complete or not at all. A corrupt or truncated dump is rejected with its position. Requires
+     * the right to administer all graphs.
      */
     Endpoint<OfGraph, Graph> LOAD_DUMP =
             Endpoint.put("/v1/graphs/{graph}/dump", OfGraph.class, Graph.class)

@@ -59,7 +59,7 @@ public final class History {
             implements Paged {}
 
     /**
-     * A branch with all its forks and theirs.
+     * A branch with all its descendants.
      *
      * @param branches depth first. Among the forks of a branch, the one that changed last is first,
      *     and one that is not indented is last.
@@ -107,8 +107,8 @@ public final class History {
     /**
      * A request to create a tag.
      *
-     * @param name unique among the tags and branches of the graph
-     * @param at a view. Default: {@code main}.
+     * @param name the tag's name, unique among the tags and branches of the graph
+     * @param at a branch, tag, commit or time. Default: {@code main}.
      */
     public record CreateTag(
             @Constraint(pattern = "^[A-Za-z][A-Za-z0-9._/-]{0,99}$") String name,
@@ -182,7 +182,7 @@ public final class History {
      * A request to unify the duplicates of a merge.
      *
      * @param from the merged branch, which gets the commit
-     * @param into default: {@code main}
+     * @param into the target branch; default: {@code main}
      */
     public record Unify(String from, Optional<String> into, Optional<String> message) {}
 
@@ -192,7 +192,7 @@ public final class History {
      * @param counts the numbers of inserted, changed and deleted rows by type
      * @param counted whether {@code counts} is complete. It is not if more than 250,000 rows
      *     differ.
-     * @param changes nodes before edges, ordered by type and key
+     * @param changes nodes before relationships, ordered by type and key
      * @param truncated whether there are more changes after this page
      * @param next the {@code after} of the next page; absent on the last one
      */
@@ -207,7 +207,7 @@ public final class History {
             Optional<String> next) {}
 
     /**
-     * The preview of a merge. With violations, the merge would be refused.
+     * The preview of a merge. With violations, the merge would be rejected.
      *
      * @param counts the numbers of inserted, changed and deleted rows by type
      * @param recreated the number of nodes and relationships that were deleted and created again
@@ -216,7 +216,7 @@ public final class History {
      * @param schema what changes in the schema
      * @param conflicts ordered by id
      * @param inConflict the number of all conflicts
-     * @param violations the constraints that the merged rows violate. The merge is refused.
+     * @param violations the constraints that the merged rows violate. The merge is rejected.
      * @param truncated whether there are more changes or conflicts than the response lists
      * @param next the {@code after} of the next page of conflicts; absent on the last one
      */
@@ -252,12 +252,13 @@ public final class History {
      * @param type the stored type of the row
      * @param keys as text: the key of a node, or those of a relationship's source and target,
      *     followed by its own if it has one
-     * @param caption in an open graph, the entity for people
+     * @param caption the entity's display name, in an open graph
      * @param kind {@code duplicate} has no resolution: its nodes must be unified
      * @param base the state before both changes
      * @param ours the branch that gets the merge
      * @param theirs the merged branch
-     * @param digest of the three values. A decision of a review applies while it stays the same.
+     * @param digest a digest of the three values. A stored resolution applies while it stays the
+     *     same.
      */
     public record Conflict(
             String id,
@@ -302,7 +303,7 @@ public final class History {
      * @param release the commit that readers see, if the branch has a pinned release
      * @param commits oldest first; empty if there is no commit after the position
      * @param next the {@code after} of the next request
-     * @param seed from which an open graph derives ids; only for callers who may write
+     * @param seed the seed from which an open graph derives ids; only for callers who may write
      */
     public record Feed(
             String graph,
@@ -362,7 +363,7 @@ public final class History {
      * Who wrote a value. The author, commit, time and message are absent if they are unknown.
      *
      * @param kind {@code entity} stands for the creation or deletion of the node or relationship
-     * @param name of the label or property; empty for the entity
+     * @param name the name of the label or property; empty for the entity
      * @param text the value of a property in short, safe to print
      * @param author the actor of the commit, or who entered the value to resolve a conflict
      * @param commit the commit that wrote the value. Its branch may have been deleted.
@@ -432,10 +433,11 @@ public final class History {
     /**
      * A request to create a branch.
      *
-     * @param name default: one that the caller may create, such as {@code draft/3f9c0a1b7d2e} after
-     *     the branch prefix of its token
-     * @param from a view. Default: {@code main}.
-     * @param lifetime default: that of its prefix in the rules of the graph, or none
+     * @param name the name of the new branch; default: one that the caller may create, such as
+     *     {@code draft/3f9c0a1b7d2e} after the branch prefix of its token
+     * @param from the branch, tag, commit or time to start from. Default: {@code main}.
+     * @param lifetime when the branch is deleted automatically; default: the graph's rule for its
+     *     prefix, or never
      */
     public record CreateBranch(
             @Constraint(pattern = "^[A-Za-z][A-Za-z0-9._/-]{0,99}$") Optional<String> name,
@@ -463,26 +465,26 @@ public final class History {
      *
      * @param at a commit or tag in the history of the branch, or a time
      * @param on the branch to revert. Default: {@code main}.
-     * @param ifHead the revert is refused if the branch has another head
-     * @param preview whether to write nothing and list the first 1,000 changes
+     * @param ifHead the revert is rejected if the branch has another head
+     * @param dryRun whether to write nothing and list the first 1,000 changes
      */
     public record RevertTo(
             @Constraint(examples = "2026-01-31T12:00:00Z") String at,
             Optional<String> on,
             Optional<String> ifHead,
             @Constraint(max = 4096) Optional<String> message,
-            Optional<Boolean> preview) {}
+            Optional<Boolean> dryRun) {}
 
     /**
-     * A request to preview a merge. {@code limit} and {@code after} select conflicts.
+     * A request for a dry run of a merge. {@code limit} and {@code after} select conflicts.
      *
-     * @param into default: {@code main}
-     * @param ifFrom the preview is refused if {@code from} has another head
-     * @param ifHead the preview is refused if {@code into} has another head
+     * @param into the target branch; default: {@code main}
+     * @param ifFrom the request is rejected if {@code from} has another head
+     * @param ifHead the request is rejected if {@code into} has another head
      * @param limit the maximum number of listed conflicts
-     * @param after the {@code next} of the page of conflicts before
+     * @param after {@code next} of the previous page of conflicts
      */
-    public record PreviewMerge(
+    public record DryRunMerge(
             String from,
             Optional<String> into,
             Optional<String> ifFrom,
@@ -493,12 +495,12 @@ public final class History {
     /**
      * A request to merge a branch into another one.
      *
-     * @param into default: {@code main}
-     * @param policy the default for conflicts without a resolution. {@code manual} refuses the
+     * @param into the target branch; default: {@code main}
+     * @param policy the default for conflicts without a resolution. {@code manual} rejects the
      *     merge.
-     * @param ifFrom the merge is refused if {@code from} has another head, so that it has no commit
-     *     that you did not see
-     * @param ifHead the merge is refused if {@code into} has another head
+     * @param ifFrom the merge is rejected if {@code from} has another head, so that it has no
+     *     commit that you did not see
+     * @param ifHead the merge is rejected if {@code into} has another head
      * @param reason why an administrator merges although the branch brings commits of another
      *     owner, or a check of its review fails
      */
@@ -536,9 +538,9 @@ public final class History {
      * and {@code theirs} what the request would set.
      *
      * @param on the branch that gets the new commit. Default: {@code main}.
-     * @param policy the default for conflicts without a resolution. {@code manual} refuses the
+     * @param policy the default for conflicts without a resolution. {@code manual} rejects the
      *     request.
-     * @param ifHead the request is refused if the branch has another head
+     * @param ifHead the request is rejected if the branch has another head
      */
     public record Pick(
             String commit,
@@ -549,14 +551,14 @@ public final class History {
             @Constraint(max = 4096) Optional<String> message) {}
 
     /**
-     * A request to preview a revert or a cherry-pick. {@code limit} and {@code after} select
+     * A request for a dry run of a revert or a cherry-pick. {@code limit} and {@code after} select
      * conflicts.
      *
-     * @param on default: {@code main}
+     * @param on the target branch; default: {@code main}
      * @param limit the maximum number of listed conflicts
-     * @param after the {@code next} of the page of conflicts before
+     * @param after {@code next} of the previous page of conflicts
      */
-    public record PreviewPick(
+    public record DryRunPick(
             String commit,
             Optional<String> on,
             @Constraint(min = 0, max = 1000, byDefault = "1000") Optional<Integer> limit,
@@ -565,8 +567,8 @@ public final class History {
     /**
      * A request to fork a graph.
      *
-     * @param name of the new graph
-     * @param at a view. Default: {@code main}.
+     * @param name the name of the new graph
+     * @param at a branch, tag, commit or time. Default: {@code main}.
      */
     public record Fork(
             @Constraint(pattern = "^[A-Za-z][A-Za-z0-9._/-]{0,99}$") String name,

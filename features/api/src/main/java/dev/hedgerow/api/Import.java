@@ -24,7 +24,7 @@ public final class Import {
         SKIP
     }
 
-    /** The character between the whole digits and the decimals. */
+    /** The decimal separator. */
     public enum DecimalMark {
         POINT,
         COMMA
@@ -43,21 +43,20 @@ public final class Import {
     /**
      * A request for a proposal.
      *
-     * @param graph a graph that gets the rows
-     * @param files decisions by the name of the file. Those for a ZIP archive say how its files are
-     *     written
+     * @param graph an existing graph to import into
+     * @param files options by file name. Those of a ZIP archive apply to the files in it
      * @param repeated which of several rows with the same key counts. Without it, a new graph takes
      *     the last one, and an existing graph rejects rows that differ
      * @param missing what happens to a reference without a node: it is created with its key, or the
      *     relationship is left out
      * @param on the branch of {@code graph} that gets the rows; main by default
      * @param schema a schema to use. For a new graph, what it lacks is left out. With {@code
-     *     graph}, it takes the place of the graph's schema, and gets what is new in the files
+     *     graph}, it replaces the graph's schema, and gets what is new in the files
      * @param sync whether the load deletes the rows that this dataset has created and that its
      *     files now lack, in the tables that are sent
      * @param nulls words that mean null in every column, also in strings
-     * @param decimalMark for numbers such as 1.605 that can be read both ways; by default, other
-     *     values must show it
+     * @param decimalMark the decimal separator for numbers such as 1.605 that can be read both
+     *     ways; by default, other values must show it
      * @param sent the number of files that the caller has sent. If the server has another number,
      *     as after a failover, the request fails with {@code not_found}
      * @param by for an open graph, the property that identifies the nodes of a label, or parallel
@@ -83,18 +82,20 @@ public final class Import {
             Optional<Map<String, String>> captions) {}
 
     /**
-     * Decisions about a file.
+     * Import options for a file.
      *
      * @param type the type of the rows
      * @param node whether the rows are nodes, also if each only connects two others
      * @param key the columns that identify a row
      * @param ends the columns of the source and the target, to make the rows relationships
-     * @param encoding of a CSV file, such as {@code windows-1252}; UTF-8 by default
-     * @param separator of the fields of a CSV file: one character, or {@code tab}; by default, the
-     *     first line shows it
-     * @param header whether the first line of a CSV file names its columns; by default, the values
-     *     show it
-     * @param dayFirst whether 01/02/2026 is in February; by default, other values must show it
+     * @param encoding the character encoding of a CSV file, such as {@code windows-1252}; UTF-8 by
+     *     default
+     * @param separator the CSV field separator: one character, or {@code tab}; by default it is
+     *     detected from the first line
+     * @param header whether the first line of a CSV file names its columns; by default, this is
+     *     inferred from the values
+     * @param dayFirst whether 01/02/2026 is in February; by default, this is inferred from other
+     *     values
      * @param skipBadRows whether rows that cannot be read are left out and counted
      * @param names the columns of a CSV file without a header
      */
@@ -128,7 +129,7 @@ public final class Import {
     }
 
     /**
-     * Decisions about a column.
+     * Import options for a column.
      *
      * @param name the property
      * @param type its type in the schema language
@@ -148,9 +149,9 @@ public final class Import {
     /**
      * The open graph that some files describe.
      *
-     * @param format such as "an edge list"
-     * @param labels the number of nodes that have each
-     * @param types the number of relationships that have each
+     * @param format the detected format, such as "an edge list"
+     * @param labels the number of nodes by label
+     * @param types the number of relationships by type
      * @param notes what the graph keeps differently from the files
      */
     public record ProposedGraph(
@@ -166,19 +167,19 @@ public final class Import {
      *
      * @param on a branch that gets the rows directly. If the proposal was for it, its schema gets
      *     what that needs
-     * @param preview whether the server only reports the changes, and keeps the files
+     * @param dryRun whether the server only reports the changes, and keeps the files
      * @param overwrite whether the files replace all manual edits of their rows, and the dataset
      *     takes ownership of these rows
      * @param policy resolves the conflicts that {@code resolutions} does not name: {@code ours}
      *     keeps the graph's side, and {@code theirs} takes that of the files
-     * @param resolutions for single conflicts, as in a merge
+     * @param resolutions the resolutions for single conflicts, as in a merge
      */
     public record LoadImport(
             String graph,
             @Constraint(byDefault = "false") Optional<Boolean> create,
             @Constraint(max = 4096) Optional<String> message,
             Optional<String> on,
-            @Constraint(byDefault = "false") Optional<Boolean> preview,
+            @Constraint(byDefault = "false") Optional<Boolean> dryRun,
             @Constraint(byDefault = "false") Optional<Boolean> overwrite,
             @Constraint(oneOf = {"manual", "ours", "theirs"}) Optional<String> policy,
             Optional<List<History.Resolution>> resolutions) {}

@@ -28,10 +28,10 @@ public interface ImportEndpoints {
      * The request of {@link #SEND_IMPORT_FILE}.
      *
      * @param id an id that the caller chooses: letters, digits and hyphens
-     * @param file its name. For a table, the ending says the format: csv, jsonl, ndjson, json or
-     *     parquet, also with .gz or .zst. A .zip archive stands for its files
-     * @param path of a table at the caller, with slashes. Problems name it, and its last part takes
-     *     the place of {@code file} as the name of the table. So several files can have one name
+     * @param file its name. For a table, the extension determines the format: csv, jsonl, ndjson,
+     *     json or parquet, also with .gz or .zst. A .zip archive stands for its files
+     * @param path the file's path on the client, with slashes. Errors refer to it, and its last
+     *     segment replaces {@code file} as the table name, so several files can share a name
      * @param graph in a fleet, every request of an import into an existing graph names it, so that
      *     the files go to its cell
      */
@@ -42,11 +42,11 @@ public interface ImportEndpoints {
             Optional<String> graph) {}
 
     /**
-     * Proposes types, keys and relationships for the files. The request has decisions that take the
-     * place of what the server would find. With {@code graph}, the rows are for a graph that
-     * exists, and its schema gets what is new in them. Files that describe a graph, such as GML or
-     * a Cypher script, become a new open graph or update one, and have no decisions but {@code
-     * dataset}, {@code by} and {@code sync}. Its last event is called {@code proposal}.
+     * Proposes types, keys and relationships for the files. The request can override what the
+     * server infers. With {@code graph}, the rows are for a graph that exists, and its schema gets
+     * what is new in them. Files that describe a graph, such as GML or a Cypher script, become a
+     * new open graph or update one, and accept no options but {@code dataset}, {@code by} and
+     * {@code sync}. Its last event is called {@code proposal}.
      */
     Endpoint<ProposeImportRequest, Object> PROPOSE_IMPORT =
             Endpoint.post("/v1/imports/{import}/proposal", ProposeImportRequest.class, Object.class)
@@ -71,9 +71,9 @@ public interface ImportEndpoints {
      * graph. With {@code on} they are a commit on that branch. Otherwise they are a commit on a new
      * branch of the graph, with a review for its merge into {@code main}. After a failure, and when
      * the import is deleted meanwhile, there is neither the graph nor the branch. A repeated
-     * request gets the first response, and one for another graph or branch fails with {@code
+     * request returns the first response, and one for another graph or branch fails with {@code
      * wrong_state}. An import into an existing graph is a three-way merge of the dataset's previous
-     * files, the new files and the graph. With unresolved conflicts, it and its preview fail with
+     * files, the new files and the graph. With unresolved conflicts, it and its dry run fail with
      * {@code merge_conflict}, list them in {@code conflicts}, and keep the files.
      */
     Endpoint<LoadImportRequest, Import.LoadedImport> LOAD_IMPORT =

@@ -6,7 +6,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 
-/** A running node. */
+/** A running server. */
 public record Instance(
         String id,
         @Constraint(oneOf = {"joining", "ready", "retired", "lost"}) String state,
@@ -25,7 +25,7 @@ public record Instance(
      * A page of instances.
      *
      * @param next the position of the next page, empty on the last one
-     * @param silentCells did not answer, so their instances are missing
+     * @param silentCells the cells that did not answer, so their instances are missing
      */
     @SchemaName("InstancePage")
     public record Page(

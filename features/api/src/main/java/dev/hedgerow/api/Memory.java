@@ -11,7 +11,7 @@ import java.util.Optional;
  * earlier?})-[:ABOUT]->(:Entity {name})}, and links between entities. The facts and links of a
  * scope use its own {@code (:ScopedEntity {name, scope})}.
  *
- * @param branch which the caller writes; absent if it may only read
+ * @param branch the branch that the caller writes to; absent if it may only read
  * @param reviewed whether that is a standing branch
  */
 public record Memory(String graph, Optional<String> branch, boolean reviewed) {
@@ -58,8 +58,9 @@ public record Memory(String graph, Optional<String> branch, boolean reviewed) {
     /**
      * What to forget. An unknown id, name or link fails the request.
      *
-     * @param facts ids
-     * @param entities names; the facts about them go too. Other scopes keep their entities.
+     * @param facts the ids of the facts to forget
+     * @param entities the names of the entities to forget, with the facts about them. Other scopes
+     *     keep their entities.
      * @param scope the project whose facts can be forgotten, besides those without a scope
      * @param propose whether a review is opened afterwards. An open one is updated only if
      *     something was deleted.
@@ -76,7 +77,7 @@ public record Memory(String graph, Optional<String> branch, boolean reviewed) {
      * gets the same ids, also those that are known or deleted, but no hints at similar facts or
      * entities.
      *
-     * @param ids of the given facts, in their order
+     * @param ids the ids of the given facts, in their order
      * @param known those of these ids whose text was there before
      * @param similar up to three other facts that may repeat or contradict a new text
      * @param entities the forgotten ones, with their other spellings and those joined to them
@@ -84,7 +85,7 @@ public record Memory(String graph, Optional<String> branch, boolean reviewed) {
      * @param deleted the element ids of the deleted nodes, at most 100, the entities first; an
      *     erasure takes them
      * @param deletedFacts the number of all deleted facts
-     * @param proposal if the request has opened a review
+     * @param proposal the review, if the request has opened a review
      */
     @SchemaName("MemoryWrite")
     public record Written(
@@ -143,7 +144,7 @@ public record Memory(String graph, Optional<String> branch, boolean reviewed) {
      * @param moreFacts how many others match. With a query, that is a lower bound.
      * @param about the entities that the names in the request have matched
      * @param entities those of the facts; without arguments, those with the most facts and links
-     * @param links of these entities, and those that match the query, the best first
+     * @param links the links of these entities, and those that match the query, the best first
      * @param moreLinks a lower bound of the number of others
      */
     public record Recalled(
@@ -162,8 +163,8 @@ public record Memory(String graph, Optional<String> branch, boolean reviewed) {
      * @param moreFacts the number of all others
      * @param waitingFacts the facts that the caller has added, changed or forgotten, and that no
      *     review has merged yet
-     * @param openReviews of all agents, counted up to 100; for a token that is bound to a scope,
-     *     only its own
+     * @param openReviews the number of open reviews of all agents, counted up to 100; for a token
+     *     that is bound to a scope, only its own
      * @param notices the unanswered feedback that concerns the scope
      */
     @SchemaName("MemoryBrief")
@@ -177,9 +178,9 @@ public record Memory(String graph, Optional<String> branch, boolean reviewed) {
     /**
      * A request for a review.
      *
-     * @param message for the reviewer. It answers the feedback of the scope, and so resubmits a
-     *     returned review.
-     * @param scope whose feedback the message answers
+     * @param message a message for the reviewer. It answers the scope's feedback, and resubmits a
+     *     review with requested changes.
+     * @param scope the scope whose feedback the message answers
      */
     public record Propose(
             @Constraint(max = 2000) Optional<String> message,
@@ -188,13 +189,14 @@ public record Memory(String graph, Optional<String> branch, boolean reviewed) {
     /**
      * The review of a standing branch.
      *
-     * @param review absent if there is nothing to merge
+     * @param review the id of the review; absent if there is nothing to merge
      * @param state {@code merged} if a rule has accepted it
      */
     @SchemaName("MemoryProposal")
     public record Proposal(
             Optional<String> review,
-            @Constraint(oneOf = {"open", "returned", "merged", "closed"}) Optional<String> state,
+            @Constraint(oneOf = {"open", "changes_requested", "merged", "closed"})
+                    Optional<String> state,
             List<Review.Event> notices) {}
 
     /** A page of facts. {@code next} is the position of the next page, empty on the last one. */

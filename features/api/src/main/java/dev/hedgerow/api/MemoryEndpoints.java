@@ -9,13 +9,13 @@ import java.util.Optional;
  * reviews.
  */
 public interface MemoryEndpoints {
-    /** Where the caller's facts go. */
+    /** Shows the branch that stores the caller's facts. */
     Endpoint<OfGraph, Memory> SHOW_MEMORY =
             Endpoint.get("/v1/graphs/{graph}/memory", OfGraph.class, Memory.class);
 
     /**
      * Declares the indexes of a memory on {@code main}, and makes its text the caption of a fact.
-     * It needs the right to administer. Without it, each agent declares the indexes on its branch,
+     * Requires the right to administer. Without it, each agent declares the indexes on its branch,
      * and its first review has them.
      */
     Endpoint<OfGraph, Memory> PREPARE_MEMORY =
@@ -111,7 +111,7 @@ public interface MemoryEndpoints {
 
     /**
      * Erases the facts, entities and links of a scope from every commit of every branch, and from
-     * the files of all members. It needs the right to administer. The operation cannot be
+     * the files of all members. Requires the right to administer. The operation cannot be
      * cancelled. Its output is the report.
      */
     Endpoint<EraseScopeRequest, Operation> ERASE_SCOPE =

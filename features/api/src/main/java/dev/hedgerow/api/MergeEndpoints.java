@@ -9,8 +9,8 @@ public interface MergeEndpoints {
     /**
      * Merges one branch into another, with any number of changes. Conflicts without a resolution
      * are the problem {@code merge_conflict}, which lists the first 1,000. During a large merge,
-     * other writers of {@code into} are refused with {@code locked}. A client that disconnects from
-     * its events cancels it.
+     * other writers of {@code into} are rejected with {@code locked}. A client that disconnects
+     * from its events cancels it.
      */
     Endpoint<MergeInGraph, WriteResult> MERGE =
             Endpoint.post("/v1/graphs/{graph}/merge", MergeInGraph.class, WriteResult.class)
@@ -19,16 +19,17 @@ public interface MergeEndpoints {
     record MergeInGraph(String graph, History.Merge body) {}
 
     /**
-     * Previews a merge, with its first 1,000 changes and a page of its conflicts. Changes nothing.
+     * Shows the first 1,000 changes that a merge would make, and a page of its conflicts. Writes
+     * nothing.
      */
-    Endpoint<PreviewMergeRequest, History.MergePreview> PREVIEW_MERGE =
+    Endpoint<DryRunMergeRequest, History.MergePreview> DRY_RUN_MERGE =
             Endpoint.post(
-                            "/v1/graphs/{graph}/merge/preview",
-                            PreviewMergeRequest.class,
+                            "/v1/graphs/{graph}/merge/dry-run",
+                            DryRunMergeRequest.class,
                             History.MergePreview.class)
                     .readOnly();
 
-    record PreviewMergeRequest(String graph, History.PreviewMerge body) {}
+    record DryRunMergeRequest(String graph, History.DryRunMerge body) {}
 
     /** Runs the checks of {@code into} on the result of a merge, as its review would. */
     Endpoint<CheckMergeRequest, History.MergeChecks> CHECK_MERGE =
@@ -66,14 +67,14 @@ public interface MergeEndpoints {
     record PickRequest(String graph, History.Pick body) {}
 
     /** Shows what a revert would change, and its conflicts. Writes nothing. */
-    Endpoint<PreviewPickRequest, History.MergePreview> PREVIEW_REVERT =
+    Endpoint<DryRunPickRequest, History.MergePreview> DRY_RUN_REVERT =
             Endpoint.post(
-                            "/v1/graphs/{graph}/revert/preview",
-                            PreviewPickRequest.class,
+                            "/v1/graphs/{graph}/revert/dry-run",
+                            DryRunPickRequest.class,
                             History.MergePreview.class)
                     .readOnly();
 
-    record PreviewPickRequest(String graph, History.PreviewPick body) {}
+    record DryRunPickRequest(String graph, History.DryRunPick body) {}
 
     /**
      * Repeats the rows of one commit of any branch, with a new commit. Conflicts fail with {@code
@@ -84,10 +85,10 @@ public interface MergeEndpoints {
                     .withProgress();
 
     /** Shows what a cherry-pick would change, and its conflicts. Writes nothing. */
-    Endpoint<PreviewPickRequest, History.MergePreview> PREVIEW_CHERRY_PICK =
+    Endpoint<DryRunPickRequest, History.MergePreview> DRY_RUN_CHERRY_PICK =
             Endpoint.post(
-                            "/v1/graphs/{graph}/cherry-pick/preview",
-                            PreviewPickRequest.class,
+                            "/v1/graphs/{graph}/cherry-pick/dry-run",
+                            DryRunPickRequest.class,
                             History.MergePreview.class)
                     .readOnly();
 }

@@ -56,7 +56,7 @@ public record Operation(
      * A page of operations.
      *
      * @param next the position of the next page, empty on the last one
-     * @param silentCells did not answer, so their operations are missing
+     * @param silentCells the cells that did not answer, so their operations are missing
      */
     @SchemaName("OperationPage")
     public record Page(

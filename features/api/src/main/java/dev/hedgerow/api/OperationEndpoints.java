@@ -54,7 +54,7 @@ public interface OperationEndpoints {
 
     /**
      * Requests cancellation. The operation stops at its next step. An ended operation does not
-     * change. This needs the right that starting the operation needs. The operator's administrators
+     * change. Requires the right that starting the operation needs. The operator's administrators
      * can cancel the operations of any tenant.
      */
     Endpoint<OfOperation, Operation> CANCEL_OPERATION =
@@ -64,7 +64,7 @@ public interface OperationEndpoints {
 
     /**
      * Runs an operation that failed, expired or was cancelled again, as a new operation with the
-     * same request. This needs the right that starting the operation needs.
+     * same request. Requires the right that starting the operation needs.
      */
     Endpoint<OfOperation, Operation> RETRY_OPERATION =
             Endpoint.post("/v1/operations/{operation}/retry", OfOperation.class, Operation.class)
@@ -103,7 +103,7 @@ public interface OperationEndpoints {
      *
      * @param graph also sends what changes in these graphs, at most 20, with commas between their
      *     names
-     * @param lastEventId the last {@code id} of the stream before
+     * @param lastEventId the last {@code id} received on the previous connection
      */
     record WatchAllRequest(
             Optional<String> graph, @Header("Last-Event-ID") Optional<String> lastEventId) {}

@@ -10,8 +10,9 @@ import java.util.Map;
 /**
  * An error, as a problem document (RFC 9457).
  *
- * @param detail one sentence with the place and the fix
- * @param context the variables of the error
+ * @param detail a message for people. Its wording can change, so programs must use {@code code} and
+ *     {@code context}.
+ * @param context structured details of the error
  */
 public record Problem(
         @Constraint(examples = "urn:hedgerow:problem:graph_not_found") String type,

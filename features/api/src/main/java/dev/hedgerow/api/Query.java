@@ -11,18 +11,18 @@ import org.jspecify.annotations.Nullable;
 /**
  * A Cypher query. One that changes the graph makes one commit.
  *
- * @param at a view, {@code main} when absent
+ * @param at a branch, tag, commit or time; default: {@code main}
  * @param minCommit the query fails with {@code behind} when its result cannot contain this commit,
  *     and with {@code commit_not_found} when the graph does not have it
- * @param readOnly whether a query that changes the graph is refused
+ * @param readOnly whether a query that changes the graph is rejected
  * @param message the message of the commit, if the query changes the graph
  * @param merge a branch. The query sees the state of the branch {@code at} after a merge of this
  *     one, which is not stored.
  * @param id names the query, so that it can be cancelled
  * @param waitForVectors whether the query first waits, at most for its timeout, until the vectors
  *     of {@code @embed} are computed
- * @param stayOnBranch whether a query is refused that creates, merges, reverts or deletes branches,
- *     or changes tags, graphs or users
+ * @param stayOnBranch whether a query is rejected that creates, merges, reverts or deletes
+ *     branches, or changes tags, graphs or users
  */
 public record Query(
         @Constraint(max = 65_536) String cypher,
@@ -158,7 +158,7 @@ public record Query(
     /**
      * A request to check a query without running it.
      *
-     * @param at a view. Default: {@code main}.
+     * @param at a branch, tag, commit or time. Default: {@code main}.
      */
     public record CheckQuery(String cypher, Optional<String> at) {}
 
@@ -171,7 +171,7 @@ public record Query(
         /**
          * A transaction.
          *
-         * @param graph absent when the graph was deleted
+         * @param graph the graph's name; absent when the graph was deleted
          * @param cypher the first 1,000 characters of its running statement; empty between two
          * @param changes the branch that it changes; absent while it only reads
          * @param idleMs the time since its last statement; 0 during one
@@ -202,12 +202,12 @@ public record Query(
         /**
          * Queries with the same text.
          *
-         * @param graph absent when it was deleted
+         * @param graph the graph's name; absent when it was deleted
          * @param cypher the text, with {@code ?} for each value
          * @param failures how many ended without a result, for example at their deadline
-         * @param p50Ms the milliseconds that one half exceeds
-         * @param p99Ms the milliseconds that one of a hundred exceeds
-         * @param memoryBytes the most memory for rows that one kept
+         * @param p50Ms the median duration in milliseconds
+         * @param p99Ms the 99th percentile of the duration in milliseconds
+         * @param memoryBytes the peak memory that one execution used for rows
          */
         public record SlowQuery(
                 Optional<String> graph,

@@ -17,9 +17,9 @@ public interface QueryEndpoints {
      * runs: there is no limit unless {@code maxRows} is set, and the default of {@code timeoutMs}
      * is its maximum. After an error the last line is {@code {"problem": {…}}}.
      *
-     * <p>A node is {@code {"type", "key", "id", "properties"}}, an edge {@code {"type", "from",
-     * "to", "properties"}} with the keys of the nodes at its ends, a path {@code {"nodes": […],
-     * "edges": […]}}. A point is a list of its SRID and coordinates.
+     * <p>A node is {@code {"type", "key", "id", "properties"}}, a relationship {@code {"type",
+     * "from", "to", "properties"}} with the keys of the nodes at its ends, a path {@code {"nodes":
+     * […], "edges": […]}}. A point is a list of its SRID and coordinates.
      *
      * <p>With {@code values=typed}, each value that JSON does not have is an object that names its
      * type, also inside lists, maps and nodes: {@code {"$date": "2026-01-31"}}. The other types are
@@ -27,8 +27,8 @@ public interface QueryEndpoints {
      * $duration}, {@code $decimal}, {@code $bytes} (base64), {@code $float} for {@code NaN} and
      * infinity, {@code $point}, {@code $node}, {@code $edge} and {@code $path}. A map whose only
      * name begins with {@code $} is inside {@code {"$map": …}}. Parameters have the same form,
-     * without nodes, edges and paths. {@code {"$rows": {"rows": 2, "columns": {"name": ["a",
-     * null]}}}} is a list of maps.
+     * without nodes, relationships and paths. {@code {"$rows": {"rows": 2, "columns": {"name":
+     * ["a", null]}}}} is a list of maps.
      *
      * <p>{@code values=packed} is {@code typed}, and a stream has batches in place of rows: {@code
      * {"rows": 2, "columns": […]}}. A column is a list of values, or {@code {"type", "data",
@@ -60,8 +60,8 @@ public interface QueryEndpoints {
      * The running queries and open transactions of all members, the oldest first. Those of other
      * tokens need the right to administer.
      */
-    Endpoint<NoParameters, Query.RunningQueries> LIST_QUERIES =
-            Endpoint.get("/v1/queries", NoParameters.class, Query.RunningQueries.class)
+    Endpoint<NoParameters, Query.RunningQueries> LIST_RUNNING_QUERIES =
+            Endpoint.get("/v1/running-queries", NoParameters.class, Query.RunningQueries.class)
                     .at(Site.ALL_CELLS);
 
     /**
@@ -69,16 +69,16 @@ public interface QueryEndpoints {
      * last plan. Queries that differ only in values count together, and the text has {@code ?} for
      * each value. The server keeps the 500 texts that took most time.
      */
-    Endpoint<SlowQueriesRequest, Query.SlowQueries> SLOW_QUERIES =
-            Endpoint.get("/v1/queries/slow", SlowQueriesRequest.class, Query.SlowQueries.class)
+    Endpoint<ListSlowQueriesRequest, Query.SlowQueries> LIST_SLOW_QUERIES =
+            Endpoint.get("/v1/slow-queries", ListSlowQueriesRequest.class, Query.SlowQueries.class)
                     .at(Site.NODE);
 
     /**
-     * The request of {@link #SLOW_QUERIES}.
+     * The request of {@link #LIST_SLOW_QUERIES}.
      *
-     * @param sort what comes first
+     * @param sort the sort order
      */
-    record SlowQueriesRequest(
+    record ListSlowQueriesRequest(
             @Constraint(
                             oneOf = {"total", "p99", "count", "memory"},
                             byDefault = "total")
@@ -89,9 +89,9 @@ public interface QueryEndpoints {
      * Cancels a query, or rolls a transaction back. Its caller gets the problem {@code cancelled}.
      * The query of another token needs the right to administer.
      */
-    Endpoint<OfQuery, Query.RunningQueries.RunningQuery> CANCEL_QUERY =
+    Endpoint<OfQuery, Query.RunningQueries.RunningQuery> CANCEL_RUNNING_QUERY =
             Endpoint.delete(
-                            "/v1/queries/{id}",
+                            "/v1/running-queries/{id}",
                             OfQuery.class,
                             Query.RunningQueries.RunningQuery.class)
                     .withoutKey()

@@ -88,8 +88,8 @@ public record QueryResult(
      *
      * @param type in an open graph its first label, or {@code Node}
      * @param key in an open graph its element id
-     * @param labels only in an open graph
-     * @param caption only in an open graph: the node for people
+     * @param labels the node's labels; only in an open graph
+     * @param caption the node's display name; only in an open graph
      * @param name with typed values: its caption as in a diff, unless only its key names it
      * @param elementId with typed values: the value of {@code elementId()}
      * @param virtual with typed values: true if a procedure has computed it, and no graph stores it
@@ -106,7 +106,7 @@ public record QueryResult(
             Optional<Boolean> virtual) {}
 
     /**
-     * An edge in a cell, with the keys of its ends where they are known.
+     * A relationship in a cell, with the keys of its ends where they are known.
      *
      * @param type the relationship type
      * @param edge the type's name in rows, such as {@code Person:LIKES:Post}, if it is not {@code
@@ -117,7 +117,7 @@ public record QueryResult(
      * @param endNames with typed values: the type and the name of each end, for the first 1,000
      *     ends of a result
      * @param name with typed values: its caption, if the rules of the graph choose one for its type
-     * @param virtual as for a node
+     * @param virtual with typed values: true if a procedure has computed it, and no graph stores it
      */
     public record EdgeCell(
             String type,
@@ -137,7 +137,7 @@ public record QueryResult(
     /**
      * What a query would return and need, found without running it.
      *
-     * @param columns of the last statement; empty if it has problems
+     * @param columns the result columns of the last statement; empty if it has problems
      * @param parameters their names without the dollar sign
      * @param writes whether any statement changes the graph
      * @param statements the statements between semicolons, at most 100. Each is checked against the

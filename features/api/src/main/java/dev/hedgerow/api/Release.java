@@ -31,8 +31,9 @@ public record Release(
     /**
      * The materialization lock of a graph. Only its holder changes releases.
      *
-     * @param held the present claim. It is absent when the lock is free.
-     * @param token for the header {@code X-Materialization-Lock-Token}. Only the holder gets it.
+     * @param held the current claim. It is absent when the lock is free.
+     * @param token the token for the header {@code X-Materialization-Lock-Token}. Only the holder
+     *     gets it.
      */
     public record Lock(String graph, Optional<Held> held, Optional<String> token) {
         /**
@@ -76,8 +77,8 @@ public record Release(
      * A change of a release.
      *
      * @param action {@code promote}, {@code rollback} or {@code follow}
-     * @param branch {@code main} when absent
-     * @param commit for {@code promote}; the newest one when absent
+     * @param branch the branch to release; {@code main} when absent
+     * @param commit the commit to promote; default: the newest
      * @param reason why the commit is promoted although a check fails; needs the right to
      *     administer
      */

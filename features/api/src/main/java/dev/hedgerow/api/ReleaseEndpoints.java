@@ -13,7 +13,7 @@ public interface ReleaseEndpoints {
     /**
      * The request of {@link #SHOW_RELEASE}.
      *
-     * @param branch {@code main} when absent
+     * @param branch the branch to release; {@code main} when absent
      */
     record ShowReleaseRequest(String graph, Optional<String> branch) {}
 

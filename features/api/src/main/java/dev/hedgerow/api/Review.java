@@ -11,27 +11,27 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A request to merge a branch, which waits for a caller who may.
+ * A request to merge a branch, which waits for a reviewer.
  *
  * @param id its number within the graph, from 1
  * @param title stays the same over all rounds, unless an author sets another
  * @param author who asked for the merge
  * @param commit the newest commit of {@code from} when the author asked
- * @param state {@code open}, {@code returned}, {@code merged} or {@code closed}
- * @param effect what the merge would do now, with the stored decisions. Absent if the review has
+ * @param state {@code open}, {@code changes_requested}, {@code merged} or {@code closed}
+ * @param effect what the merge would do now, with the stored resolutions. Absent if the review has
  *     ended, while the server is too busy, and in lists.
  * @param endedBy who merged or closed it
  * @param merged the commit of the merge
  * @param timeline all events, the oldest first; absent in lists
- * @param earlier how a reviewer has refused earlier work of a branch with this name, or of its
+ * @param earlier how a reviewer has rejected earlier work of a branch with this name, or of its
  *     parent
- * @param lastReview the id of the event in which the caller last approved, returned, trimmed or
- *     commented on this open review; send it as {@code since}
+ * @param lastReview the id of the event in which the caller last approved, trimmed, commented on or
+ *     requested changes to this open review; send it as {@code since}
  * @param newerFacts the number of facts that a standing branch has proposed since {@code commit}.
  *     They wait for an update or for the next review.
  * @param notAutomatic why the rule of {@code into} has not merged it
- * @param approvals absent if there are none and none are needed, and in lists
- * @param refusals absent in lists
+ * @param approvals who has approved it; absent if there are none and none are needed, and in lists
+ * @param refusals the actions that the caller cannot take, with reasons; absent in lists
  * @param standing whether {@code from} is the standing branch of an agent's memory. The review then
  *     covers it up to {@code commit}, whatever its head is, and a reviewer who closes it reverts
  *     its rows.
@@ -46,7 +46,7 @@ public record Review(
         String author,
         Instant createdAt,
         String commit,
-        @Constraint(oneOf = {"open", "returned", "merged", "closed"}) String state,
+        @Constraint(oneOf = {"open", "changes_requested", "merged", "closed"}) String state,
         Optional<Effect> effect,
         Optional<String> endedBy,
         Optional<Instant> endedAt,
@@ -65,13 +65,13 @@ public record Review(
      *
      * @param merge absent if an administrator's reason would allow it. Without an {@code effect},
      *     it covers only the rights.
-     * @param decide applies to returning the review, resolving its conflicts and adding newer facts
+     * @param resolve applies to requesting changes, resolving conflicts and adding newer facts
      */
     @SchemaName("ReviewRefusals")
     public record Refusals(
             Optional<String> merge,
             Optional<String> approve,
-            Optional<String> decide,
+            Optional<String> resolve,
             Optional<String> leaveOut,
             Optional<String> close,
             Optional<String> resubmit,
@@ -82,7 +82,7 @@ public record Review(
     /**
      * Who has approved what would be merged now, or what was merged.
      *
-     * @param needed by the target branch
+     * @param needed the number of approvals required by the target branch
      * @param overridden whether an administrator has merged it with fewer
      */
     public record Approvals(int needed, List<String> users, boolean overridden) {
@@ -92,14 +92,14 @@ public record Review(
     }
 
     /**
-     * A request to approve a review. Another commit, decision or change voids the approval.
+     * A request to approve a review. Another commit, resolution or change voids the approval.
      *
      * @param ifFrom the {@code fromCommit} that the caller has seen. It is needed if the review was
      *     updated.
-     * @param ifDecisions the {@code decisions} that the caller has seen. It is needed if the effect
-     *     has changed since the review was opened, or if others have decided about conflicts.
+     * @param ifResolutions the {@code resolutions} that the caller has seen. It is needed if the
+     *     effect has changed since the review was opened, or if others have resolved conflicts.
      */
-    public record ApproveReview(Optional<String> ifFrom, Optional<String> ifDecisions) {}
+    public record ApproveReview(Optional<String> ifFrom, Optional<String> ifResolutions) {}
 
     /** A page of reviews, newest first. {@code next} is the position of the next page. */
     @SchemaName("ReviewPage")
@@ -110,12 +110,13 @@ public record Review(
      * One entry of a review's timeline.
      *
      * @param id its position, from 1
-     * @param byReviewer whether its actor could decide the review. Only such texts reach agents.
+     * @param byReviewer whether its actor could merge or reject the review. Only such texts reach
+     *     agents.
      * @param text a comment or reason, as unescaped plain text; for {@code retitled}, the former
      *     title
      * @param commit the commit of the branch that its actor had read, or that of the merge
      * @param change the id of the row or group that a comment refers to
-     * @param count of the rows or conflicts that it concerns
+     * @param count the number of the rows or conflicts that it concerns
      * @param changes the first of them, an escaped line each; none after an erasure in the graph
      * @param quotes the same changes as structured data
      * @param related the review that undoes this one; for {@code opened}, the one that this undoes
@@ -166,7 +167,7 @@ public record Review(
                         case "changes-requested" -> "requested changes";
                         case "left-out" -> "left out " + count + (count == 1 ? " row" : " rows");
                         case "conflict-resolved" ->
-                                "decided " + count + (count == 1 ? " conflict" : " conflicts");
+                                "resolved " + count + (count == 1 ? " conflict" : " conflicts");
                         case "merged" -> "merged it" + commit.map(" as "::concat).orElse("");
                         case "undone" -> "undid it with review " + related.orElseThrow();
                         default -> kind + " it";
@@ -186,7 +187,7 @@ public record Review(
     /**
      * A comment on a review.
      *
-     * @param message plain text
+     * @param message the comment, in plain text
      * @param change the id of the row or group that it refers to
      * @param ifFrom the {@code fromCommit} that you have read, for {@code lastReview}
      * @param ifInto the {@code intoCommit} that you have read
@@ -201,23 +202,23 @@ public record Review(
     /**
      * A request to remove the text of an event.
      *
-     * @param comment its number in the timeline; 1 for the title and description
+     * @param comment the comment's number in the timeline; 1 for the title and description
      */
     public record RedactComment(int comment) {}
 
     /**
-     * What the merge of a review would do now, with its decisions.
+     * What the merge of a review would do now, with its resolutions.
      *
      * @param fromCommit the newest merged commit of {@code from}; send it as {@code ifFrom}
      * @param intoCommit the head of {@code into}; send it as {@code ifInto}
-     * @param decisions a digest of the changes and the stored decisions; send it as {@code
-     *     ifDecisions}
+     * @param resolutions a digest of the changes and the stored resolutions; send it as {@code
+     *     ifResolutions}
      * @param counts the numbers of rows that queries read differently afterwards, by type
      * @param recreated the number of nodes and relationships that were deleted and created again
      *     with the same element id and equal values. They are merged too, but are not in {@code
      *     counts}.
-     * @param openConflicts the number of conflicts without a decision that applies
-     * @param violations why the merge would be refused otherwise
+     * @param openConflicts the number of conflicts without a resolution that applies
+     * @param violations why the merge would be rejected otherwise
      * @param failedChecks checks of {@code into} that have rows on the result, or cannot run on it
      * @param checksNotRun why some of {@code failedChecks} could not run, by name
      * @param changedChecks checks that the merge adds, alters or removes, or whose names or search
@@ -238,7 +239,7 @@ public record Review(
     public record Effect(
             String fromCommit,
             String intoCommit,
-            String decisions,
+            String resolutions,
             Map<String, Counts> counts,
             long recreated,
             long openConflicts,
@@ -269,7 +270,7 @@ public record Review(
     /**
      * A page of the conflicts of a review.
      *
-     * @param total the number of all conflicts, with and without a decision
+     * @param total the number of all conflicts, with and without a resolution
      * @param next the position of the next page, empty on the last one
      */
     @SchemaName("ReviewConflictPage")
@@ -282,16 +283,17 @@ public record Review(
             Optional<String> next)
             implements Paged {}
 
-    /** A conflict, and the decision that applies to its present values. */
-    public record ReviewConflict(History.Conflict conflict, Optional<Decision> decision) {}
+    /** A conflict, and the resolution that applies to its current values. */
+    public record ReviewConflict(History.Conflict conflict, Optional<Resolution> resolution) {}
 
     /**
-     * A decision about a conflict.
+     * The resolution of a conflict.
      *
      * @param take {@code ours}, {@code theirs}, {@code base} or {@code value}
      * @param value the value instead of a side
      */
-    public record Decision(
+    @SchemaName("ReviewResolution")
+    public record Resolution(
             @Constraint(oneOf = {"ours", "theirs", "base", "value"}) String take,
             @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable Object value,
             String actor,
@@ -301,7 +303,7 @@ public record Review(
      * A request to open a review.
      *
      * @param from the branch to merge
-     * @param title default: the first line of the message
+     * @param title the review's title; default: the first line of the message
      * @param message the description; a comment if the review exists
      */
     public record OpenReview(
@@ -310,18 +312,18 @@ public record Review(
             @Constraint(max = 200) Optional<String> title,
             @Constraint(max = 2000) Optional<String> message) {}
 
-    /** Decisions about conflicts. */
-    public record DecideReview(List<DecideConflict> resolutions) {}
+    /** A request to resolve conflicts. */
+    public record ResolveReview(List<ResolveConflict> resolutions) {}
 
     /**
-     * A decision about a conflict; {@code take: none} withdraws it.
+     * The resolution of a conflict; {@code take: none} withdraws it.
      *
      * @param conflict the id of the conflict
-     * @param digest that of the conflict as you saw it
-     * @param take {@code none} withdraws the decision
+     * @param digest the conflict's {@code digest} when you read it
+     * @param take the side to take; {@code none} withdraws the resolution
      * @param value a value, instead of {@code take}
      */
-    public record DecideConflict(
+    public record ResolveConflict(
             String conflict,
             String digest,
             @Constraint(oneOf = {"ours", "theirs", "base", "none"}) Optional<String> take,
@@ -334,7 +336,7 @@ public record Review(
      * @param ifFrom the {@code fromCommit} that you have read, for {@code lastReview}
      * @param ifInto the {@code intoCommit} that you have read
      */
-    public record ReturnReview(
+    public record RequestChanges(
             @Constraint(max = 2000) String message,
             Optional<String> ifFrom,
             Optional<String> ifInto) {}
@@ -342,12 +344,12 @@ public record Review(
     /**
      * A request to leave rows out of a review.
      *
-     * @param ids of rows or groups
+     * @param ids the ids of the rows or groups to leave out
      * @param ifFrom the head of the merged branch that you have seen
-     * @param ifDecisions the {@code decisions} that you have seen. A merge without a digest is then
-     *     bound to the rest of that effect, and no longer to that of the opening.
-     * @param reason for the author
-     * @param withDependents whether other rows may go that depend on these
+     * @param ifResolutions the {@code resolutions} that you have seen. A merge without a digest is
+     *     then bound to the rest of that effect, and no longer to that of the opening.
+     * @param reason an explanation for the author
+     * @param withDependents whether to also leave out the rows that depend on these
      * @param erase whether the facts are also erased from all commits and files. The ids must be
      *     those of at most 20 entries that are {@code erasable}.
      * @param splitMoves whether to proceed although this may leave out only half of a moved
@@ -357,7 +359,7 @@ public record Review(
     public record LeaveOut(
             @Constraint(min = 1, max = 1000) List<String> ids,
             String ifFrom,
-            Optional<String> ifDecisions,
+            Optional<String> ifResolutions,
             @Constraint(max = 2000) Optional<String> reason,
             @Constraint(byDefault = "false") Optional<Boolean> withDependents,
             @Constraint(byDefault = "false") Optional<Boolean> erase,
@@ -369,7 +371,7 @@ public record Review(
      * @param commit the {@code ifFrom} for the merge of the rest, which fails if the review has got
      *     later facts; absent if nothing was left out, because the request needs {@code
      *     withDependents} or {@code splitMoves}
-     * @param rows with the dependents
+     * @param rows the number of rows left out, including dependents
      * @param changes the first 100 dependents
      * @param counterpartCount the number of relationships that stay in the review, although each
      *     may be the other half of a move that is left out
@@ -389,7 +391,7 @@ public record Review(
     /**
      * A request to end a review without a merge.
      *
-     * @param ifFrom the request is refused if the review has another {@code commit}. It is needed
+     * @param ifFrom the request is rejected if the review has another {@code commit}. It is needed
      *     to reject the review of a standing branch that was updated.
      */
     public record CloseReview(
@@ -398,20 +400,20 @@ public record Review(
     /**
      * A request to merge the branch of a review.
      *
-     * @param ifFrom the merge is refused if {@code from} has another head. Default: the commit of
+     * @param ifFrom the merge is rejected if {@code from} has another head. Default: the commit of
      *     the review. Required once the review has been updated with other commits.
-     * @param ifInto the merge is refused if {@code into} has another head
-     * @param ifDecisions the merge is refused if changes and decisions have another digest. Without
-     *     it, the effect must be that from the opening of the review, and all decisions the
-     *     caller's own.
-     * @param message default: title and description of the review
+     * @param ifInto the merge is rejected if {@code into} has another head
+     * @param ifResolutions the merge is rejected if changes and resolutions have another digest.
+     *     Without it, the effect must be that from the opening of the review, and all resolutions
+     *     the caller's own.
+     * @param message the commit message; default: title and description of the review
      * @param reason why an administrator merges although a check fails, approvals are missing, or
      *     the branch brings commits of another owner
      */
     public record MergeReview(
             Optional<String> ifFrom,
             Optional<String> ifInto,
-            Optional<String> ifDecisions,
+            Optional<String> ifResolutions,
             @Constraint(max = 2000) Optional<String> message,
             @Constraint(max = 1000) Optional<String> reason) {}
 }

@@ -18,14 +18,15 @@ public interface ReviewEndpoints {
      */
     record ListReviewsRequest(
             String graph,
-            @Constraint(oneOf = {"open", "returned", "merged", "closed"}) Optional<String> state,
+            @Constraint(oneOf = {"open", "changes_requested", "merged", "closed"})
+                    Optional<String> state,
             PageRequest page) {}
 
     /**
      * Asks for the merge of a branch, for callers that may not merge it themselves. Two branches
      * have one review that has not ended: a further request adds its message as a comment, and
-     * opens it again if it was returned. The merge of the branches ends it. If the rule of {@code
-     * into} allows it, it is merged at once.
+     * opens it again if changes were requested. The merge of the branches ends it. If the rule of
+     * {@code into} allows it, it is merged at once.
      */
     Endpoint<OpenReviewRequest, Review> OPEN_REVIEW =
             Endpoint.post("/v1/graphs/{graph}/reviews", OpenReviewRequest.class, Review.class)
@@ -40,7 +41,7 @@ public interface ReviewEndpoints {
     record OfReview(String graph, String review) {}
 
     /**
-     * A page of the changes that the merge would make in {@code into}, with the stored decisions.
+     * A page of the changes that the merge would make in {@code into}, with the stored resolutions.
      * {@code from} is the head of {@code into}.
      */
     Endpoint<ListReviewChangesRequest, History.Diff> LIST_REVIEW_CHANGES =
@@ -53,8 +54,8 @@ public interface ReviewEndpoints {
      * The request of {@link #LIST_REVIEW_CHANGES}.
      *
      * @param group lists only the rows of the group, or the row, with this id
-     * @param intoCommit of an earlier page, so that later commits of {@code into} do not count. A
-     *     merged review always has the one before its merge.
+     * @param intoCommit the target commit of an earlier page, so that later commits of {@code into}
+     *     do not count. A merged review always has the one before its merge.
      * @param since the id of an event, such as the review's {@code lastReview}: lists only how the
      *     result differs from the one that its actor had read
      */
@@ -80,8 +81,8 @@ public interface ReviewEndpoints {
      * The request of {@link #LIST_REVIEW_GROUPS}.
      *
      * @param label lists only groups with rows of this entry of the summary
-     * @param intoCommit of an earlier page, so that later commits of {@code into} do not count. A
-     *     merged review always has the one before its merge.
+     * @param intoCommit the target commit of an earlier page, so that later commits of {@code into}
+     *     do not count. A merged review always has the one before its merge.
      * @param since the id of an event, such as the review's {@code lastReview}: lists only how the
      *     result differs from the one that its actor had read
      */
@@ -94,7 +95,7 @@ public interface ReviewEndpoints {
             PageRequest page) {}
 
     /**
-     * Returns rows to the merge base, with a commit on the merged branch. It needs the right to
+     * Returns rows to the merge base, with a commit on the merged branch. Requires the right to
      * merge, and makes nobody an author. The review keeps the rows and the reason for its author.
      */
     Endpoint<LeaveOutRequest, Review.Trimmed> LEAVE_OUT =
@@ -109,14 +110,14 @@ public interface ReviewEndpoints {
     Endpoint<OfGraph, Rules.GraphRules> SHOW_RULES =
             Endpoint.get("/v1/graphs/{graph}/rules", OfGraph.class, Rules.GraphRules.class);
 
-    /** Changes some of the rules. Needs the right to administer all branches. */
+    /** Changes some of the rules. Requires the right to administer all branches. */
     Endpoint<ChangeRulesRequest, Rules.GraphRules> CHANGE_RULES =
             Endpoint.post(
                     "/v1/graphs/{graph}/rules", ChangeRulesRequest.class, Rules.GraphRules.class);
 
     record ChangeRulesRequest(String graph, Rules.ChangeRules body) {}
 
-    /** A page of all conflicts, ordered by id, with the decisions that apply. */
+    /** A page of all conflicts, ordered by id, with the resolutions that apply. */
     Endpoint<ListReviewConflictsRequest, Review.Conflicts> LIST_REVIEW_CONFLICTS =
             Endpoint.get(
                     "/v1/graphs/{graph}/reviews/{review}/conflicts",
@@ -126,33 +127,30 @@ public interface ReviewEndpoints {
     record ListReviewConflictsRequest(String graph, String review, PageRequest page) {}
 
     /**
-     * Stores decisions about conflicts. Each replaces the earlier one for its conflict, and the
-     * others stay. A decision applies as long as the three values of the conflict stay the same.
-     * The response has no {@code effect}.
+     * Stores conflict resolutions. Each replaces the earlier one for its conflict, and the others
+     * stay. A resolution applies as long as the three values of the conflict stay the same. The
+     * response has no {@code effect}.
      */
-    Endpoint<DecideReviewRequest, Review> DECIDE_REVIEW =
+    Endpoint<ResolveReviewRequest, Review> RESOLVE_REVIEW =
             Endpoint.put(
                     "/v1/graphs/{graph}/reviews/{review}/resolutions",
-                    DecideReviewRequest.class,
+                    ResolveReviewRequest.class,
                     Review.class);
 
-    record DecideReviewRequest(String graph, String review, Review.DecideReview body) {}
+    record ResolveReviewRequest(String graph, String review, Review.ResolveReview body) {}
 
-    /**
-     * Gives the review back to its author. Agents read the message with the MCP tool {@code
-     * reviews}.
-     */
-    Endpoint<ReturnReviewRequest, Review> RETURN_REVIEW =
+    /** Asks the author for changes. Agents read the message with the MCP tool {@code reviews}. */
+    Endpoint<RequestChangesRequest, Review> REQUEST_CHANGES =
             Endpoint.post(
-                    "/v1/graphs/{graph}/reviews/{review}/return",
-                    ReturnReviewRequest.class,
+                    "/v1/graphs/{graph}/reviews/{review}/request-changes",
+                    RequestChangesRequest.class,
                     Review.class);
 
-    record ReturnReviewRequest(String graph, String review, Review.ReturnReview body) {}
+    record RequestChangesRequest(String graph, String review, Review.RequestChanges body) {}
 
     /**
-     * Adds a comment, as an author of the review or as a caller who may decide it. An author's
-     * comment answers its feedback. The response has no {@code effect}.
+     * Adds a comment, as an author of the review or as a reviewer. An author's comment answers its
+     * feedback. The response has no {@code effect}.
      */
     Endpoint<CommentRequest, Review> COMMENT_ON_REVIEW =
             Endpoint.post(
@@ -162,7 +160,7 @@ public interface ReviewEndpoints {
 
     record CommentRequest(String graph, String review, Review.Comment body) {}
 
-    /** Removes the text of a comment or reason. Needs the right to administer all branches. */
+    /** Removes the text of a comment or reason. Requires the right to administer all branches. */
     Endpoint<RedactRequest, Review> REDACT_COMMENT =
             Endpoint.post(
                     "/v1/graphs/{graph}/reviews/{review}/redact",
@@ -172,7 +170,7 @@ public interface ReviewEndpoints {
     record RedactRequest(String graph, String review, Review.RedactComment body) {}
 
     /**
-     * Adds the newer facts of a standing branch to its review. It needs the right to merge, and
+     * Adds the newer facts of a standing branch to its review. Requires the right to merge, and
      * makes nobody an author.
      */
     Endpoint<OfReview, Review> UPDATE_REVIEW =
@@ -187,10 +185,10 @@ public interface ReviewEndpoints {
             Endpoint.get("/v1/graphs/{graph}/feedback", OfGraph.class, Review.Feedback.class);
 
     /**
-     * Merges the branch with the stored decisions. The checks of {@code into} run on exactly what
-     * is merged. If one fails, the merge is refused with {@code check_failed}, unless the request
+     * Merges the branch with the stored resolutions. The checks of {@code into} run on exactly what
+     * is merged. If one fails, the merge is rejected with {@code check_failed}, unless the request
      * gives a reason, which needs the right to administer and is recorded in the commit. Commits or
-     * decisions that the request does not prove to have seen give {@code precondition_failed}.
+     * resolutions that the request does not prove to have seen give {@code precondition_failed}.
      */
     Endpoint<MergeReviewRequest, WriteResult> MERGE_REVIEW =
             Endpoint.post(

@@ -8,15 +8,16 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One row of a mutation. A node row has a {@code type}. An edge row has an {@code edge}, and the
- * keys of its ends in {@code from} and {@code to}.
+ * One row of a mutation. A node row has a {@code type}. A relationship row has an {@code edge}, and
+ * the keys of its ends in {@code from} and {@code to}.
  *
- * @param op default: {@code merge} for types with a key, else {@code insert}. {@code upsert}
- *     replaces the whole row.
- * @param edge the edge type; {@code Source:TYPE:Target} if it connects several pairs of node types
+ * @param op the operation; default: {@code merge} for types with a key, else {@code insert}. {@code
+ *     upsert} replaces the whole row.
+ * @param edge the relationship type; {@code Source:TYPE:Target} if it connects several pairs of
+ *     node types
  * @param from the key of the source node. A composite key is an array.
  * @param to the key of the target node. A composite key is an array.
- * @param ifVersion the write is refused if another commit changed the row since
+ * @param ifVersion the write is rejected if another commit changed the row since
  * @param data the properties. To delete a node, those of its key.
  * @param where only in a mutation, with {@code update} or {@code delete}: changes all rows of the
  *     type that have these values
@@ -55,13 +56,13 @@ public record Row(
         return new Row("delete", type, null, null, null, key);
     }
 
-    /** Creates or replaces an edge with exactly these properties. */
+    /** Creates or replaces a relationship with exactly these properties. */
     public static Row upsertEdge(
             String edge, Object from, Object to, Map<String, @Nullable Object> data) {
         return new Row("upsert", null, edge, from, to, data);
     }
 
-    /** Deletes the edge between two nodes. */
+    /** Deletes the relationship between two nodes. */
     public static Row deleteEdge(String edge, Object from, Object to) {
         return new Row("delete", null, edge, from, to, null);
     }
@@ -70,7 +71,7 @@ public record Row(
      * A mutation, which is one commit.
      *
      * @param on a branch. Default: {@code main}.
-     * @param ifHead the write is refused if the branch has another head
+     * @param ifHead the write is rejected if the branch has another head
      */
     public record Mutate(
             Optional<String> on,

@@ -4,7 +4,7 @@ import dev.hedgerow.api.schema.Constraint;
 import java.util.List;
 import java.util.Optional;
 
-/** Writes and reads of nodes and edges. */
+/** Writes and reads of nodes and relationships. */
 public interface RowEndpoints {
 
     /**
@@ -43,9 +43,9 @@ public interface RowEndpoints {
      *
      * <p>{@code mode} applies to rows without an {@code op}. With {@code merge}, the default,
      * missing properties keep their values. {@code replace} writes whole rows. {@code insert}
-     * refuses rows that exist. {@code sync} merges, and deletes the rows that the load does not
-     * contain, for each type in the load. Two rows for one node or edge are refused. With {@code
-     * preview=true} nothing is written, and {@code diff} lists the first 1,000 changes.
+     * rejects rows that exist. {@code sync} merges, and deletes the rows that the load does not
+     * contain, for each type in the load. Two rows for one node or relationship are rejected. With
+     * {@code dryRun=true} nothing is written, and {@code diff} lists the first 1,000 changes.
      */
     Endpoint<LoadInGraph, WriteResult> LOAD =
             Endpoint.post("/v1/graphs/{graph}/load", LoadInGraph.class, WriteResult.class)
@@ -57,8 +57,8 @@ public interface RowEndpoints {
      * The request of {@link #LOAD}.
      *
      * @param on a branch. Default: {@code main}.
-     * @param zone of the times without an offset, such as {@code Europe/Berlin} or {@code UTC}.
-     *     Default: such times are refused.
+     * @param timeZone the time zone of the times without an offset, such as {@code Europe/Berlin}
+     *     or {@code UTC}. Default: such times are rejected.
      * @param fromClone whether the ids in the NDJSON rows are those of a clone. One that the caller
      *     cannot choose is replaced with a hash, the same one in each load.
      */
@@ -70,8 +70,8 @@ public interface RowEndpoints {
                             oneOf = {"merge", "replace", "insert", "sync"},
                             byDefault = "merge")
                     Optional<String> mode,
-            boolean preview,
-            Optional<String> zone,
+            boolean dryRun,
+            Optional<String> timeZone,
             boolean fromClone) {}
 
     /** Reads a node by its key. */
@@ -84,8 +84,8 @@ public interface RowEndpoints {
     /**
      * The request of {@link #SHOW_NODE}.
      *
-     * @param key the key as text. A composite key is a JSON array. Nodes of a type without a key
-     *     have generated ids.
+     * @param key the key as a string. A composite key is a JSON array. Nodes of a type without a
+     *     key have generated ids.
      * @param at a view: a branch, a commit or a time. Default: {@code main}.
      * @param numbers {@code safe} writes integers above 2^53 as strings
      */
@@ -108,7 +108,7 @@ public interface RowEndpoints {
     /**
      * The request of {@link #NODE_HISTORY}.
      *
-     * @param key the key as text, as for the node itself
+     * @param key the node's key as a string. A composite key is a JSON array.
      * @param on a branch, tag, commit or time, at which the history ends. Default: {@code main}.
      */
     record NodeHistoryRequest(
@@ -151,7 +151,7 @@ public interface RowEndpoints {
      *     between the same nodes
      * @param from for a relationship, the key of its source
      * @param to for a relationship, the key of its target
-     * @param at a view. Default: {@code main}.
+     * @param at a branch, tag, commit or time. Default: {@code main}.
      */
     record BlameRequest(
             String graph,
@@ -162,8 +162,8 @@ public interface RowEndpoints {
             Optional<String> at) {}
 
     /**
-     * Finds nodes or edges of a type, or nodes of all types of an interface, by the values of
-     * properties. The rows are ordered by key. The search reads the store, at any view. An index
+     * Finds nodes or relationships of a type, or nodes of all types of an interface, by the values
+     * of properties. The rows are ordered by key. The search reads the store, at any view. An index
      * over some of the properties makes it fast.
      */
     Endpoint<FindInGraph, FindResult.Page> FIND =
@@ -181,9 +181,9 @@ public interface RowEndpoints {
             FindResult.FindRequest body) {}
 
     /**
-     * Searches nodes and edges by words and by meaning, at any view. All full-text indexes give one
-     * ranking, the vector indexes another, and reciprocal rank fusion combines them. A graph
-     * without such an index is an invalid request.
+     * Searches nodes and relationships by words and by meaning, at any view. All full-text indexes
+     * give one ranking, the vector indexes another, and reciprocal rank fusion combines them. A
+     * graph without such an index is an invalid request.
      */
     Endpoint<SearchInGraph, FindResult.SearchResult> SEARCH =
             Endpoint.post(
@@ -202,8 +202,8 @@ public interface RowEndpoints {
     /**
      * The request of {@link #DIFF}.
      *
-     * @param from a view
-     * @param to a view, {@code main} when absent
+     * @param from the first version: a branch, tag, commit or time
+     * @param to the second version; default: {@code main}
      */
     record DiffRequest(String graph, String from, Optional<String> to, Selection selection) {}
 
@@ -238,7 +238,7 @@ public interface RowEndpoints {
     /**
      * Selects a page of changes. The counts of the response have all changes.
      *
-     * @param type lists only rows of this node or edge type
+     * @param type lists only rows of this node or relationship type
      * @param op lists only changes of this kind
      * @param limit the maximum number of listed changes
      * @param after {@code next} of the previous page
@@ -258,20 +258,21 @@ public interface RowEndpoints {
     /**
      * The fields of a form for {@link #LOAD}.
      *
-     * @param preview previews the load. Nothing is written.
+     * @param dryRun report the changes without writing anything
      * @param nulls words for null in CSV files, separated by commas. An empty field is always null.
-     * @param zone of the times without an offset, such as {@code Europe/Berlin} or {@code UTC}.
-     *     Default: such times are refused.
-     * @param node such as {@code Airport=airports.csv}. A name that ends with {@code .parquet} is a
-     *     Parquet file.
-     * @param edge such as {@code Route=flights.csv:from=origin,to=destination,flights=count}
+     * @param timeZone the time zone of the times without an offset, such as {@code Europe/Berlin}
+     *     or {@code UTC}. Default: such times are rejected.
+     * @param node a node type and its file, such as {@code Airport=airports.csv}. A name that ends
+     *     with {@code .parquet} is a Parquet file.
+     * @param edge a relationship type and its file, such as {@code
+     *     Route=flights.csv:from=origin,to=destination,flights=count}
      * @param rows the names of JSONL files
      * @param export the directories of exports, whose files have names such as {@code
      *     DIRECTORY/manifest.json}
      * @param columns the names of files whose lines are batches of up to 4,096 rows: {@code
      *     {"type": "Item", "rows": 2, "columns": {"name": ["a", null]}}}. A column is a list, or
-     *     packed as in the result of a query. Edges have {@code edge} in place of {@code type}, and
-     *     in {@code from} and {@code to} a list with a column for each part of the key.
+     *     packed as in the result of a query. Relationships have {@code edge} in place of {@code
+     *     type}, and in {@code from} and {@code to} a list with a column for each part of the key.
      * @param by in an open graph, such as {@code Customer=mail}: the property that identifies the
      *     nodes of a label, or parallel relationships of a type. A label that is no word needs
      *     backticks.
@@ -283,9 +284,9 @@ public interface RowEndpoints {
                             oneOf = {"merge", "replace", "insert", "sync"},
                             byDefault = "merge")
                     Optional<String> mode,
-            Optional<Boolean> preview,
+            Optional<Boolean> dryRun,
             Optional<String> nulls,
-            Optional<String> zone,
+            Optional<String> timeZone,
             Optional<List<String>> node,
             Optional<List<String>> edge,
             Optional<List<String>> rows,

@@ -6,7 +6,9 @@ import java.util.Map;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/** What a graph does without a person, and how it names its nodes. No branch can change these. */
+/**
+ * A graph's rules for automatic merges, branch lifetimes and captions. They apply to all branches.
+ */
 public final class Rules {
     private Rules() {}
 
@@ -18,10 +20,12 @@ public final class Rules {
      * @param rows the maximum number of changed rows in a review
      * @param deletions the maximum number of deleted rows in a review, with those that lose a
      *     label, a key or a unique value, or are deleted and created again. Default: 0.
-     * @param rowsPerHour of all reviews that the rule merges. Default: 100 times {@code rows}.
-     * @param deletionsPerHour default: 100 times {@code deletions}
-     * @param labels all that a changed node may have before and after, and the relationship types.
-     *     Default: any.
+     * @param rowsPerHour the hourly limit on the changed rows of all reviews that the rule merges.
+     *     Default: 100 times {@code rows}.
+     * @param deletionsPerHour the hourly limit on deleted rows; default: 100 times {@code
+     *     deletions}
+     * @param labels the labels that a changed node may have before and after, and the relationship
+     *     types. Default: any.
      * @param updates by label or relationship type, the properties of existing rows that may
      *     change. Default: none.
      * @param attach the types of new relationships that may begin or end at an existing node.
@@ -55,9 +59,9 @@ public final class Rules {
     /**
      * When a branch is deleted.
      *
-     * @param ttlSeconds after its last commit, unless it is protected, or has an open review, a
-     *     release or an operation
-     * @param deleteOnMerge by its merge, unless it has got another commit
+     * @param ttlSeconds delete the branch this many seconds after its last commit, unless it is
+     *     protected, or has an open review, a release or an operation
+     * @param deleteOnMerge delete the branch when it is merged, unless it has newer commits
      */
     public record Lifetime(
             @Constraint(min = 1, max = 315_360_000) Optional<Integer> ttlSeconds,
@@ -66,9 +70,9 @@ public final class Rules {
     /**
      * The rules of a graph.
      *
-     * @param merges by the name of the protected branch
-     * @param lifetimes by a prefix of names, for branches that do not set it themselves. The
-     *     longest one applies.
+     * @param merges the automatic merge rules, by the name of the protected branch
+     * @param lifetimes the lifetimes, by a prefix of names, for branches that do not set it
+     *     themselves. The longest one applies.
      * @param captions by label or relationship type, the property that gives its captions
      */
     public record GraphRules(

@@ -12,12 +12,12 @@ import java.util.Optional;
 /**
  * A graph's schema at a commit.
  *
- * @param text in the schema language
+ * @param text the schema in the schema language
  * @param open whether the graph takes any labels and properties. Then {@code nodes} and {@code
  *     edges} are what its entities look like, if {@code counts} was requested: each label, and each
  *     relationship type between two first labels.
  * @param searchable whether it has a full-text index or vectors, so a search needs no scan
- * @param counts the number of nodes or edges by type
+ * @param counts the number of nodes or relationships by type
  * @param captions by label or relationship type, the property that gives its captions: the one in
  *     the rules of the graph, or else a conventional one such as {@code name}
  */
@@ -42,13 +42,13 @@ public record Schema(
             Optional<String> description) {}
 
     /**
-     * The edges of one type between two node types. A type with several ends is listed once for
-     * each pair of them.
+     * The relationships of one type between two node types. A type with several ends is listed once
+     * for each pair of them.
      *
      * @param name the name in rows, changes and counts: the relationship type, or {@code
      *     Source:TYPE:Target} if another pair or type has that name too
      * @param relationshipType the name in Cypher
-     * @param multi whether parallel edges have generated ids
+     * @param multi whether parallel relationships have generated ids
      */
     public record EdgeType(
             String name,
@@ -156,7 +156,7 @@ public record Schema(
      * The output of an operation that migrated many graphs.
      *
      * @param unchanged the number of graphs that were up to date
-     * @param failures by reason
+     * @param failures the failed graphs, grouped by reason
      */
     public record Report(long changed, long unchanged, long failed, List<FailedGraphs> failures) {}
 
@@ -174,9 +174,9 @@ public record Schema(
      * @param schema the text of a .pg file
      * @param on a branch. Default: {@code main}.
      * @param file the file name in error messages
-     * @param ifVersion the change is refused if the branch follows another version
+     * @param ifVersion the change is rejected if the branch follows another version
      * @param allowDataLoss erases what the change drops from all history and all files, by a second
-     *     operation that the output names. This needs the right to administer.
+     *     operation that the output names. Requires the right to administer.
      */
     public record ChangeSchema(
             Optional<String> schema,
@@ -208,7 +208,7 @@ public record Schema(
      * An optional property to add to the current schema of a typed graph.
      *
      * @param owner the node type or relationship type that gets it
-     * @param type of its values, in the schema language
+     * @param type the type of its values, in the schema language
      */
     public record NewProperty(String owner, String name, String type) {}
 

@@ -15,8 +15,8 @@ public interface SchemaEndpoints {
      * The request of {@link #SHOW_SCHEMA}.
      *
      * @param at a view: a branch, a commit or a time. Default: {@code main}.
-     * @param counts whether the answer has the number of nodes or edges of each type, and for an
-     *     open graph the types in use
+     * @param counts whether the answer has the number of nodes or relationships of each type, and
+     *     for an open graph the types in use
      */
     record ShowSchemaRequest(String graph, Optional<String> at, boolean counts) {}
 

@@ -40,14 +40,14 @@ public final class ServerStatus {
      *
      * @param commit the newest transaction in the backup
      */
-    public record Backup(String folder, String commit, Instant at, long bytes) {
+    public record Backup(String directory, String commit, Instant at, long bytes) {
 
         /**
          * A request to create a backup.
          *
-         * @param folder an absolute path that does not exist yet
+         * @param directory an absolute path that does not exist yet
          */
-        public record CreateBackup(String folder) {}
+        public record CreateBackup(String directory) {}
     }
 
     /**

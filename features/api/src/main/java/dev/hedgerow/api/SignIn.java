@@ -17,7 +17,7 @@ public interface SignIn {
     /**
      * Hedgerow as a public client of an identity provider.
      *
-     * @param deviceEndpoint of RFC 8628, if the provider has one
+     * @param deviceEndpoint the device authorization endpoint of RFC 8628, if the provider has one
      */
     @SchemaName("OidcClient")
     record Client(
@@ -30,7 +30,7 @@ public interface SignIn {
     /**
      * An attempt to sign in with a password.
      *
-     * @param user {@code NAME}, or {@code TENANT/NAME}
+     * @param user the user, as {@code NAME}, or {@code TENANT/NAME}
      */
     record Credentials(String user, String password) {
         @Override
@@ -50,13 +50,13 @@ public interface SignIn {
     /**
      * The OpenID Connect provider of a tenant.
      *
-     * @param issuer its URL, exactly as in its tokens
-     * @param clientId of a public client with PKCE and the device flow
-     * @param publicUrl at which browsers and agents reach Hedgerow
-     * @param audience of access tokens for REST and Bolt; default: the public URL. That of MCP is
-     *     the public URL and {@code /mcp}.
-     * @param nameClaim default: {@code preferred_username}
-     * @param groupsClaim default: {@code groups}
+     * @param issuer the provider's URL, exactly as in its tokens
+     * @param clientId the id of a public client with PKCE and the device flow
+     * @param publicUrl the URL at which browsers and agents reach Hedgerow
+     * @param audience the audience of access tokens for REST and Bolt; default: the public URL.
+     *     That of MCP is the public URL and {@code /mcp}.
+     * @param nameClaim the claim that contains the user name; default: {@code preferred_username}
+     * @param groupsClaim the claim that contains the user's groups; default: {@code groups}
      */
     @SchemaName("OidcProvider")
     record Provider(

@@ -9,18 +9,19 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * The database or directory to which some types of a graph's main are kept equal.
+ * A database or directory that some types on a graph's main branch are synchronized with.
  *
  * @param mode {@code clone} and {@code replica} have another graph as their source, and a replica
  *     pulls by itself
  * @param state stale while a snapshot is pending; behind while the log is late or cannot be read
  * @param behind since when and why it is not fresh
- * @param failure the last one, also if it is over
+ * @param failure the last failure, even if the source has recovered. The code {@code
+ *     migration_required} asks for the action {@code migrate}.
  * @param operation the id of the latest rebuild or promotion
- * @param types those that belong to it
+ * @param types the types that the source owns
  * @param skipped rows that are left out, by table and key
  * @param history the last 100 times in which it was not fresh, oldest first
- * @param mapping only in a response about one source
+ * @param mapping the table mapping; only in a response about one source
  */
 public record Source(
         String graph,
@@ -28,7 +29,7 @@ public record Source(
         @Constraint(oneOf = {"follow", "refresh", "clone", "replica"}) String mode,
         @Constraint(oneOf = {"fresh", "stale", "behind", "paused"}) String state,
         Optional<Period> behind,
-        Optional<Tenant> tenant,
+        Optional<Filter> where,
         long quietMs,
         long limitMs,
         boolean allowProtected,
@@ -49,16 +50,16 @@ public record Source(
     public record Period(Instant since, Optional<Instant> until, String reason) {}
 
     /** Restricts every table that has the column to the rows with this value. */
-    @SchemaName("SourceTenant")
-    public record Tenant(String column, String value) {}
+    @SchemaName("SourceFilter")
+    public record Filter(String column, String value) {}
 
     /**
      * The change log of a followed source.
      *
-     * @param slot shared by the sources with the same address; in PostgreSQL the name of the
-     *     replication slot
+     * @param slot the log subscription, shared by the sources with the same address; in PostgreSQL
+     *     the name of the replication slot
      * @param position main has every transaction before it
-     * @param retainedBytes of its log that the database keeps for the slot
+     * @param retainedBytes the size of the log that the database retains for the slot
      */
     @SchemaName("SourceLog")
     public record Log(String slot, Optional<String> position, long retainedBytes) {}
@@ -73,10 +74,11 @@ public record Source(
      * @param address {@code postgresql://USER@HOST/DATABASE}, {@code
      *     jdbc:DRIVER://USER@HOST:PORT/DATABASE}, {@code dynamodb://TABLE}, {@code
      *     s3://BUCKET/PREFIX}, or a directory of the server
-     * @param password stored encrypted, and never returned
-     * @param mode default: {@code follow} for PostgreSQL and DynamoDB
+     * @param password the database password; stored encrypted, and never returned
+     * @param mode whether to follow the change log or refresh from snapshots; default: {@code
+     *     follow} for PostgreSQL and DynamoDB
      * @param tables names or patterns such as {@code public.*}. Default: all
-     * @param mapping in the place of {@code tables}: that of a plan, edited
+     * @param mapping an edited mapping from a plan, instead of {@code tables}
      */
     @SchemaName("SourceUpstream")
     public record Upstream(
@@ -85,7 +87,7 @@ public record Source(
             @Constraint(oneOf = {"follow", "refresh"}) Optional<String> mode,
             Optional<List<String>> tables,
             Optional<List<Map<String, Object>>> mapping,
-            Optional<Tenant> tenant) {
+            Optional<Filter> where) {
         @Override
         public String toString() {
             return address;
@@ -95,7 +97,7 @@ public record Source(
     /**
      * What a source would become.
      *
-     * @param schema absent if there are problems
+     * @param schema the proposed schema; absent if there are problems
      * @param notes guesses and omissions
      */
     @SchemaName("SourcePlan")
@@ -109,8 +111,9 @@ public record Source(
     /**
      * A request to give a graph a source.
      *
-     * @param quietMs without further changes, before a refresh or promotion. Default: 5 seconds
-     * @param limitMs after which they start in any case. Default: a minute
+     * @param quietMs how long the source must be idle before a refresh or promotion. Default: 5
+     *     seconds
+     * @param limitMs the maximum delay of a refresh or promotion. Default: a minute
      * @param allowProtected whether it may commit to a protected main
      * @param replace whether it replaces a source, and the rows of existing types
      */
@@ -121,7 +124,7 @@ public record Source(
             Optional<Boolean> allowProtected,
             Optional<Boolean> replace) {}
 
-    /** A request to steer a source. */
+    /** A request to control a source. */
     public record ChangeSource(
             @Constraint(oneOf = {"touch", "pause", "resume", "skip", "rebuild", "migrate"})
                     String action) {}
@@ -136,11 +139,12 @@ public record Source(
      * @param address {@code https://SERVER/GRAPH}, or a publication or export: {@code
      *     https://HOST/PATH/manifest.json}, {@code s3://BUCKET/PREFIX}, or a directory of the
      *     server
-     * @param name default: that of the origin
+     * @param name the name of the clone; default: the origin's name
      * @param depth from a server, the number of commits to replay after the snapshot. Default:
      *     1,000
      * @param follow whether the server keeps pulling
-     * @param token for the origin's server; stored, encrypted, only with {@code follow}
+     * @param token an access token for the origin's server; stored, encrypted, only with {@code
+     *     follow}
      */
     public record CloneGraph(
             String address,
@@ -157,11 +161,11 @@ public record Source(
     /**
      * A request to pull.
      *
-     * @param reset whether to tag the present state and take a snapshot, whatever history the
+     * @param reset whether to tag the current state and take a snapshot, whatever history the
      *     origin has
      * @param address the new address of the origin
-     * @param token for the origin's server. If an administrator gives one to a replica, it replaces
-     *     the stored one.
+     * @param token an access token for the origin's server. If an administrator gives one to a
+     *     replica, it replaces the stored one.
      */
     public record PullGraph(
             Optional<Boolean> reset, Optional<String> address, Optional<String> token) {
@@ -192,11 +196,11 @@ public record Source(
     /**
      * A request to push.
      *
-     * @param message for the review. Default: those of the local commits
-     * @param name of the branch in the origin. Default: the local one
+     * @param message the message for the review. Default: those of the local commits
+     * @param name the name of the branch in the origin. Default: the local one
      * @param replace whether to close the review, delete its branch with what others have committed
      *     there, and start over
-     * @param token for the origin's server; never stored
+     * @param token an access token for the origin's server; never stored
      */
     public record PushBranch(
             String branch,

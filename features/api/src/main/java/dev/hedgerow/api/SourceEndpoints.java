@@ -1,9 +1,11 @@
 package dev.hedgerow.api;
 
 import dev.hedgerow.api.Endpoint.Site;
+import dev.hedgerow.api.schema.Preview;
 import java.util.Optional;
 
-/** Databases and directories that graphs are kept equal to. */
+/** Databases and directories that graphs are synchronized with. */
+@Preview
 public interface SourceEndpoints {
 
     /** The sources of the graphs that the token sees. */
@@ -14,12 +16,12 @@ public interface SourceEndpoints {
     /**
      * The request of {@link #LIST_SOURCES}.
      *
-     * @param graph only that of this graph
+     * @param graph list only the source of this graph
      */
     record ListSourcesRequest(Optional<String> graph, PageRequest page) {}
 
     /**
-     * Reads the catalog or the files, and proposes a mapping and a schema. Needs the right to
+     * Reads the catalog or the files, and proposes a mapping and a schema. Requires the right to
      * administer all graphs.
      */
     Endpoint<Source.Upstream, Source.Plan> PLAN_SOURCE =
@@ -32,7 +34,7 @@ public interface SourceEndpoints {
             Endpoint.get("/v1/graphs/{graph}/source", OfGraph.class, Source.class);
 
     /**
-     * Gives a typed graph a source, which is {@code stale} until its first load is merged. Needs
+     * Gives a typed graph a source, which is {@code stale} until its first load is merged. Requires
      * the right to administer all graphs.
      */
     Endpoint<AddSourceRequest, Source> ADD_SOURCE =
@@ -55,7 +57,7 @@ public interface SourceEndpoints {
 
     /**
      * Creates a graph in this server's cell whose main follows that of another graph. It appears
-     * complete or not at all. Needs the right to administer all graphs.
+     * complete or not at all. Requires the right to administer all graphs.
      */
     Endpoint<Source.CloneGraph, Source.Pulled> CLONE_GRAPH =
             Endpoint.post("/v1/clones", Source.CloneGraph.class, Source.Pulled.class)
@@ -63,9 +65,9 @@ public interface SourceEndpoints {
                     .at(Site.NODE);
 
     /**
-     * Brings the main of a clone up to date, and changes no other branch. Needs the right to write
-     * to main, and for {@code reset} and {@code address} the right to administer all graphs. Fails
-     * with {@code wrong_state} if the origin was restored or replaced.
+     * Brings the main of a clone up to date, and changes no other branch. Requires the right to
+     * write to main, and for {@code reset} and {@code address} the right to administer all graphs.
+     * Fails with {@code wrong_state} if the origin was restored or replaced.
      */
     Endpoint<PullRequest, Source.Pulled> PULL_GRAPH =
             Endpoint.post("/v1/graphs/{graph}/pull", PullRequest.class, Source.Pulled.class)
@@ -76,7 +78,7 @@ public interface SourceEndpoints {
 
     /**
      * Proposes a branch of a clone to its origin, as a branch and a review there. A later push adds
-     * a round to that review, and a repetition finishes an interrupted one. Needs the right to
+     * a round to that review, and a repetition finishes an interrupted one. Requires the right to
      * write to the branch on both servers. Fails with {@code wrong_state} once the review has
      * ended.
      */

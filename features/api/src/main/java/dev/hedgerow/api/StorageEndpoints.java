@@ -27,8 +27,8 @@ public interface StorageEndpoints {
                     .withStatus(202);
 
     /**
-     * Erases a node with its edges from every commit of every branch, and from the files of all
-     * members. The operation cannot be cancelled. Its output is the report.
+     * Erases a node with its relationships from every commit of every branch, and from the files of
+     * all members. The operation cannot be cancelled. Its output is the report.
      */
     Endpoint<EraseNodeRequest, Operation> ERASE_NODE =
             Endpoint.post("/v1/graphs/{graph}/erase", EraseNodeRequest.class, Operation.class)
@@ -42,19 +42,19 @@ public interface StorageEndpoints {
 
     record UndeleteGraphRequest(String graph, Graph.UndeleteGraph body) {}
 
-    /** Lists the graphs that can be undeleted. This needs the right to administer. */
+    /** Lists the graphs that can be undeleted. Requires the right to administer. */
     Endpoint<PageRequest, Graph.DeletedGraphPage> LIST_DELETED_GRAPHS =
             Endpoint.get("/v1/deleted-graphs", PageRequest.class, Graph.DeletedGraphPage.class)
                     .at(Site.ALL_CELLS);
 
     /**
-     * Backs up the store, as it is at one timestamp, into a folder on the server's machine. The
-     * server keeps running. {@code hedgerow backup restore} creates a data directory from it. This
-     * needs the right to administer all graphs.
+     * Backs up the store, as it is at one timestamp, into a directory on the server's machine. The
+     * server keeps running. {@code hedgerow backup restore} creates a data directory from it.
+     * Requires the right to administer all graphs.
      */
-    Endpoint<ServerStatus.Backup.CreateBackup, ServerStatus.Backup> BACKUP =
+    Endpoint<ServerStatus.Backup.CreateBackup, ServerStatus.Backup> BACK_UP_LOCALLY =
             Endpoint.post(
-                            "/v1/backup",
+                            "/v1/backups/local",
                             ServerStatus.Backup.CreateBackup.class,
                             ServerStatus.Backup.class)
                     .withStatus(201)

@@ -1,6 +1,7 @@
 package dev.hedgerow.api;
 
 import dev.hedgerow.api.schema.Constraint;
+import dev.hedgerow.api.schema.Preview;
 import java.util.Optional;
 
 /** The queries that belong to a graph, and comparisons of their results. */
@@ -10,97 +11,97 @@ public interface StoredQueryEndpoints {
      * The stored queries of the graph, ordered by name. They are versioned with its branches. A
      * token that is limited to queries gets its own ones of {@code main}, without their texts.
      */
-    Endpoint<ListGraphQueriesRequest, GraphQuery.GraphQueries> LIST_GRAPH_QUERIES =
+    Endpoint<ListStoredQueriesRequest, StoredQuery.Page> LIST_STORED_QUERIES =
             Endpoint.get(
-                    "/v1/graphs/{graph}/queries",
-                    ListGraphQueriesRequest.class,
-                    GraphQuery.GraphQueries.class);
+                    "/v1/graphs/{graph}/stored-queries",
+                    ListStoredQueriesRequest.class,
+                    StoredQuery.Page.class);
 
     /**
-     * The request of {@link #LIST_GRAPH_QUERIES}.
+     * The request of {@link #LIST_STORED_QUERIES}.
      *
      * @param at a view: a branch, a commit or a time. Default: {@code main}.
      */
-    record ListGraphQueriesRequest(String graph, Optional<String> at, PageRequest page) {}
+    record ListStoredQueriesRequest(String graph, Optional<String> at, PageRequest page) {}
 
     /** Saves a query as one commit of a branch, or replaces it. */
-    Endpoint<SaveGraphQueryRequest, GraphQuery.GraphQueries> SAVE_GRAPH_QUERY =
+    Endpoint<SaveStoredQueryRequest, StoredQuery.Page> SAVE_STORED_QUERY =
             Endpoint.put(
-                    "/v1/graphs/{graph}/queries/{name}",
-                    SaveGraphQueryRequest.class,
-                    GraphQuery.GraphQueries.class);
+                    "/v1/graphs/{graph}/stored-queries/{name}",
+                    SaveStoredQueryRequest.class,
+                    StoredQuery.Page.class);
 
     /**
-     * The request of {@link #SAVE_GRAPH_QUERY}.
+     * The request of {@link #SAVE_STORED_QUERY}.
      *
      * @param on a branch. Default: {@code main}.
      */
-    record SaveGraphQueryRequest(
+    record SaveStoredQueryRequest(
             String graph,
             @Constraint(max = 100) String name,
             Optional<String> on,
-            GraphQuery.SaveGraphQuery body) {}
+            StoredQuery.SaveStoredQuery body) {}
 
     /** Deletes a query as one commit of a branch. */
-    Endpoint<DeleteGraphQueryRequest, GraphQuery.GraphQueries> DELETE_GRAPH_QUERY =
+    Endpoint<DeleteStoredQueryRequest, StoredQuery.Page> DELETE_STORED_QUERY =
             Endpoint.delete(
-                    "/v1/graphs/{graph}/queries/{name}",
-                    DeleteGraphQueryRequest.class,
-                    GraphQuery.GraphQueries.class);
+                    "/v1/graphs/{graph}/stored-queries/{name}",
+                    DeleteStoredQueryRequest.class,
+                    StoredQuery.Page.class);
 
     /**
-     * The request of {@link #DELETE_GRAPH_QUERY}.
+     * The request of {@link #DELETE_STORED_QUERY}.
      *
      * @param on a branch. Default: {@code main}.
      */
-    record DeleteGraphQueryRequest(
+    record DeleteStoredQueryRequest(
             String graph, @Constraint(max = 100) String name, Optional<String> on) {}
 
     /**
      * Runs a stored query with typed parameters. The response is that of {@code query}. A mutation
      * makes one commit, and needs the right to write to the branch.
      */
-    Endpoint<RunGraphQueryRequest, QueryResult> RUN_GRAPH_QUERY =
+    Endpoint<RunStoredQueryRequest, QueryResult> RUN_STORED_QUERY =
             Endpoint.post(
-                            "/v1/graphs/{graph}/queries/{name}/run",
-                            RunGraphQueryRequest.class,
+                            "/v1/graphs/{graph}/stored-queries/{name}/run",
+                            RunStoredQueryRequest.class,
                             QueryResult.class)
                     .orAs(Endpoint.LINES, QueryResult.QueryLine.class)
                     .orAs(Endpoint.LINES, Object[].class);
 
-    record RunGraphQueryRequest(
+    record RunStoredQueryRequest(
             String graph,
             @Constraint(max = 100) String name,
             QueryEndpoints.ValueForm form,
-            GraphQuery.RunGraphQuery body) {}
+            StoredQuery.RunStoredQuery body) {}
 
     /**
      * Runs one query of a .gq file. The response is that of {@code query}, and errors have
      * positions in the file.
      */
+    @Preview
     Endpoint<RunGqRequest, QueryResult> RUN_GQ =
             Endpoint.post("/v1/graphs/{graph}/gq/run", RunGqRequest.class, QueryResult.class)
                     .orAs(Endpoint.LINES, QueryResult.QueryLine.class)
                     .orAs(Endpoint.LINES, Object[].class);
 
-    record RunGqRequest(String graph, QueryEndpoints.ValueForm form, GraphQuery.RunGq body) {}
+    record RunGqRequest(String graph, QueryEndpoints.ValueForm form, StoredQuery.RunGq body) {}
 
     /**
      * Stores all queries of a .gq file as one commit of a branch, or none. They replace those with
      * their names.
      */
-    Endpoint<StoreGqRequest, GraphQuery.GraphQueries> STORE_GQ =
+    @Preview
+    Endpoint<StoreGqRequest, StoredQuery.Page> STORE_GQ =
             Endpoint.post(
-                    "/v1/graphs/{graph}/gq/store",
-                    StoreGqRequest.class,
-                    GraphQuery.GraphQueries.class);
+                    "/v1/graphs/{graph}/gq/store", StoreGqRequest.class, StoredQuery.Page.class);
 
     /**
      * The request of {@link #STORE_GQ}.
      *
      * @param on a branch. Default: {@code main}.
      */
-    record StoreGqRequest(String graph, Optional<String> on, GraphQuery.GqFile body) {}
+    record StoreGqRequest(String graph, Optional<String> on, StoredQuery.GqFile body) {}
 
     /**
      * Runs queries on two versions of the graph, and compares the results. The response has one

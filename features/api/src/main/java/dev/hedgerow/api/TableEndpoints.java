@@ -11,7 +11,7 @@ public interface TableEndpoints {
      * of items the right to write, and all other operations the right to administer. The token must
      * see all graphs, because tables belong to no graph. An error of DynamoDB becomes a problem
      * with the name of the error in {@code error}. A repeated request with the same Idempotency-Key
-     * gets the first response, or {@code outcome_unknown}.
+     * returns the first response, or {@code outcome_unknown}.
      */
     Endpoint<OfAction, Object> USE_TABLES =
             Endpoint.post("/v1/tables/{action}", OfAction.class, Object.class)
@@ -26,23 +26,23 @@ public interface TableEndpoints {
     record OfAction(String action) {}
 
     /**
-     * Lists the access keys for the DynamoDB API, oldest first, without their secrets. This needs
-     * the right to administer all graphs.
+     * Lists the access keys for the DynamoDB API, oldest first, without their secrets. Requires the
+     * right to administer all graphs.
      */
     Endpoint<PageRequest, AccessKey.Page> LIST_KEYS =
             Endpoint.get("/v1/keys", PageRequest.class, AccessKey.Page.class).at(Site.NODE);
 
     /**
      * Creates an access key for the DynamoDB API. Only this response contains the secret. A
-     * repeated request with the same Idempotency-Key gets the response without it. Tables belong to
-     * the server, not to a tenant. This needs the right to administer all graphs.
+     * repeated request with the same Idempotency-Key returns the response without it. Tables belong
+     * to the server, not to a tenant. Requires the right to administer all graphs.
      */
     Endpoint<AccessKey.CreateKey, AccessKey> CREATE_KEY =
             Endpoint.post("/v1/keys", AccessKey.CreateKey.class, AccessKey.class)
                     .withStatus(201)
                     .at(Site.NODE);
 
-    /** Revokes an access key. The next request with it is refused. */
+    /** Revokes an access key. The next request with it is rejected. */
     Endpoint<OfKey, AccessKey.Revoked> REVOKE_KEY =
             Endpoint.delete("/v1/keys/{key}", OfKey.class, AccessKey.Revoked.class).at(Site.NODE);
 

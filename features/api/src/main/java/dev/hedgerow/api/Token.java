@@ -40,7 +40,7 @@ public record Token(
     /**
      * A revoked token.
      *
-     * @param unconfirmed servers that did not confirm the revocation. They refuse the token after
+     * @param unconfirmed servers that did not confirm the revocation. They reject the token after
      *     {@code token-cache-grace} at the latest.
      */
     @SchemaName("RevokedToken")
@@ -67,7 +67,7 @@ public record Token(
      *     deletion of graphs and the administration of tokens. Of a user, the highest on any graph.
      * @param scope the memory scope to which the token is bound
      * @param user who has signed in, or owns the token
-     * @param grants of that user
+     * @param grants the grants of that user
      */
     public record Self(
             String name,
@@ -84,9 +84,9 @@ public record Token(
     /**
      * What a rule of the policy allows a user.
      *
-     * @param graphs patterns
-     * @param branches patterns; they restrict only changes
-     * @param queries of the action {@code run}
+     * @param graphs patterns of graph names
+     * @param branches patterns of branch names; they restrict only writes
+     * @param queries the stored queries that the action {@code run} allows
      */
     public record Grant(
             String rule,
@@ -114,7 +114,7 @@ public record Token(
      * @param graphs names or ids of graphs, or patterns in which an asterisk stands for any
      *     characters. The token sees only these. Default: all graphs. An empty list means none.
      * @param branches the prefix of branches that the token can write, such as {@code agent/}, or
-     *     one name followed by {@code $}. Default: all branches. An empty text means none.
+     *     one name followed by {@code $}. Default: all branches. An empty string means none.
      * @param queries names of stored queries. The token can then only run these, on its {@code
      *     graphs}, with their text of {@code main}. A mutation also needs the right {@code write}.
      * @param memory the name or id of a graph. The token can then call only the endpoints and the
@@ -123,9 +123,10 @@ public record Token(
      * @param scope binds a token for a {@code memory} to this scope, such as the id of an end user.
      *     It then reads that scope and global data, and changes only that scope, on its own
      *     standing branch.
-     * @param validSeconds default: never expires. The token of a user needs it.
+     * @param validSeconds the lifetime in seconds; required for a user's token. Default: never
+     *     expires.
      * @param ownerless whether an administrator who has signed in creates a token that is
-     *     independent of users. Otherwise it has at most the present grants of its owner, and never
+     *     independent of users. Otherwise it has at most the current grants of its owner, and never
      *     approves.
      */
     public record CreateToken(

@@ -26,7 +26,7 @@ public interface TransactionEndpoints {
      * The settings of a transaction.
      *
      * @param at a branch, {@code main} when absent
-     * @param message of its commit
+     * @param message the commit message
      * @param leaseMs how long it lives after the arrival or the end of a request, also during a
      *     statement. Default: 30,000.
      */

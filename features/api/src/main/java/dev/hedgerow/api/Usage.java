@@ -7,7 +7,7 @@ import java.util.Optional;
 /**
  * What a graph, or a tenant, used on one day.
  *
- * @param day in UTC, such as {@code 2030-01-31}
+ * @param day the date in UTC, such as {@code 2030-01-31}
  * @param graphId absent in the sum of a tenant
  * @param graph its latest name; absent in the sum of a tenant
  * @param requests authorized REST requests for the graph, and Bolt statements

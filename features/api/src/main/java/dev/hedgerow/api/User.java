@@ -8,9 +8,9 @@ import java.util.Optional;
 /**
  * A person or service that signs in. The policy gives it its grants.
  *
- * @param issuer of the identity provider; absent for a user with a password
- * @param groups that the provider has named last
- * @param signedInAt the last time, to a day
+ * @param issuer the URL of the identity provider; absent for a user with a password
+ * @param groups the groups that the provider reported last
+ * @param signedInAt the time of the last sign-in, accurate to a day
  */
 public record User(
         String id,
@@ -27,8 +27,9 @@ public record User(
     /**
      * A request to create a user.
      *
-     * @param name 1 to 64 of a-z, 0-9, '.', '_' and '-'. It is never used again.
-     * @param password 8 to 1,024 characters
+     * @param name the user name: 1 to 64 characters from a-z, 0-9, '.', '_' and '-'. It can never
+     *     be reused.
+     * @param password the password, 8 to 1,024 characters
      */
     public record CreateUser(String name, String password) {
         @Override
@@ -40,8 +41,8 @@ public record User(
     /**
      * A request to change a user.
      *
-     * @param password a new one, which ends the user's sessions and tokens
-     * @param disabled true ends all sessions and tokens of the user, and refuses sign-ins
+     * @param password a new password; setting it revokes the user's sessions and tokens
+     * @param disabled true revokes all sessions and tokens of the user, and rejects sign-ins
      */
     public record ChangeUser(Optional<String> password, Optional<Boolean> disabled) {
         @Override
@@ -50,7 +51,7 @@ public record User(
         }
     }
 
-    /** A request of a user to change the own password. */
+    /** A request to change the caller's password. */
     public record ChangePassword(String current, String password) {
         @Override
         public String toString() {
@@ -61,7 +62,7 @@ public record User(
     /**
      * A user after a change.
      *
-     * @param id by which the audit log finds its entries, also after its deletion
+     * @param id the id by which the audit log finds its entries, also after its deletion
      * @param unconfirmed servers that did not confirm the change. It holds for them after {@code
      *     token-cache-grace} at the latest.
      */

@@ -36,7 +36,7 @@ public interface UserEndpoints {
             Endpoint.post("/v1/password", User.ChangePassword.class, User.Changed.class)
                     .withoutKey();
 
-    /** Says how the users of a tenant sign in. */
+    /** Shows how the users of a tenant sign in. */
     Endpoint<SignInOptionsRequest, SignIn.Options> SHOW_SIGN_IN =
             Endpoint.get("/v1/sign-in", SignInOptionsRequest.class, SignIn.Options.class)
                     .withoutToken();
@@ -44,7 +44,7 @@ public interface UserEndpoints {
     /**
      * Names a tenant.
      *
-     * @param tenant default: {@code default}
+     * @param tenant the tenant's name; default: {@code default}
      */
     record SignInOptionsRequest(Optional<String> tenant) {}
 
@@ -62,11 +62,14 @@ public interface UserEndpoints {
     /**
      * Names a version of the policy.
      *
-     * @param version one of the last 100; default: the present one
+     * @param version the policy version, one of the last 100; default: the current one
      */
     record ShowPolicyRequest(Optional<Long> version) {}
 
-    /** Replaces the policy. One with errors is refused with their lines, and the old one stays. */
+    /**
+     * Replaces the policy. An invalid policy is rejected with line numbers, and the old one stays
+     * in effect.
+     */
     Endpoint<AccessPolicy.ApplyPolicy, AccessPolicy> APPLY_POLICY =
             Endpoint.post("/v1/policy", AccessPolicy.ApplyPolicy.class, AccessPolicy.class);
 
@@ -85,8 +88,8 @@ public interface UserEndpoints {
      * A question about the policy.
      *
      * @param action run, read, write, schema, release, approve, create or administer
-     * @param graph a name, which need not exist
-     * @param branch default: main
+     * @param graph the name of a graph, which need not exist
+     * @param branch the branch to check; default: main
      */
     record ExplainRequest(String user, String action, String graph, Optional<String> branch) {}
 
@@ -123,9 +126,9 @@ public interface UserEndpoints {
     /**
      * The entries to list.
      *
-     * @param since a time in ISO 8601
+     * @param since list only entries from this ISO 8601 time on
      * @param user the name of a user or a token, or the id of a user
-     * @param graph the name that it had, or a pattern such as {@code cust/*}
+     * @param graph the graph's name at the time, or a pattern such as {@code cust/*}
      * @param newest whether the newest comes first
      * @param page its position is the {@code cursor} of the page before
      */

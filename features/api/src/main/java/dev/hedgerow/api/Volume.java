@@ -27,7 +27,7 @@ public record Volume(
      * A page of volumes.
      *
      * @param next the position of the next page, empty on the last one
-     * @param silentCells did not answer, so their volumes are missing
+     * @param silentCells the cells that did not answer, so their volumes are missing
      */
     @SchemaName("VolumePage")
     public record Page(
@@ -88,9 +88,9 @@ public record Volume(
      * A request to change an instance or a volume.
      *
      * @param target an instance for the first two kinds, and otherwise a volume
-     * @param spare for a replacement; any in the zone by default
+     * @param spare the spare instance for a replacement; default: any in the same zone
      * @param gibibytes the size of a new or grown volume
-     * @param snapshot its name
+     * @param snapshot the name of the snapshot
      */
     public record ProviderTask(
             @Constraint(

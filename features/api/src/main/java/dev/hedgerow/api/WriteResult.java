@@ -9,14 +9,14 @@ import java.util.Optional;
  *
  * @param counts the numbers of inserted, changed and deleted rows by type
  * @param replayed whether this is the first response to a repeated request
- * @param preview whether this is a preview. {@code commit} is then the head.
+ * @param dryRun whether this is a dry run. {@code commit} is then the head.
  * @param diff the changed rows, if the request asked for them. After a commit it is absent, and
  *     never partial, if they are more than 100,000 or do not fit into memory: read the diff of
  *     {@code commit} then
  * @param read for a load, the number of rows read, also rows without a change
- * @param schema for a merge, a revert and its preview, what changes in the schema, including
+ * @param schema for a merge, a revert and its dry run, what changes in the schema, including
  *     indexes and constraints
- * @param queries for a revert to an earlier state and its preview, what changes in the checks and
+ * @param queries for a revert to an earlier state and its dry run, what changes in the checks and
  *     stored queries
  */
 public record WriteResult(
@@ -25,7 +25,7 @@ public record WriteResult(
         String commit,
         Map<String, Counts> counts,
         boolean replayed,
-        Optional<Boolean> preview,
+        Optional<Boolean> dryRun,
         Optional<List<History.Change>> diff,
         Optional<Long> read,
         Optional<List<String>> schema,
@@ -38,7 +38,7 @@ public record WriteResult(
                 commit,
                 counts,
                 replayed,
-                preview,
+                dryRun,
                 diff,
                 read,
                 Optional.of(steps).filter(all -> !all.isEmpty()),
@@ -53,7 +53,7 @@ public record WriteResult(
                 commit,
                 counts,
                 replayed,
-                preview,
+                dryRun,
                 diff,
                 read,
                 schema,
@@ -87,7 +87,7 @@ public record WriteResult(
                 commit,
                 counts,
                 replayed,
-                preview,
+                dryRun,
                 Optional.of(changes),
                 read,
                 schema,
@@ -101,7 +101,7 @@ public record WriteResult(
                 commit,
                 counts,
                 replayed,
-                preview,
+                dryRun,
                 diff,
                 Optional.of(rows),
                 schema,

@@ -80,12 +80,12 @@ record ScheduleResource(Core core, Schedules schedules) {
     private Automation.Schedule put(Call call, PutScheduleRequest request) {
         Principal principal = call.principal();
         Automation.PutSchedule body = request.body();
-        if (body.zone().isPresent() && body.cron().isEmpty()) {
+        if (body.timeZone().isPresent() && body.cron().isEmpty()) {
             throw Call.invalid("A time zone can be set only together with a cron expression");
         }
         String branch = Parameters.branch(body.branch());
         Optional<Schedule.Cron> cron =
-                body.cron().map(text -> new Schedule.Cron(text, body.zone().orElse("UTC")));
+                body.cron().map(text -> new Schedule.Cron(text, body.timeZone().orElse("UTC")));
         Graph open = scheduled(principal, request.graph());
         String stored = storedName(open, request.name());
         Actions.Job<?> job =

@@ -3,10 +3,10 @@ package dev.hedgerow.placement;
 import dev.hedgerow.api.Cell;
 import dev.hedgerow.api.Endpoint;
 import dev.hedgerow.api.FleetEndpoints;
+import dev.hedgerow.api.FleetEndpoints.DryRunMovesRequest;
 import dev.hedgerow.api.FleetEndpoints.ExplainPlacementRequest;
 import dev.hedgerow.api.FleetEndpoints.ListCellGraphsRequest;
 import dev.hedgerow.api.FleetEndpoints.OfCell;
-import dev.hedgerow.api.FleetEndpoints.PlanMovesRequest;
 import dev.hedgerow.api.FleetEndpoints.PutTierRequest;
 import dev.hedgerow.api.FleetEndpoints.RemoveCellRequest;
 import dev.hedgerow.api.Operation;
@@ -96,7 +96,7 @@ final class CellResource {
                         (call, request) -> cordon(call, request, false)),
                 changing(FleetEndpoints.MAINTAIN_CELL, this::maintain),
                 changing(FleetEndpoints.DRAIN_CELL, this::drain),
-                Route.of(FleetEndpoints.PLAN_MOVES, this::plan),
+                Route.of(FleetEndpoints.DRY_RUN_MOVES, this::plan),
                 changing(FleetEndpoints.REBALANCE_FLEET, (call, _) -> rebalance(call)),
                 changing(FleetEndpoints.RECONCILE_FLEET, this::reconcile),
                 Route.of(FleetEndpoints.LIST_CELL_GRAPHS, this::graphs),
@@ -260,7 +260,7 @@ final class CellResource {
     }
 
     /** Lists what a rebalance, or the drain of a cell, would move now. */
-    private Cell.Plan plan(Call call, PlanMovesRequest request) {
+    private Cell.Plan plan(Call call, DryRunMovesRequest request) {
         authorizer.checkOperator(call.principal(), Privilege.READ, "plan moves");
         var plan = read(now -> drain.plan(now, new Relocation.Request(request.drain())));
         return new Cell.Plan(
@@ -298,7 +298,7 @@ final class CellResource {
                 start(
                         call,
                         maintainer,
-                        new Maintainer.Request(body.apply().orElse(false)),
+                        new Maintainer.Request(!body.dryRun().orElse(false)),
                         _ -> {});
         maintainer.schedule();
         return started;

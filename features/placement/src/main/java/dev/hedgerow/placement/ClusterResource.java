@@ -120,9 +120,13 @@ record ClusterResource(Core core, Fleet fleet) {
     private Cluster.MemberKey rotate(Call call, OfMember request) {
         core.authorizer()
                 .checkOperator(call.principal(), Privilege.ADMINISTER, ROTATE_KEYS_MEMBERS);
-        long generation = cluster().rotateKey(new InstanceId(request.node()));
-        LOG.log(Level.INFO, "key of {0} rotated by {1}", request.node(), call.principal().actor());
-        return new Cluster.MemberKey(request.node(), generation);
+        long generation = cluster().rotateKey(new InstanceId(request.member()));
+        LOG.log(
+                Level.INFO,
+                "key of {0} rotated by {1}",
+                request.member(),
+                call.principal().actor());
+        return new Cluster.MemberKey(request.member(), generation);
     }
 
     /** Sets how long old versions stay readable on all members. */
@@ -175,7 +179,7 @@ record ClusterResource(Core core, Fleet fleet) {
     private static Cluster.Replica replica(GroupStatus.Replica replica, long committed) {
         Cluster.Member member = member(replica.member());
         return new Cluster.Replica(
-                member.node(),
+                member.id(),
                 member.address(),
                 member.role(),
                 replica.applied().map(applied -> Math.max(0, committed - applied)),
@@ -263,7 +267,7 @@ record ClusterResource(Core core, Fleet fleet) {
     /** Makes another member the leader of a group. */
     private Cluster transfer(Call call, ChangeLeader body) {
         core.authorizer().checkOperator(call.principal(), Privilege.ADMINISTER, CHANGE_LEADER);
-        return shown(cluster().transfer(body.group().orElse(0), new InstanceId(body.node())));
+        return shown(cluster().transfer(body.group().orElse(0), new InstanceId(body.member())));
     }
 
     /** Reads all data of a member, now or at the timestamp of an earlier checksum. */
@@ -272,9 +276,9 @@ record ClusterResource(Core core, Fleet fleet) {
         core.authorizer()
                 .checkOperator(call.principal(), Privilege.ADMINISTER, "verify the members");
         CommitTimestamp read = at.orElseGet(cluster()::now);
-        Store.Checksum sum = cluster().checksum(new InstanceId(request.node()), read);
+        Store.Checksum sum = cluster().checksum(new InstanceId(request.member()), read);
         return new Cluster.Checksum(
-                request.node(),
+                request.member(),
                 read.toString(),
                 sum.rows(),
                 HexFormat.of().toHexDigits(sum.crc(), CRC_DIGITS));
@@ -286,7 +290,7 @@ record ClusterResource(Core core, Fleet fleet) {
      * @throws HedgerowException WRONG_STATE if the members that run would be no majority
      */
     private Cluster remove(Call call, OfMember request) {
-        String node = request.node();
+        String node = request.member();
         core.authorizer().checkOperator(call.principal(), Privilege.ADMINISTER, REMOVE_NODES);
         List<ClusterMember> left = cluster().remove(new InstanceId(node));
         fleet.retire(new InstanceId(node));

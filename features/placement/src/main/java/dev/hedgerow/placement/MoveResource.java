@@ -27,7 +27,7 @@ record MoveResource(Core core, MoveGraph operation) {
                         .announced(
                                 Graph.Move.class,
                                 request -> "%s to %s".formatted(request.graph(), request.to())),
-                Route.of(FleetEndpoints.PLAN_MOVE, this::plan)
+                Route.of(FleetEndpoints.DRY_RUN_MOVE, this::plan)
                         .needs(Privilege.ADMINISTER, MOVE_GRAPH));
     }
 

@@ -41,7 +41,9 @@ record Approvals(Core core) {
             ApproveReview request) {
         var seen =
                 new MergeRules.Seen(
-                        request.ifFrom().map(Parameters::commit), request.ifDecisions(), decisions);
+                        request.ifFrom().map(Parameters::commit),
+                        request.ifResolutions(),
+                        decisions);
         MergeRequest merge = review.merge(decisions);
         try {
             var _ = review.requireOpen();

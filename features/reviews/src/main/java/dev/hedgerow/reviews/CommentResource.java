@@ -31,7 +31,7 @@ import java.util.function.Function;
  */
 record CommentResource(Core core, Events events, ReviewResource reviews, ReviewChanges changes) {
     private static final String COMMENT = "comment on a review";
-    private static final String RETURN = "return a review";
+    private static final String RETURN = "request changes";
     private static final String REDACT = "redact a comment";
 
     /** Of the group that a comment refers to. */
@@ -44,7 +44,7 @@ record CommentResource(Core core, Events events, ReviewResource reviews, ReviewC
                 Route.of(ReviewEndpoints.COMMENT_ON_REVIEW, this::comment)
                         .needs(Privilege.READ, COMMENT)
                         .auditedByItself(),
-                Route.of(ReviewEndpoints.RETURN_REVIEW, this::giveBack)
+                Route.of(ReviewEndpoints.REQUEST_CHANGES, this::requestChanges)
                         .needs(Privilege.APPROVE, RETURN)
                         .auditedByItself(),
                 Route.of(ReviewEndpoints.REDACT_COMMENT, this::redact)
@@ -117,12 +117,12 @@ record CommentResource(Core core, Events events, ReviewResource reviews, ReviewC
         return reviews.withoutEffect(principal, graph, review.id());
     }
 
-    private Review giveBack(Call call, ReviewEndpoints.ReturnReviewRequest request) {
+    private Review requestChanges(Call call, ReviewEndpoints.RequestChangesRequest request) {
         Principal principal = call.principal();
         Graph graph =
                 core.authorizer().graph(principal, Privilege.APPROVE, RETURN, request.graph());
         StoredReview review = reviews.find(graph, request.review());
-        Review.ReturnReview body = request.body();
+        Review.RequestChanges body = request.body();
         ReviewEvent event =
                 aboutAll(
                         principal,
@@ -146,7 +146,8 @@ record CommentResource(Core core, Events events, ReviewResource reviews, ReviewC
                 (tx, now) -> {
                     ReviewNotes.putApprovals(tx, graph.id(), review.id(), List.of());
                     return new ReviewResource.Update(
-                            now.review().in(StoredReview.State.RETURNED, Optional.empty()), event);
+                            now.review().in(StoredReview.State.CHANGES_REQUESTED, Optional.empty()),
+                            event);
                 });
     }
 

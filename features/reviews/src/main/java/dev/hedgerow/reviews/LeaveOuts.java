@@ -207,14 +207,14 @@ final class LeaveOuts {
     /** The commit of the target with the effect that the caller has seen, if they name one. */
     private Optional<CommitTimestamp> seenTarget(
             Principal principal, Graph graph, StoredReview review, LeaveOut request) {
-        return request.ifDecisions()
+        return request.ifResolutions()
                 .map(_ -> {
                     var decisions = reviews.decisions(graph, review);
                     MergeRequest merge = review.merge(decisions);
                     var effect = reviews.effects().require(principal, graph, review, merge);
                     new MergeRules.Seen(
                                     Optional.of(Parameters.commit(request.ifFrom())),
-                                    request.ifDecisions(),
+                                    request.ifResolutions(),
                                     decisions)
                             .require(reviews.effects(), principal, graph, review, merge, effect);
                     return effect.into();
@@ -286,7 +286,7 @@ final class LeaveOuts {
                         .withSkipped(review.isStanding() ? plan.keys() : Set.of())
                         .ofRequest(digest(principal, request));
         boolean knowsTarget =
-                request.ifDecisions().isPresent()
+                request.ifResolutions().isPresent()
                         || graph.head(review.into()).equals(review.intoCommit());
         ReviewStore.put(
                 tx,

@@ -2,11 +2,11 @@ package dev.hedgerow.reviews;
 
 import dev.hedgerow.api.Endpoint;
 import dev.hedgerow.api.History;
+import dev.hedgerow.api.History.DryRunMerge;
 import dev.hedgerow.api.History.Merge;
-import dev.hedgerow.api.History.PreviewMerge;
 import dev.hedgerow.api.MergeEndpoints;
+import dev.hedgerow.api.MergeEndpoints.DryRunPickRequest;
 import dev.hedgerow.api.MergeEndpoints.PickRequest;
-import dev.hedgerow.api.MergeEndpoints.PreviewPickRequest;
 import dev.hedgerow.api.MergeEndpoints.UnifyDuplicatesRequest;
 import dev.hedgerow.api.Review.MergeReview;
 import dev.hedgerow.api.ReviewEndpoints;
@@ -54,7 +54,7 @@ import java.util.stream.Collectors;
  */
 final class MergeResource {
     private static final String UNIFY_DUPLICATES = "unify duplicates";
-    private static final String PREVIEW_MERGE = "preview a merge";
+    private static final String DRY_RUN_MERGE = "preview a merge";
 
     /** How often a merge of a review starts again after commits on its branches. */
     private static final int ATTEMPTS = 10;
@@ -91,7 +91,7 @@ final class MergeResource {
                         .needs(Privilege.WRITE, Source.BRANCH.verb())
                         .auditedByItself(),
                 Route.of(
-                        MergeEndpoints.PREVIEW_MERGE,
+                        MergeEndpoints.DRY_RUN_MERGE,
                         (call, request) ->
                                 preview(call, request.graph(), Source.BRANCH, request.body())),
                 Route.of(MergeEndpoints.CHECK_MERGE, this::check),
@@ -102,9 +102,9 @@ final class MergeResource {
                         .needs(Privilege.WRITE, UNIFY_DUPLICATES)
                         .onlyCommits(),
                 pick(MergeEndpoints.REVERT, Source.REVERT),
-                previewPick(MergeEndpoints.PREVIEW_REVERT, Source.REVERT),
+                dryRunPick(MergeEndpoints.DRY_RUN_REVERT, Source.REVERT),
                 pick(MergeEndpoints.CHERRY_PICK, Source.CHERRY_PICK),
-                previewPick(MergeEndpoints.PREVIEW_CHERRY_PICK, Source.CHERRY_PICK));
+                dryRunPick(MergeEndpoints.DRY_RUN_CHERRY_PICK, Source.CHERRY_PICK));
     }
 
     private Route pick(Endpoint<PickRequest, ?> endpoint, Source source) {
@@ -128,15 +128,15 @@ final class MergeResource {
                 Optional.empty());
     }
 
-    private Route previewPick(
-            Endpoint<PreviewPickRequest, History.MergePreview> endpoint, Source source) {
+    private Route dryRunPick(
+            Endpoint<DryRunPickRequest, History.MergePreview> endpoint, Source source) {
         return Route.of(
                 endpoint,
                 (call, request) -> preview(call, request.graph(), source, asMerge(request.body())));
     }
 
-    private static PreviewMerge asMerge(History.PreviewPick pick) {
-        return new PreviewMerge(
+    private static DryRunMerge asMerge(History.DryRunPick pick) {
+        return new DryRunMerge(
                 pick.commit(),
                 pick.on(),
                 Optional.empty(),
@@ -145,8 +145,7 @@ final class MergeResource {
                 pick.after());
     }
 
-    private History.MergePreview preview(
-            Call call, String graph, Source source, PreviewMerge body) {
+    private History.MergePreview preview(Call call, String graph, Source source, DryRunMerge body) {
         Principal principal = call.principal();
         String into = Parameters.branch(body.into());
         int limit = body.limit().orElse(MergeConflict.LISTED_MAX);
@@ -157,7 +156,7 @@ final class MergeResource {
         }
         var listing = new MergePreview.Page(MergePreview.Page.FIRST.changes(), limit, body.after());
         MergeRequest.Heads heads = heads(body.ifFrom(), body.ifHead());
-        Graph open = authorizer.graph(principal, Privilege.READ, PREVIEW_MERGE, graph);
+        Graph open = authorizer.graph(principal, Privilege.READ, DRY_RUN_MERGE, graph);
         var request = MergeRequest.of(body.from(), into, principal.actor()).source(source);
         MergePreview preview = preview(principal, open, request, listing.visible());
         checkHead(into, preview.into(), heads.into());
@@ -194,7 +193,7 @@ final class MergeResource {
 
     private History.MergeChecks check(Call call, MergeEndpoints.CheckMergeRequest request) {
         Graph graph =
-                authorizer.graph(call.principal(), Privilege.READ, PREVIEW_MERGE, request.graph());
+                authorizer.graph(call.principal(), Privilege.READ, DRY_RUN_MERGE, request.graph());
         Checks.Result result =
                 reviews.effects()
                         .check(
@@ -283,7 +282,7 @@ final class MergeResource {
         if (settled.isEmpty()) {
             return resolutions;
         }
-        Graph open = authorizer.graph(principal, Privilege.READ, PREVIEW_MERGE, graph);
+        Graph open = authorizer.graph(principal, Privilege.READ, DRY_RUN_MERGE, graph);
         var request = MergeRequest.of(body.from(), into, principal.actor()).source(source);
         MergePreview preview = preview(principal, open, request, MergePreview.Page.FIRST.visible());
         Set<String> listed =
@@ -461,7 +460,7 @@ final class MergeResource {
             return ConflictViews.written(open, merge.into(), earlier.get());
         }
         var _ = review.requireOpen();
-        var seen = new MergeRules.Seen(heads.from(), requested.ifDecisions(), decisions);
+        var seen = new MergeRules.Seen(heads.from(), requested.ifResolutions(), decisions);
         CommitTimestamp commit = seen.commit(review);
         var digest = new AtomicReference<>("");
         Consumer<Effect> rules =

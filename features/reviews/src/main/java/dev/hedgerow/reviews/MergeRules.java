@@ -100,7 +100,7 @@ final class MergeRules {
             if (!effect.from().equals(commit(review))) {
                 throw unseenCommits(review, effect.from());
             }
-            String field = "'ifDecisions'";
+            String field = "'ifResolutions'";
             if (digest.isPresent()) {
                 if (!digest.get().equals(ReviewStore.digest(decisions, effect.changes()))) {
                     throw unseen(

@@ -3,10 +3,10 @@ package dev.hedgerow.reviews;
 import dev.hedgerow.api.Excerpts;
 import dev.hedgerow.api.Review;
 import dev.hedgerow.api.Review.Conflicts;
-import dev.hedgerow.api.Review.DecideConflict;
+import dev.hedgerow.api.Review.ResolveConflict;
 import dev.hedgerow.api.ReviewEndpoints;
-import dev.hedgerow.api.ReviewEndpoints.DecideReviewRequest;
 import dev.hedgerow.api.ReviewEndpoints.ListReviewConflictsRequest;
+import dev.hedgerow.api.ReviewEndpoints.ResolveReviewRequest;
 import dev.hedgerow.core.Core;
 import dev.hedgerow.core.access.Principal;
 import dev.hedgerow.core.access.Privilege;
@@ -29,7 +29,7 @@ import java.util.Optional;
 
 /** The conflicts of reviews, and the decisions about them. */
 record ReviewConflicts(Core core, ReviewResource reviews) {
-    private static final String DECIDE = "decide about conflicts";
+    private static final String DECIDE = "resolve conflicts";
     private static final int DECISIONS_MAX = 10_000;
     private static final int LINES_MAX = 3;
     private static final int CONFLICT_CHARS = 200;
@@ -37,7 +37,7 @@ record ReviewConflicts(Core core, ReviewResource reviews) {
     List<Route> routes() {
         return List.of(
                 Route.of(ReviewEndpoints.LIST_REVIEW_CONFLICTS, this::conflicts),
-                Route.of(ReviewEndpoints.DECIDE_REVIEW, this::decide)
+                Route.of(ReviewEndpoints.RESOLVE_REVIEW, this::decide)
                         .needs(Privilege.APPROVE, DECIDE)
                         .auditedByItself());
     }
@@ -83,10 +83,10 @@ record ReviewConflicts(Core core, ReviewResource reviews) {
      * Stores decisions about conflicts. Each replaces the one before, and {@code none} withdraws
      * it.
      */
-    private Review decide(Call call, DecideReviewRequest request) {
-        List<DecideConflict> given = request.body().resolutions();
+    private Review decide(Call call, ResolveReviewRequest request) {
+        List<ResolveConflict> given = request.body().resolutions();
         var decisions = new LinkedHashMap<String, Optional<Decision>>();
-        for (DecideConflict each : given) {
+        for (ResolveConflict each : given) {
             MergeConflict.requireResolvable(each.conflict());
             decisions.put(each.conflict(), decision(call.principal(), each));
         }
@@ -111,7 +111,7 @@ record ReviewConflicts(Core core, ReviewResource reviews) {
                 });
     }
 
-    private static ReviewEvent.Line line(DecideConflict decision) {
+    private static ReviewEvent.Line line(ResolveConflict decision) {
         String choice =
                 decision.take()
                         .map(side -> side.equals("none") ? "decision withdrawn" : "took " + side)
@@ -121,7 +121,7 @@ record ReviewConflicts(Core core, ReviewResource reviews) {
                 id + ": " + choice, ChangeQuotes.ofConflict(id, choice), ReviewEvent.EVERYWHERE);
     }
 
-    private Optional<Decision> decision(Principal principal, DecideConflict given) {
+    private Optional<Decision> decision(Principal principal, ResolveConflict given) {
         if (given.take().filter("none"::equals).isPresent()) {
             return Optional.empty();
         }

@@ -250,7 +250,7 @@ public final class ReviewResource {
                 && !StoredReview.description(message, next.title()).equals(next.description())) {
             added.add(event(Kind.COMMENT, principal).withText(message));
         }
-        if (old.state() == State.RETURNED) {
+        if (old.state() == State.CHANGES_REQUESTED) {
             added.add(event(Kind.RESUBMITTED, principal));
         }
         return added.toArray(ReviewEvent[]::new);
@@ -303,7 +303,7 @@ public final class ReviewResource {
                 .findFirst()
                 .orElseThrow(() ->
                         Call.invalid(
-                                "Invalid value '%s' for 'state': expected open, returned, merged or closed"
+                                "Invalid value '%s' for 'state': expected open, changes_requested, merged or closed"
                                         .formatted(word)));
     }
 
@@ -370,7 +370,7 @@ public final class ReviewResource {
                                             graph,
                                             review,
                                             Parameters.commit(each.fromCommit()),
-                                            each.decisions())));
+                                            each.resolutions())));
         }
     }
 

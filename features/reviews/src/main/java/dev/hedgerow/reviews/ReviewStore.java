@@ -196,7 +196,7 @@ final class ReviewStore {
             EventType type =
                     switch (review.state()) {
                         case OPEN -> EventType.REVIEW_OPENED;
-                        case RETURNED -> EventType.REVIEW_RETURNED;
+                        case CHANGES_REQUESTED -> EventType.REVIEW_CHANGES_REQUESTED;
                         case MERGED -> EventType.REVIEW_MERGED;
                         case CLOSED -> EventType.REVIEW_CLOSED;
                     };

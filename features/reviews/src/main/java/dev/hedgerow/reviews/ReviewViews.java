@@ -183,7 +183,7 @@ final class ReviewViews {
                         .map(ReviewViews::decision));
     }
 
-    private static Review.Decision decision(StoredReview.Decision decision) {
+    private static Review.Resolution decision(StoredReview.Decision decision) {
         String take =
                 switch (decision.choice()) {
                     case Resolution.Ours _ -> "ours";
@@ -191,7 +191,7 @@ final class ReviewViews {
                     case Resolution.Base _ -> "base";
                     case Resolution.Value _ -> "value";
                 };
-        return new Review.Decision(
+        return new Review.Resolution(
                 take,
                 decision.choice() instanceof Resolution.Value(Object raw) ? raw : null,
                 decision.actor(),

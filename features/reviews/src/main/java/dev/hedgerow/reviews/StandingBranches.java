@@ -238,7 +238,8 @@ public final class StandingBranches {
                 reviews.read(inbox::items).stream()
                         .filter(item -> item.isRequest() && item.branch().equals(branch))
                         .toList();
-        boolean isReturned = open.filter(review -> review.state() == State.RETURNED).isPresent();
+        boolean isReturned =
+                open.filter(review -> review.state() == State.CHANGES_REQUESTED).isPresent();
         List<String> revised =
                 open.filter(_ -> isReturned || !requests.isEmpty())
                         .map(review -> revisedScopes(principal, graph, review))

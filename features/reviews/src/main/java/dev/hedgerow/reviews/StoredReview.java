@@ -52,13 +52,13 @@ record StoredReview(
         /** It waits for a reviewer. */
         OPEN,
         /** It waits for its author. */
-        RETURNED,
+        CHANGES_REQUESTED,
         MERGED,
         CLOSED;
 
         /** Whether it has not ended. */
         public boolean isOpen() {
-            return this == OPEN || this == RETURNED;
+            return this == OPEN || this == CHANGES_REQUESTED;
         }
     }
 

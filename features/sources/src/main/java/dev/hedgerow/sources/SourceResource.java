@@ -160,7 +160,7 @@ final class SourceResource {
                 body.mode().map(word -> choice("mode", word, Mode.values())),
                 body.tables().orElse(List.of()),
                 body.mapping().map(Mappings::parse),
-                body.tenant().map(each -> new Database.Tenant(each.column(), each.value())));
+                body.where().map(each -> new Database.Tenant(each.column(), each.value())));
     }
 
     private static <E extends Enum<E>> E choice(String field, String word, E[] values) {
@@ -313,7 +313,7 @@ final class SourceResource {
                 ResponseFormats.word(settings.slot().isPresent() ? Mode.FOLLOW : Mode.REFRESH),
                 ResponseFormats.word(state(now, id, behind.isPresent())),
                 behind.map(SourceResource::view),
-                settings.tenant().map(each -> new Source.Tenant(each.column(), each.value())),
+                settings.tenant().map(each -> new Source.Filter(each.column(), each.value())),
                 settings.quiet().toMillis(),
                 settings.limit().toMillis(),
                 settings.allowProtected(),

@@ -65,7 +65,7 @@ record ImportLoad(
     LoadedImport run() {
         boolean creates = request.create().orElse(false);
         if (creates && (request.on().isPresent() || isPreview())) {
-            throw Call.invalid("'create' cannot be combined with 'on' or 'preview'");
+            throw Call.invalid("'create' cannot be combined with 'on' or 'dryRun'");
         }
         if (request.overwrite().orElse(false)
                 && (request.policy().isPresent()
@@ -116,7 +116,7 @@ record ImportLoad(
     }
 
     private boolean isPreview() {
-        return request.preview().orElse(false);
+        return request.dryRun().orElse(false);
     }
 
     private String branch() {
@@ -178,7 +178,7 @@ record ImportLoad(
                             commit,
                             written.counts(),
                             false,
-                            written.preview(),
+                            written.dryRun(),
                             written.diff(),
                             written.read(),
                             written.schema(),

@@ -204,7 +204,7 @@ final class ConsoleTest {
                                 "graph.merge.ThreeWayMerge",
                                 "Resolution.Theirs _ -> values.theirs()",
                                 "Resolution.Theirs _ -> values.ours()"),
-                        "keys decide about conflicts"));
+                        "keys resolve conflicts"));
     }
 
     @ParameterizedTest

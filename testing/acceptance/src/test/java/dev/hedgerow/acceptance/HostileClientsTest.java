@@ -149,7 +149,7 @@ class HostileClientsTest {
             var _ = client.graphs().create("towns", "node Town { code: String @key }");
             var _ =
                     client.call(
-                            StorageEndpoints.BACKUP,
+                            StorageEndpoints.BACK_UP_LOCALLY,
                             new ServerStatus.Backup.CreateBackup(backup.toString()));
             for (Path root : List.of(folder.resolve("data"), backup)) {
                 for (Path path : below(root)) {

@@ -306,7 +306,7 @@ class HostileTenantTest {
                         send(
                                         token.apply(each),
                                         "POST",
-                                        "/v1/graphs/g/load?preview=true",
+                                        "/v1/graphs/g/load?dryRun=true",
                                         "application/x-ndjson",
                                         twins)
                                 .isObject());
@@ -315,7 +315,7 @@ class HostileTenantTest {
                 each ->
                         post(
                                         token.apply(each),
-                                        "/v1/graphs/g/merge/preview",
+                                        "/v1/graphs/g/merge/dry-run",
                                         Map.of("from", "merged"))
                                 .isObject());
         repeat(

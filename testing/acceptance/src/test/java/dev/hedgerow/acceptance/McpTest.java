@@ -4,9 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.hedgerow.api.AccessEndpoints;
-import dev.hedgerow.api.GraphQuery;
 import dev.hedgerow.api.Query;
 import dev.hedgerow.api.Review;
+import dev.hedgerow.api.StoredQuery;
 import dev.hedgerow.api.Token;
 import dev.hedgerow.client.Address;
 import dev.hedgerow.client.GraphClient;
@@ -157,7 +157,7 @@ class McpTest {
         assertThat(content(refused).path("effect").asString()).startsWith("none");
         call(agent, "write", "branch", "agent/move", "cypher", move);
 
-        JsonNode preview = content(call(agent, "preview_merge", "from", "agent/move"));
+        JsonNode preview = content(call(agent, "dry_run_merge", "from", "agent/move"));
         assertThat(preview.at("/changes/0/details").asString())
                 .isEqualTo("city: \"Bonn\" → \"Köln\"");
         JsonNode merge =
@@ -170,8 +170,8 @@ class McpTest {
 
         assertThat(review.author()).isEqualTo("robin");
         assertThat(review.title()).isEqualTo("ann has moved");
-        graph.returnReview(review.id(), "when?");
-        JsonNode reviews = content(call(agent, "reviews", "state", "returned"));
+        graph.requestChanges(review.id(), "when?");
+        JsonNode reviews = content(call(agent, "reviews", "state", "changes_requested"));
         assertThat(reviews.at("/feedback/0").asString()).endsWith("requested changes: \"when?\"");
         assertThat(reviews.path("next_step").asString()).contains("call merge again");
         var merging =
@@ -226,7 +226,7 @@ class McpTest {
                                 "agent/pets",
                                 "commit",
                                 commit,
-                                "preview",
+                                "dry_run",
                                 true));
         call(agent, "revert", "branch", "agent/pets", "commit", commit);
 
@@ -428,7 +428,7 @@ class McpTest {
                 query move($name: String, $city: String?) { update Person set { city: $city } where name = $name }
                 query other() { match { $p: Person } return { $p } }
                 """;
-        graph.stored().save("main", new GraphQuery.GqFile(gq, 2));
+        graph.stored().save("main", new StoredQuery.GqFile(gq, 2));
         var request =
                 new Token.CreateToken(
                         "app",
@@ -456,13 +456,16 @@ class McpTest {
 
         earlierClientRunsOnlyTheStoredQueries(token);
         McpSyncClient agent = client(agentToken).build();
-        assertThat(content(call(agent, "list_queries")).at("/queries/1/types/city").asString())
+        assertThat(
+                        content(call(agent, "list_stored_queries"))
+                                .at("/queries/1/types/city")
+                                .asString())
                 .isEqualTo("String?");
         assertThat(
                         content(
                                         call(
                                                 agent,
-                                                "run_query",
+                                                "run_stored_query",
                                                 "name",
                                                 "living",
                                                 "parameters",
@@ -494,7 +497,7 @@ class McpTest {
             Map.<String, Map<String, Object>>of(
                             "query",
                             Map.of("graph", name, "cypher", "RETURN 1"),
-                            "run_query",
+                            "run_stored_query",
                             Map.of("graph", name, "name", "other"))
                     .forEach((tool, arguments) ->
                             assertThat(

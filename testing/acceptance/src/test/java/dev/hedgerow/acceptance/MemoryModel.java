@@ -150,7 +150,9 @@ final class MemoryModel {
             assertThat(isKilling || reasons.containsAll(unread))
                     .as("%s in %s", unread, reasons)
                     .isTrue();
-            if (!isKilling && review.filter(each -> each.state().equals("returned")).isPresent()) {
+            if (!isKilling
+                    && review.filter(each -> each.state().equals("changes_requested"))
+                            .isPresent()) {
                 assertThat(reasons).contains(requests.getLast());
             }
         }
@@ -253,7 +255,7 @@ final class MemoryModel {
     }
 
     private static boolean isOpen(Review review) {
-        return List.of("open", "returned").contains(review.state());
+        return List.of("open", "changes_requested").contains(review.state());
     }
 
     /** Checks what an agent recalls, and returns whether main was merged into its branch. */
@@ -339,12 +341,13 @@ final class MemoryModel {
             idsByKey.put(person.rows(learner.branch, cypher).getFirst().getFirst(), id);
         }
         Optional<Review> returned =
-                learner.review.filter(each -> each.state().equals("returned") && known.isEmpty());
+                learner.review.filter(
+                        each -> each.state().equals("changes_requested") && known.isEmpty());
         written(learner);
         returned.ifPresent(each ->
                 assertThat(person.show(each.id()).state())
                         .as("after a new fact")
-                        .isIn("returned", "closed"));
+                        .isIn("changes_requested", "closed"));
     }
 
     private boolean isReplaced(
@@ -519,7 +522,7 @@ final class MemoryModel {
             learner.requests.clear();
         }
         observe(learner);
-        if (proposal.state().equals(Optional.of("returned"))) {
+        if (proposal.state().equals(Optional.of("changes_requested"))) {
             assertThat(message).isEmpty();
             return;
         }
@@ -606,7 +609,7 @@ final class MemoryModel {
                 person.leaveOut(review, group, reason);
                 undone(learner, ids, reason);
             } else if (action == 8) {
-                person.giveBack(review, reason);
+                person.requestChanges(review, reason);
                 learner.requests.add(reason);
                 learner.isHeld = true;
             } else {

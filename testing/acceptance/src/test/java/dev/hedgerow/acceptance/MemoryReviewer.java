@@ -141,12 +141,12 @@ record MemoryReviewer(HedgerowClient client) {
     void resolve(Review review, String side) {
         var _ =
                 client.graph(GRAPH)
-                        .decideReview(
+                        .resolveReview(
                                 review.id(),
-                                new Review.DecideReview(
+                                new Review.ResolveReview(
                                         conflicts(review).stream()
                                                 .map(each ->
-                                                        new Review.DecideConflict(
+                                                        new Review.ResolveConflict(
                                                                 each.id(),
                                                                 each.digest(),
                                                                 Optional.of(side),
@@ -164,7 +164,7 @@ record MemoryReviewer(HedgerowClient client) {
                                 new Review.MergeReview(
                                         Optional.of(review.commit()),
                                         Optional.empty(),
-                                        review.effect().map(Review.Effect::decisions),
+                                        review.effect().map(Review.Effect::resolutions),
                                         Optional.empty(),
                                         Optional.empty())));
     }
@@ -186,14 +186,14 @@ record MemoryReviewer(HedgerowClient client) {
                                         Optional.empty())));
     }
 
-    void giveBack(Review review, String reason) {
+    void requestChanges(Review review, String reason) {
         var _ =
                 client.call(
-                        ReviewEndpoints.RETURN_REVIEW,
-                        new ReviewEndpoints.ReturnReviewRequest(
+                        ReviewEndpoints.REQUEST_CHANGES,
+                        new ReviewEndpoints.RequestChangesRequest(
                                 GRAPH,
                                 review.id(),
-                                new Review.ReturnReview(
+                                new Review.RequestChanges(
                                         reason,
                                         Optional.of(review.commit()),
                                         review.effect().map(Review.Effect::intoCommit))));

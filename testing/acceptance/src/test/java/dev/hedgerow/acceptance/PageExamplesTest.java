@@ -161,7 +161,7 @@ final class PageExamplesTest {
                             .replace("--since-last-review", "--since-last-review | tee shown")
                             .replaceAll(
                                     "(hedgerow review merge atlas 1 --if-from) .*",
-                                    "\\$(grep -o '$1 .* --if-decisions .*' shown)");
+                                    "\\$(grep -o '$1 .* --if-resolutions .*' shown)");
             examples.add(new Example(each.line(), command, each.output()));
         }
         assertThat(examples).hasSizeGreaterThan(15);

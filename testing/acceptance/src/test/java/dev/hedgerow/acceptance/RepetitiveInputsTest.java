@@ -228,7 +228,7 @@ class RepetitiveInputsTest {
     void parameterTypeIsAnswered() {
         send(
                 "PUT",
-                GRAPH + "/queries/q",
+                GRAPH + "/stored-queries/q",
                 "application/json",
                 JSON.writeValueAsString(
                         Map.of("cypher", "RETURN $p", "types", Map.of("p", fill(4_000_000, "[")))));

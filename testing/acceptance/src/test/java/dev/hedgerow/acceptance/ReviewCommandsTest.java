@@ -42,7 +42,7 @@ class ReviewCommandsTest {
             run(node, "review", "resolve", "shop", id, "Item[a.b].price=theirs");
             String shown = run(node, "review", "show", "shop", id);
             assertThat(shown)
-                    .contains("Item[a.b].price = theirs", "no conflicts", "--if-decisions");
+                    .contains("Item[a.b].price = theirs", "no conflicts", "--if-resolutions");
 
             run(node, "query", "shop@dev", "CREATE (:Item {id: 'unseen', price: 0})");
             Result stale =

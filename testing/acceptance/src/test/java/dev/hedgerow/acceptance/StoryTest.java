@@ -159,7 +159,7 @@ class StoryTest {
                         Row.upsertEdge("Route", "ABE", "SFO", Map.of("flights", 365)));
         var _ = graph.mutate("closing", rows, Optional.of("close ABI"));
         assertThat(graph.show().counts()).containsEntry("Airport", 3376L);
-        assertThat(graph.previewMerge("closing", "main").conflicts()).isEmpty();
+        assertThat(graph.dryRunMerge("closing", "main").conflicts()).isEmpty();
         var merge =
                 new History.Merge("closing", "main", List.of(), Optional.empty(), Optional.empty());
         WriteResult merged = graph.merge(merge);

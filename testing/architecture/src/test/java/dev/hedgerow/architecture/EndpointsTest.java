@@ -37,7 +37,7 @@ final class EndpointsTest {
                             "CHECK_QUERY",
                             "RELATIONSHIP_HISTORY",
                             "COMPARE",
-                            "SLOW_QUERIES"),
+                            "LIST_SLOW_QUERIES"),
                     "a program holds them across requests",
                     List.of(
                             "BEGIN_TRANSACTION",

@@ -80,7 +80,7 @@ final class ReviewBench implements Benchmark {
             String kind = i < QUERIES / 2 ? "check" : "watched";
             requests.send(
                     "PUT",
-                    "/v1/graphs/%s/queries/query-%02d".formatted(GRAPH, i),
+                    "/v1/graphs/%s/stored-queries/query-%02d".formatted(GRAPH, i),
                     "{\"cypher\":\"%s\",\"kind\":\"%s\"}".formatted(cypher, kind));
         }
         var _ = node.client().operations().watch(node.client().graph(GRAPH).warm().id(), _ -> {});

@@ -222,7 +222,7 @@ public final class PackagedCluster implements AutoCloseable {
         String leader =
                 client.call(ClusterEndpoints.SHOW_CLUSTER).members().stream()
                         .filter(member -> member.role().equals("leader"))
-                        .map(Cluster.Member::node)
+                        .map(Cluster.Member::id)
                         .findFirst()
                         .orElse("");
         String address =

@@ -68,14 +68,16 @@ public final class BackupCommands {
         String path = directory.get().toAbsolutePath().normalize().toString();
         return session.answer(
                 session.node()
-                        .call(StorageEndpoints.BACKUP, new ServerStatus.Backup.CreateBackup(path)),
+                        .call(
+                                StorageEndpoints.BACK_UP_LOCALLY,
+                                new ServerStatus.Backup.CreateBackup(path)),
                 b ->
                         session.print(
                                 "Backed up %s up to %s in %s"
                                         .formatted(
                                                 TextFormat.bytes(b.bytes()),
                                                 TextFormat.moment(b.at()),
-                                                b.folder())));
+                                                b.directory())));
     }
 
     @Command(

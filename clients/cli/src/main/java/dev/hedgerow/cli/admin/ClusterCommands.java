@@ -86,7 +86,7 @@ public final class ClusterCommands implements PlainCommand.Group {
         Table table = Table.of("NODE", "ADDRESS", "ROLE", "LAST ANSWER");
         for (Cluster.Member member : cluster.members()) {
             table.row(
-                    member.node(),
+                    member.id(),
                     member.address(),
                     member.role(),
                     isRunning(member)
@@ -182,7 +182,7 @@ public final class ClusterCommands implements PlainCommand.Group {
                     session.node()
                             .call(
                                     ClusterEndpoints.CHECKSUM_MEMBER,
-                                    new ChecksumMemberRequest(member.node(), at)));
+                                    new ChecksumMemberRequest(member.id(), at)));
             at = Optional.of(checksums.getFirst().at());
         }
         boolean equal = checksums.stream().map(Cluster.Checksum::crc).distinct().count() == 1;
@@ -193,7 +193,7 @@ public final class ClusterCommands implements PlainCommand.Group {
     private void print(List<Cluster.Checksum> checksums, boolean equal) {
         Table table = Table.of("NODE", "ROWS", "CHECKSUM");
         for (Cluster.Checksum checksum : checksums) {
-            table.row(checksum.node(), "%,d".formatted(checksum.rows()), checksum.crc());
+            table.row(checksum.member(), "%,d".formatted(checksum.rows()), checksum.crc());
         }
         table.print(session.terminal());
         session.print(
@@ -310,13 +310,13 @@ public final class ClusterCommands implements PlainCommand.Group {
                 key ->
                         session.print(
                                 "%s has a key of generation %d, and the members refuse its older ones"
-                                        .formatted(key.node(), key.generation())));
+                                        .formatted(key.member(), key.generation())));
     }
 
     private String id(String node) {
         return session.node().call(ClusterEndpoints.SHOW_CLUSTER).members().stream()
-                .filter(member -> member.node().equals(node) || member.address().equals(node))
-                .map(Cluster.Member::node)
+                .filter(member -> member.id().equals(node) || member.address().equals(node))
+                .map(Cluster.Member::id)
                 .findFirst()
                 .orElseThrow(() ->
                         HedgerowException.of(

@@ -2,7 +2,7 @@ package dev.hedgerow.cli.admin;
 
 import dev.hedgerow.api.Cell;
 import dev.hedgerow.api.FleetEndpoints;
-import dev.hedgerow.api.FleetEndpoints.PlanMovesRequest;
+import dev.hedgerow.api.FleetEndpoints.DryRunMovesRequest;
 import dev.hedgerow.cli.command.Confirmation;
 import dev.hedgerow.cli.command.OperationCommands;
 import dev.hedgerow.cli.session.Session;
@@ -39,7 +39,7 @@ public final class FleetCommands {
     }
 
     private int runReconciliation(boolean dryRun) {
-        var request = new Cell.Reconcile(/* apply= */ Optional.of(!dryRun));
+        var request = new Cell.Reconcile(Optional.of(dryRun));
         return OperationCommands.watch(
                 session, session.node().call(FleetEndpoints.RECONCILE_FLEET, request).id());
     }
@@ -56,7 +56,7 @@ public final class FleetCommands {
 
     static int plan(Session session, Optional<String> drain) {
         Cell.Plan plan =
-                session.node().call(FleetEndpoints.PLAN_MOVES, new PlanMovesRequest(drain));
+                session.node().call(FleetEndpoints.DRY_RUN_MOVES, new DryRunMovesRequest(drain));
         Table table = Table.of("FROM", "TO", ">GRAPHS");
         plan.transfers()
                 .forEach(each ->

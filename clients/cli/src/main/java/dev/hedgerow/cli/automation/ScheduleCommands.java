@@ -107,8 +107,8 @@ public final class ScheduleCommands implements PlainCommand.Group {
     private static String when(Schedule schedule) {
         return schedule.everyMs()
                 .map(ms -> "every " + TextFormat.duration(Duration.ofMillis(ms)))
-                .orElseGet(
-                        () -> schedule.cron().orElseThrow() + " " + schedule.zone().orElseThrow());
+                .orElseGet(() ->
+                        schedule.cron().orElseThrow() + " " + schedule.timeZone().orElseThrow());
     }
 
     private static String sentence(String verb, Schedule schedule) {

@@ -70,7 +70,7 @@ public final class WebhookCommands implements PlainCommand.Group {
                             required = true,
                             split = ",",
                             description =
-                                    "operation.failed, source.failed, graph.stale, graph.restored, branch.committed, review.opened, review.commented, review.returned, review.trimmed, review.merged, review.closed; for the operator also instance.replaced, cell.silent, cell.recovered, cell.unwritable, cell.unstable, replacement.blocked, backup.overdue, disk.low, fleet.differs")
+                                    "operation.failed, source.failed, graph.stale, graph.restored, branch.committed, review.opened, review.commented, review.changes_requested, review.trimmed, review.merged, review.closed; for the operator also instance.replaced, cell.silent, cell.recovered, cell.unwritable, cell.unstable, replacement.blocked, backup.overdue, disk.low, fleet.differs")
                     List<String> events,
             @Option(
                             names = "--graph",

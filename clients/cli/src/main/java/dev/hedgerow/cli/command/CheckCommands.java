@@ -1,7 +1,7 @@
 package dev.hedgerow.cli.command;
 
-import dev.hedgerow.api.GraphQuery;
 import dev.hedgerow.api.QueryResult;
+import dev.hedgerow.api.StoredQuery;
 import dev.hedgerow.cli.query.Arguments;
 import dev.hedgerow.cli.query.StoredCommands;
 import dev.hedgerow.cli.session.GraphAddress;
@@ -63,7 +63,7 @@ public final class CheckCommands {
                             description = "A parameter; the value is JSON, or else a string")
                     @Nullable List<String> parameters) {
         GraphClient graph = graph(address);
-        Optional<GraphQuery> replaced =
+        Optional<StoredQuery> replaced =
                 graph.stored().list(Optional.of(address.branch())).queries().stream()
                         .filter(each -> each.name().equals(name))
                         .findFirst();
@@ -71,12 +71,12 @@ public final class CheckCommands {
         replaced.ifPresent(old -> values.putAll(old.parameters()));
         values.putAll(Arguments.values(parameters));
         var query =
-                new GraphQuery.SaveGraphQuery(
+                new StoredQuery.SaveStoredQuery(
                         cypher,
                         Optional.of(values),
-                        replaced.flatMap(GraphQuery::types),
+                        replaced.flatMap(StoredQuery::types),
                         Optional.of(watch ? "watched" : CHECK),
-                        replaced.flatMap(GraphQuery::description));
+                        replaced.flatMap(StoredQuery::description));
         return StoredCommands.printCommit(
                 session,
                 "Saved " + name,
@@ -86,7 +86,7 @@ public final class CheckCommands {
 
     @Command(name = "list", description = "List the checks, and the watched and saved queries")
     int list(@Parameters(paramLabel = "GRAPH[@VIEW]") GraphAddress address) {
-        GraphQuery.GraphQueries saved = graph(address).stored().list(address.at());
+        StoredQuery.Page saved = graph(address).stored().list(address.at());
         Table table = Table.of("NAME", "KIND", "QUERY");
         saved.queries()
                 .forEach(query ->
@@ -100,9 +100,9 @@ public final class CheckCommands {
     @Command(name = "run", description = "Run the checks; the exit code is 4 if one fails")
     int run(@Parameters(paramLabel = "GRAPH[@VIEW]") GraphAddress address) {
         GraphClient graph = graph(address);
-        GraphQuery.GraphQueries saved = graph.stored().list(address.at());
+        StoredQuery.Page saved = graph.stored().list(address.at());
         var outcomes = new ArrayList<Outcome>();
-        for (GraphQuery check : saved.queries()) {
+        for (StoredQuery check : saved.queries()) {
             if (check.kind().equals(CHECK)) {
                 outcomes.add(outcome(graph, check, saved.commit()));
             }
@@ -112,9 +112,9 @@ public final class CheckCommands {
         return passed ? shown : Failure.CHECK_FAILED.kind().exitCode();
     }
 
-    private static Outcome outcome(GraphClient graph, GraphQuery check, String commit) {
+    private static Outcome outcome(GraphClient graph, StoredQuery check, String commit) {
         var run =
-                new GraphQuery.RunGraphQuery(
+                new StoredQuery.RunStoredQuery(
                         Optional.empty(),
                         Optional.of(commit),
                         Optional.empty(),

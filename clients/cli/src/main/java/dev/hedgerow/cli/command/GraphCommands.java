@@ -268,7 +268,7 @@ public final class GraphCommands implements PlainCommand.Group {
         if (!isDryRun) {
             return OperationCommands.watch(session, graphs.move(address.graph(), cell).id());
         }
-        Graph.MovePlan plan = graphs.previewMove(address.graph(), cell);
+        Graph.MovePlan plan = graphs.dryRunMove(address.graph(), cell);
         String what = String.join(", ", plan.graphs()) + ": " + TextFormat.bytes(plan.bytes());
         String text = "%s would move from %s to %s".formatted(what, plan.from(), plan.to());
         return session.answer(plan, _ -> session.print(text));

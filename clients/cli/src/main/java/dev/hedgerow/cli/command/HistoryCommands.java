@@ -302,7 +302,7 @@ public final class HistoryCommands {
                         "--dry-run shows the conflicts unresolved, and makes no commit: leave out the other options");
             }
             return session.answer(
-                    calls.previewPick(kind, pick.commit(), graphAddress.branch()),
+                    calls.dryRunPick(kind, pick.commit(), graphAddress.branch()),
                     p ->
                             merges.print(
                                     "%s %s on"

@@ -76,7 +76,7 @@ public final class MergeCommands {
                 throw UsageErrors.of(
                         "--dry-run shows the conflicts unresolved, and makes no commit: leave out --take, --resolve, --message and --reason");
             }
-            return session.answer(calls.previewMerge(from, into), this::print);
+            return session.answer(calls.dryRunMerge(from, into), this::print);
         }
         var resolutions = Conflicts.parsed(resolve == null ? List.of() : resolve);
         try {

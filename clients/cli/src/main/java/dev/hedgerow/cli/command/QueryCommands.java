@@ -1,7 +1,7 @@
 package dev.hedgerow.cli.command;
 
-import dev.hedgerow.api.GraphQuery;
 import dev.hedgerow.api.Query;
+import dev.hedgerow.api.StoredQuery;
 import dev.hedgerow.cli.query.CypherShell;
 import dev.hedgerow.cli.query.GqOption;
 import dev.hedgerow.cli.query.QueryOptions;
@@ -53,11 +53,11 @@ public final class QueryCommands {
             @Mixin GqOption gq,
             @Mixin QueryOptions options)
             throws IOException {
-        Optional<GraphQuery.GqFile> file = gq.file(source);
+        Optional<StoredQuery.GqFile> file = gq.file(source);
         var runner = new QueryRunner(session, options.format());
         var graph = session.node().graph(address.graph());
         if (file.isPresent()) {
-            GraphQuery.RunGq run = options.gq(file.get(), name, address, runner);
+            StoredQuery.RunGq run = options.gq(file.get(), name, address, runner);
             return runner.run(() -> graph.stored().run(run), () -> graph.stored().rows(run));
         }
         if (name.isPresent()) {

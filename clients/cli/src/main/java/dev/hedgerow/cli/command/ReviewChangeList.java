@@ -59,7 +59,7 @@ record ReviewChangeList(Session session, String graph, String review, Optional<S
         session.print(
                 "Leave some out: "
                         + session.command(
-                                "review leave-out %s %s ID… --if-from %s --if-decisions %s --reason TEXT"
+                                "review leave-out %s %s ID… --if-from %s --if-resolutions %s --reason TEXT"
                                         .formatted(graph, review, groups.fromCommit(), digest)));
         if (entries(groups).anyMatch(ChangeView.Entry::erasable)) {
             session.print(
@@ -234,7 +234,7 @@ record ReviewChangeList(Session session, String graph, String review, Optional<S
     /** The conflicts of a page that still need a decision. */
     static Stream<History.Conflict> open(Review.Effect effect, Review.Conflicts conflicts) {
         return conflicts.conflicts().stream()
-                .filter(each -> each.decision().isEmpty() && effect.openConflicts() > 0)
+                .filter(each -> each.resolution().isEmpty() && effect.openConflicts() > 0)
                 .map(Review.ReviewConflict::conflict);
     }
 
@@ -287,12 +287,12 @@ record ReviewChangeList(Session session, String graph, String review, Optional<S
         }
         String merge =
                 session.command(
-                        "review merge %s %s --if-from %s --if-decisions %s"
+                        "review merge %s %s --if-from %s --if-resolutions %s"
                                 .formatted(
                                         review.graph(),
                                         review.id(),
                                         effect.fromCommit(),
-                                        effect.decisions()));
+                                        effect.resolutions()));
         if (effect.foreignCommits().isPresent()) {
             return "%s. An administrator can merge anyway: %s --reason TEXT"
                     .formatted(effect.foreignCommits().get(), merge);

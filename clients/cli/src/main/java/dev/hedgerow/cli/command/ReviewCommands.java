@@ -240,7 +240,7 @@ public final class ReviewCommands implements PlainCommand.Group {
                             effect.datasets()
                                     .forEach(each -> session.print("  later imports: " + each));
                             if (since.isEmpty()) {
-                                changes.printFirst(groups, effect.decisions());
+                                changes.printFirst(groups, effect.resolutions());
                             } else {
                                 printSince(review, effect, since);
                             }
@@ -261,7 +261,7 @@ public final class ReviewCommands implements PlainCommand.Group {
                 groups.groups().isEmpty()
                         ? "No row has changed since your last review."
                         : "Changed since your last review:");
-        changes.printFirst(groups, effect.decisions());
+        changes.printFirst(groups, effect.resolutions());
     }
 
     /** Prints what the reviewer can do next. */
@@ -272,7 +272,7 @@ public final class ReviewCommands implements PlainCommand.Group {
             ReviewChangeList changes) {
         if (conflicts.conflicts().stream()
                 .anyMatch(each ->
-                        each.decision().isEmpty()
+                        each.resolution().isEmpty()
                                 && each.conflict().kind().equals(Conflicts.COLLISION)
                                 && each.conflict().base().commit().isEmpty())) {
             session.print(changes.unifyStep(review));
@@ -318,7 +318,7 @@ public final class ReviewCommands implements PlainCommand.Group {
 
     private void printDecisions(Review.Conflicts conflicts) {
         for (Review.ReviewConflict each : conflicts.conflicts()) {
-            each.decision()
+            each.resolution()
                     .ifPresent(decision ->
                             session.print(
                                     "  decided by %s: %s = %s"
@@ -382,8 +382,11 @@ public final class ReviewCommands implements PlainCommand.Group {
                             required = true,
                             description = "The commit that 'review show' has shown")
                     String ifFrom,
-            @Option(names = "--if-decisions", paramLabel = "DIGEST", description = "From there too")
-                    Optional<String> ifDecisions,
+            @Option(
+                            names = "--if-resolutions",
+                            paramLabel = "DIGEST",
+                            description = "From there too")
+                    Optional<String> ifResolutions,
             @Option(names = "--reason", paramLabel = "TEXT", description = "For the author")
                     Optional<String> reason,
             @Option(
@@ -405,7 +408,7 @@ public final class ReviewCommands implements PlainCommand.Group {
                         new Review.LeaveOut(
                                 ids,
                                 ifFrom,
-                                ifDecisions,
+                                ifResolutions,
                                 reason,
                                 Optional.of(withDependents),
                                 Optional.of(erase),
@@ -425,7 +428,7 @@ public final class ReviewCommands implements PlainCommand.Group {
                     List<String> choices) {
         GraphClient graph = session.node().graph(graphAddress.graph());
         Map<String, String> sides = sides(choices);
-        var decisions = new ArrayList<Review.DecideConflict>();
+        var decisions = new ArrayList<Review.ResolveConflict>();
         var used = new HashSet<String>();
         Optional<String> after = Optional.empty();
         do {
@@ -441,7 +444,7 @@ public final class ReviewCommands implements PlainCommand.Group {
                                         .formatted(name, conflict.id()));
                     }
                     decisions.add(
-                            new Review.DecideConflict(
+                            new Review.ResolveConflict(
                                     conflict.id(),
                                     conflict.digest(),
                                     Optional.of(side),
@@ -457,7 +460,7 @@ public final class ReviewCommands implements PlainCommand.Group {
                             .formatted(id, String.join(", ", sides.keySet())));
         }
         return session.answer(
-                graph.decideReview(id, new Review.DecideReview(decisions)),
+                graph.resolveReview(id, new Review.ResolveReview(decisions)),
                 r ->
                         session.print(
                                 "Stored %s. See the result with: %s"
@@ -502,7 +505,7 @@ public final class ReviewCommands implements PlainCommand.Group {
     }
 
     private static boolean isOpen(Review review) {
-        return review.state().equals("open") || review.state().equals("returned");
+        return review.state().equals("open") || review.state().equals("changes_requested");
     }
 
     private void print(Review review) {
@@ -534,9 +537,9 @@ public final class ReviewCommands implements PlainCommand.Group {
         return session.answer(
                 session.node()
                         .graph(graphAddress.graph())
-                        .returnReview(
+                        .requestChanges(
                                 id,
-                                new Review.ReturnReview(
+                                new Review.RequestChanges(
                                         feedback.message, feedback.ifFrom, feedback.ifInto)),
                 r -> session.print("Returned review %s to %s".formatted(r.id(), r.author())));
     }
@@ -562,12 +565,13 @@ public final class ReviewCommands implements PlainCommand.Group {
                                     "The commit that 'review show' has shown; default: that of a review that was never updated")
                     Optional<String> ifFrom,
             @Option(
-                            names = "--if-decisions",
+                            names = "--if-resolutions",
                             paramLabel = "DIGEST",
                             description =
                                     "The changes and decisions that 'review show' has shown; default: those of the opening")
-                    Optional<String> ifDecisions) {
-        var merge = new Review.MergeReview(ifFrom, Optional.empty(), ifDecisions, message, reason);
+                    Optional<String> ifResolutions) {
+        var merge =
+                new Review.MergeReview(ifFrom, Optional.empty(), ifResolutions, message, reason);
         return session.answer(
                 session.node().graph(graphAddress.graph()).mergeReview(id, merge, _ -> {}),
                 r ->

@@ -150,14 +150,14 @@ public final class RowCommands {
         return session.answer(
                 sent(graphAddress, load, errors),
                 w -> {
-                    printWritten(summary("Loaded", w), w, load.options().preview());
+                    printWritten(summary("Loaded", w), w, load.options().dryRun());
                     long changed = w.counts().values().stream().mapToLong(Counts::written).sum();
                     session.print(
                             "%s read, %s %s"
                                     .formatted(
                                             TextFormat.plural(w.read().orElse(0L), "row"),
                                             TextFormat.count(changed),
-                                            load.options().preview() ? "to write" : "written"));
+                                            load.options().dryRun() ? "to write" : "written"));
                 });
     }
 

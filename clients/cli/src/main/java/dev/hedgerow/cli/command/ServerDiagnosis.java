@@ -199,7 +199,7 @@ final class ServerDiagnosis {
             bad(
                     check,
                     "it does not answer, or its disk hangs",
-                    "start it, or replace it: hedgerow cluster remove " + member.node());
+                    "start it, or replace it: hedgerow cluster remove " + member.member());
             return;
         }
         long offset = member.clockOffsetMillis().orElse(0L);
@@ -215,7 +215,7 @@ final class ServerDiagnosis {
         long behind =
                 groups.stream()
                         .flatMap(group -> group.replicas().stream())
-                        .filter(replica -> replica.node().equals(member.node()))
+                        .filter(replica -> replica.member().equals(member.member()))
                         .mapToLong(replica -> replica.behind().orElse(0L))
                         .sum();
         if (behind > ENTRIES_BEHIND) {

@@ -108,7 +108,7 @@ final class AgentScript {
                                 .map(ChangeView.Group::id)
                                 .toList(),
                         review.commit(),
-                        review.effect().map(Review.Effect::decisions),
+                        review.effect().map(Review.Effect::resolutions),
                         Optional.of("Never store card numbers"),
                         Optional.of(true),
                         Optional.empty(),

@@ -88,7 +88,7 @@ final class DemoCluster implements DemoServers {
         String leader =
                 client.call(ClusterEndpoints.SHOW_CLUSTER).members().stream()
                         .filter(member -> member.role().equals("leader"))
-                        .map(Cluster.Member::node)
+                        .map(Cluster.Member::id)
                         .findFirst()
                         .orElse("");
         Optional<String> address =

@@ -166,7 +166,7 @@ final class DemoScript {
                                                 "Route", "ABE", "SFO", Map.of("flights", 365))),
                                 Optional.of("close ABI, fly ABE to SFO daily"));
         demoOutput.line("on %s: %s".formatted(BRANCH, CellFormat.counts(writeResult.counts())));
-        History.MergePreview preview = graph().previewMerge(BRANCH, MAIN);
+        History.MergePreview preview = graph().dryRunMerge(BRANCH, MAIN);
         demoOutput.line(
                 "preview: %s, %s"
                         .formatted(

@@ -65,7 +65,7 @@ public final class SourceCommands implements PlainCommand.Group {
                     Optional.of(database.tables),
                     database.mapping(),
                     tenant.map(each -> each.split("=", 2))
-                            .map(pair -> new Source.Tenant(pair[0], pair[1])));
+                            .map(pair -> new Source.Filter(pair[0], pair[1])));
         }
     }
 
@@ -281,7 +281,7 @@ public final class SourceCommands implements PlainCommand.Group {
         Table table = Table.of("GRAPH", source.graph());
         table.row("address", source.address());
         table.row("mode", source.mode());
-        source.tenant().ifPresent(each -> table.row("where", each.column() + "=" + each.value()));
+        source.where().ifPresent(each -> table.row("where", each.column() + "=" + each.value()));
         table.row("state", state(source));
         if (!source.types().isEmpty()) {
             table.row("types", String.join(", ", source.types()));

@@ -1,6 +1,6 @@
 package dev.hedgerow.cli.query;
 
-import dev.hedgerow.api.GraphQuery;
+import dev.hedgerow.api.StoredQuery;
 import dev.hedgerow.cli.session.InputFiles;
 import dev.hedgerow.cli.session.UsageErrors;
 import java.io.File;
@@ -20,10 +20,10 @@ public final class GqOption {
     /**
      * The file that the argument names; empty if the argument is something else, such as Cypher.
      */
-    public Optional<GraphQuery.GqFile> file(String argument) throws IOException {
+    public Optional<StoredQuery.GqFile> file(String argument) throws IOException {
         if (edition.isPresent()) {
             return Optional.of(
-                    new GraphQuery.GqFile(InputFiles.text(Path.of(argument)), edition.get()));
+                    new StoredQuery.GqFile(InputFiles.text(Path.of(argument)), edition.get()));
         }
         // Cypher can end in .gq too: RETURN n.gq
         if (argument.endsWith(".gq") && new File(argument).isFile()) {

@@ -27,7 +27,7 @@ public final class QueryCancellation {
 
     static void cancel(HedgerowClient node, String id) {
         try {
-            var _ = node.call(QueryEndpoints.CANCEL_QUERY, new OfQuery(id));
+            var _ = node.call(QueryEndpoints.CANCEL_RUNNING_QUERY, new OfQuery(id));
         } catch (ClientException _) {
             // it has ended, or the node cannot be reached
         }

@@ -1,7 +1,7 @@
 package dev.hedgerow.cli.query;
 
-import dev.hedgerow.api.GraphQuery;
 import dev.hedgerow.api.Query;
+import dev.hedgerow.api.StoredQuery;
 import dev.hedgerow.cli.session.GraphAddress;
 import dev.hedgerow.cli.session.UsageErrors;
 import java.time.Duration;
@@ -77,15 +77,15 @@ public final class QueryOptions {
     }
 
     /** The request for a query of a file; without a name, for its only one. */
-    public GraphQuery.RunGq gq(
-            GraphQuery.GqFile file,
+    public StoredQuery.RunGq gq(
+            StoredQuery.GqFile file,
             Optional<String> name,
             GraphAddress address,
             QueryRunner runner) {
         if (merge.isPresent()) {
             throw UsageErrors.of("--merge is for Cypher: leave it out");
         }
-        return new GraphQuery.RunGq(
+        return new StoredQuery.RunGq(
                 file,
                 name,
                 Optional.of(Arguments.typed(parameters)),

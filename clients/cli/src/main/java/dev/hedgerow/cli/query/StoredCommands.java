@@ -1,6 +1,6 @@
 package dev.hedgerow.cli.query;
 
-import dev.hedgerow.api.GraphQuery;
+import dev.hedgerow.api.StoredQuery;
 import dev.hedgerow.cli.session.GraphAddress;
 import dev.hedgerow.cli.session.InputFiles;
 import dev.hedgerow.cli.session.Session;
@@ -65,7 +65,7 @@ public final class StoredCommands {
                     Optional<String> description,
             @Mixin GqOption gq)
             throws IOException {
-        Optional<GraphQuery.GqFile> file = gq.file(name);
+        Optional<StoredQuery.GqFile> file = gq.file(name);
         if (file.isPresent()) {
             if (cypher.isPresent()
                     || types != null
@@ -80,7 +80,7 @@ public final class StoredCommands {
                 cypher.orElseThrow(
                         () -> UsageErrors.of("Give the Cypher of the query after its name"));
         var query =
-                new GraphQuery.SaveGraphQuery(
+                new StoredQuery.SaveStoredQuery(
                         text.equals("-") ? InputFiles.standard() : text,
                         Optional.of(defaults(parameters, Arguments.texts(types))),
                         Optional.of(Arguments.texts(types)),
@@ -93,8 +93,8 @@ public final class StoredCommands {
                 stored(address).save(address.branch(), name, query));
     }
 
-    private int add(GraphAddress address, GraphQuery.GqFile file) {
-        GraphQuery.GraphQueries saved = stored(address).save(address.branch(), file);
+    private int add(GraphAddress address, StoredQuery.GqFile file) {
+        StoredQuery.Page saved = stored(address).save(address.branch(), file);
         int count = saved.queries().size();
         return printCommit(
                 session,
@@ -118,7 +118,7 @@ public final class StoredCommands {
 
     @Command(name = "list", description = "List the stored queries with their parameters")
     int list(@Parameters(paramLabel = "GRAPH[@VIEW]") GraphAddress address) {
-        GraphQuery.GraphQueries saved = stored(address).list(address.at());
+        StoredQuery.Page saved = stored(address).list(address.at());
         Table table = Table.of("NAME", "KIND", "PARAMETERS", "DESCRIPTION");
         saved.queries()
                 .forEach(query ->
@@ -130,7 +130,7 @@ public final class StoredCommands {
         return session.answer(saved, _ -> session.table(table, "There are no stored queries."));
     }
 
-    private static String signature(GraphQuery query) {
+    private static String signature(StoredQuery query) {
         return query.types().orElse(Map.of()).entrySet().stream()
                 .map(each ->
                         each.getKey()
@@ -176,7 +176,7 @@ public final class StoredCommands {
             throws IOException {
         var runner = new QueryRunner(session, format);
         var run =
-                new GraphQuery.RunGraphQuery(
+                new StoredQuery.RunStoredQuery(
                         Optional.of(Arguments.typed(parameters)),
                         address.at(),
                         definedAt,
@@ -203,7 +203,7 @@ public final class StoredCommands {
 
     /** Prints what a commit of queries did. */
     public static int printCommit(
-            Session session, String what, GraphAddress address, GraphQuery.GraphQueries saved) {
+            Session session, String what, GraphAddress address, StoredQuery.Page saved) {
         return session.answer(
                 saved,
                 _ ->

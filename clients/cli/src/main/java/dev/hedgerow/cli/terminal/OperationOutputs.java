@@ -128,6 +128,6 @@ public final class OperationOutputs {
                         terminal.out()
                                 .println(
                                         id.asString()
-                                                + " is on the volume, but not placed there: see 'hedgerow fleet reconcile'"));
+                                                + " is on the volume, but not placed there: see 'hedgerow fleet reconcile --dry-run'"));
     }
 }

@@ -97,7 +97,7 @@ class RowCommandsTest {
         assertThat(code).isZero();
         assertThat(node.asked().getLast())
                 .contains("name=\"mode\"\r\n\r\nsync", "name=\"nulls\"\r\n\r\nNA")
-                .doesNotContain("name=\"preview\"");
+                .doesNotContain("name=\"dryRun\"");
         assertThat(node.out() + node.err())
                 .contains("Loaded 8,226 Customer updated, 1 Customer deleted in 1 commit")
                 .contains("9,000 rows read, 8,226 written");
@@ -138,7 +138,7 @@ class RowCommandsTest {
 
         assertThat(run("load", "shop", "--node", "Customer=" + file, "--dry-run")).isZero();
 
-        assertThat(node.asked().getLast()).contains("name=\"preview\"\r\n\r\ntrue");
+        assertThat(node.asked().getLast()).contains("name=\"dryRun\"\r\n\r\ntrue");
         assertThat(node.out() + node.err())
                 .contains("Would write: 8,226 Customer updated, 1 Customer deleted")
                 .contains("country: DE → CH", "… and 8,225 more")

@@ -128,14 +128,14 @@ public final class Transport {
     }
 
     /**
-     * @param key the idempotency key; generated when null
+     * @param idempotencyKey generated when null
      */
-    public <Q, R> R call(Endpoint<Q, R> endpoint, Q request, @Nullable String key) {
+    public <Q, R> R call(Endpoint<Q, R> endpoint, Q request, @Nullable String idempotencyKey) {
         HttpRequest.Builder builder = request(endpoint, request);
         return call(
                 endpoint.method().equals("GET")
                         ? builder.header("Accept", Endpoint.JSON)
-                        : withKey(builder, key),
+                        : withKey(builder, idempotencyKey),
                 json(endpoint.response()));
     }
 
@@ -184,8 +184,9 @@ public final class Transport {
         return request;
     }
 
-    public HttpRequest.Builder withKey(HttpRequest.Builder request, @Nullable String key) {
-        String chosen = key == null ? newKey() : key;
+    public HttpRequest.Builder withKey(
+            HttpRequest.Builder request, @Nullable String idempotencyKey) {
+        String chosen = idempotencyKey == null ? newKey() : idempotencyKey;
         return request.header(KEY, chosen).header("Accept", "application/json");
     }
 

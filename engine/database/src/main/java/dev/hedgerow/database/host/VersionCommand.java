@@ -121,7 +121,7 @@ final class VersionCommand {
     }
 
     private Map<String, Object> merge(MergeRequest.Progress progress) {
-        allowOnly("into", "message", "ifFrom", "preview");
+        allowOnly("into", "message", "ifFrom", "dryRun");
         String into = text("into").orElse(branch);
         if (into.equals(command.subject())) {
             throw invalid(
@@ -142,11 +142,11 @@ final class VersionCommand {
     }
 
     private boolean isPreview() {
-        return option(Boolean.class, "preview", "true or false").orElse(false);
+        return option(Boolean.class, "dryRun", "true or false").orElse(false);
     }
 
     private Map<String, Object> preview(MergeRequest request) {
-        allowOnly("into", "ifFrom", "preview");
+        allowOnly("into", "ifFrom", "dryRun");
         var page =
                 new MergePreview.Page(
                         Commit.Difference.Selection.first(0),

@@ -46,8 +46,8 @@ public final class RestrictedTokens {
                     MemoryEndpoints.REMEMBER,
                     MemoryEndpoints.SHOW_MEMORY,
                     // For MCP cancellations. OpenTransactions shows it only its own memory writes.
-                    QueryEndpoints.CANCEL_QUERY,
-                    QueryEndpoints.LIST_QUERIES);
+                    QueryEndpoints.CANCEL_RUNNING_QUERY,
+                    QueryEndpoints.LIST_RUNNING_QUERIES);
 
     /** What a token for some branches may call besides. */
     private static final Set<Endpoint<?, ?>> ROUTES =
@@ -58,7 +58,7 @@ public final class RestrictedTokens {
                     ArchiveEndpoints.WAKE_GRAPH,
                     AutomationEndpoints.LIST_SCHEDULES,
                     BranchEndpoints.LIST_BRANCHES,
-                    BranchEndpoints.LIST_COMMITS,
+                    BranchEndpoints.SHOW_LOG,
                     BranchEndpoints.LIST_TAGS,
                     BranchEndpoints.SHOW_BRANCH,
                     BranchEndpoints.SHOW_BRANCH_TREE,
@@ -67,15 +67,15 @@ public final class RestrictedTokens {
                     GraphEndpoints.LIST_USAGE,
                     GraphEndpoints.SHOW_GRAPH,
                     MergeEndpoints.CHECK_MERGE,
-                    MergeEndpoints.PREVIEW_CHERRY_PICK,
-                    MergeEndpoints.PREVIEW_MERGE,
-                    MergeEndpoints.PREVIEW_REVERT,
+                    MergeEndpoints.DRY_RUN_CHERRY_PICK,
+                    MergeEndpoints.DRY_RUN_MERGE,
+                    MergeEndpoints.DRY_RUN_REVERT,
                     OperationEndpoints.LIST_OPERATIONS,
                     OperationEndpoints.SHOW_OPERATION,
                     OperationEndpoints.WATCH_ALL,
                     OperationEndpoints.WATCH_OPERATION,
                     QueryEndpoints.CHECK_QUERY,
-                    QueryEndpoints.SLOW_QUERIES,
+                    QueryEndpoints.LIST_SLOW_QUERIES,
                     ReleaseEndpoints.SHOW_LOCK,
                     ReleaseEndpoints.SHOW_RELEASE,
                     ReviewEndpoints.LIST_REVIEWS,
@@ -101,7 +101,7 @@ public final class RestrictedTokens {
                     StorageEndpoints.LIST_DELETED_GRAPHS,
                     StorageEndpoints.SHOW_GRAPH_STORAGE,
                     StoredQueryEndpoints.COMPARE,
-                    StoredQueryEndpoints.LIST_GRAPH_QUERIES,
+                    StoredQueryEndpoints.LIST_STORED_QUERIES,
                     // It creates and deletes its branches, and changes them.
                     BranchEndpoints.CREATE_BRANCH,
                     BranchEndpoints.DELETE_BRANCH,
@@ -124,10 +124,10 @@ public final class RestrictedTokens {
                     RowEndpoints.LOAD,
                     RowEndpoints.MUTATE,
                     SchemaEndpoints.APPLY_SCHEMA,
-                    StoredQueryEndpoints.DELETE_GRAPH_QUERY,
+                    StoredQueryEndpoints.DELETE_STORED_QUERY,
                     StoredQueryEndpoints.RUN_GQ,
-                    StoredQueryEndpoints.RUN_GRAPH_QUERY,
-                    StoredQueryEndpoints.SAVE_GRAPH_QUERY,
+                    StoredQueryEndpoints.RUN_STORED_QUERY,
+                    StoredQueryEndpoints.SAVE_STORED_QUERY,
                     StoredQueryEndpoints.STORE_GQ,
                     TransactionEndpoints.BEGIN_TRANSACTION,
                     TransactionEndpoints.COMMIT_TRANSACTION,

@@ -1,8 +1,8 @@
 package dev.hedgerow.core.branch;
 
 import dev.hedgerow.api.BranchEndpoints;
-import dev.hedgerow.api.BranchEndpoints.ListCommitsRequest;
 import dev.hedgerow.api.BranchEndpoints.RevertToRequest;
+import dev.hedgerow.api.BranchEndpoints.ShowLogRequest;
 import dev.hedgerow.api.History;
 import dev.hedgerow.api.WriteResult;
 import dev.hedgerow.core.access.Authorizer;
@@ -52,13 +52,13 @@ public final class CommitResource {
 
     public List<Route> routes() {
         return List.of(
-                Route.of(BranchEndpoints.LIST_COMMITS, this::list),
+                Route.of(BranchEndpoints.SHOW_LOG, this::list),
                 Route.replying(BranchEndpoints.REVERT_TO, this::revertTo)
                         .needs(Privilege.READ, REVERT)
                         .onlyCommits());
     }
 
-    private History.Log list(Call call, ListCommitsRequest request) {
+    private History.Log list(Call call, ShowLogRequest request) {
         Graph graph =
                 authorizer.graph(
                         call.principal(),
@@ -114,7 +114,7 @@ public final class CommitResource {
                         body.message().orElse(""),
                         principal.actor(),
                         once.commitKey(principal, call.key()));
-        if (body.preview().orElse(false)) {
+        if (body.dryRun().orElse(false)) {
             Graph graph =
                     authorizer.graph(
                             principal, Privilege.READ, "preview a revert", request.graph());

@@ -104,8 +104,8 @@ public final class StorageResource {
                         .needs(Privilege.ADMINISTER, ERASE_NODE)
                         .auditedByItself(),
                 Route.of(
-                                StorageEndpoints.BACKUP,
-                                (call, body) -> backup(call, body.folder(), checkPlace))
+                                StorageEndpoints.BACK_UP_LOCALLY,
+                                (call, body) -> backup(call, body.directory(), checkPlace))
                         .needs(Privilege.ADMINISTER, BACK_UP_SERVER));
     }
 

@@ -5,9 +5,9 @@ import dev.hedgerow.api.Query.RunningQueries;
 import dev.hedgerow.api.Query.SlowQueries;
 import dev.hedgerow.api.QueryEndpoints;
 import dev.hedgerow.api.QueryEndpoints.CheckQueryRequest;
+import dev.hedgerow.api.QueryEndpoints.ListSlowQueriesRequest;
 import dev.hedgerow.api.QueryEndpoints.OfQuery;
 import dev.hedgerow.api.QueryEndpoints.QueryInGraph;
-import dev.hedgerow.api.QueryEndpoints.SlowQueriesRequest;
 import dev.hedgerow.api.QueryResult;
 import dev.hedgerow.api.QueryResult.QueryLine;
 import dev.hedgerow.core.access.Authorizer;
@@ -85,9 +85,9 @@ public final class CypherResource {
                         .needs(Privilege.READ, QUERY)
                         .unaudited("It commits, and its commands have the entries of their routes"),
                 Route.of(QueryEndpoints.CHECK_QUERY, this::check),
-                Route.of(QueryEndpoints.LIST_QUERIES, (call, _) -> running(call)),
-                Route.of(QueryEndpoints.SLOW_QUERIES, this::slow),
-                Route.of(QueryEndpoints.CANCEL_QUERY, this::cancel)
+                Route.of(QueryEndpoints.LIST_RUNNING_QUERIES, (call, _) -> running(call)),
+                Route.of(QueryEndpoints.LIST_SLOW_QUERIES, this::slow),
+                Route.of(QueryEndpoints.CANCEL_RUNNING_QUERY, this::cancel)
                         .needs(Privilege.READ, "cancel a query")
                         .unaudited("Nothing stored changes"));
     }
@@ -384,7 +384,7 @@ public final class CypherResource {
                 query.waitsFor());
     }
 
-    private SlowQueries slow(Call call, SlowQueriesRequest request) {
+    private SlowQueries slow(Call call, ListSlowQueriesRequest request) {
         int limit = request.page().limit();
         int from =
                 Parameters.integer(

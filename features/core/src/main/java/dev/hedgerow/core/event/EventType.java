@@ -22,7 +22,7 @@ public enum EventType {
     GRAPH_RESTORED,
     REVIEW_OPENED,
     REVIEW_COMMENTED,
-    REVIEW_RETURNED,
+    REVIEW_CHANGES_REQUESTED,
     REVIEW_TRIMMED,
     REVIEW_MERGED,
     REVIEW_CLOSED,
@@ -47,7 +47,7 @@ public enum EventType {
 
     /** Such as {@code graph.stale}. */
     public String word() {
-        return name().toLowerCase(Locale.ROOT).replace('_', '.');
+        return name().toLowerCase(Locale.ROOT).replaceFirst("_", ".");
     }
 
     /**

@@ -56,8 +56,18 @@ public final class LoadResource {
 
     private static final Set<String> FIELDS =
             Set.of(
-                    "on", "message", "mode", "preview", "nulls", "zone", "node", "edge", "rows",
-                    "columns", "export", "by");
+                    "on",
+                    "message",
+                    "mode",
+                    "dryRun",
+                    "nulls",
+                    "timeZone",
+                    "node",
+                    "edge",
+                    "rows",
+                    "columns",
+                    "export",
+                    "by");
     private static final Pattern KEY = Pattern.compile("(?s)(?:`((?:[^`]++|``)++)`|([^=`]+))=(.+)");
     private static final long LOAD_BYTES_MAX = 64 << 20;
     private static final int LARGE_LOADS = 4;
@@ -141,8 +151,8 @@ public final class LoadResource {
         var load =
                 new Load(
                         branch,
-                        inputs.field("zone")
-                                .or(request::zone)
+                        inputs.field("timeZone")
+                                .or(request::timeZone)
                                 .map(zone -> zoned(principal, graph, branch, inputs, zone))
                                 .orElseGet(inputs::sources),
                         inputs.field("message").or(request::message).orElse(""),
@@ -154,7 +164,7 @@ public final class LoadResource {
                                 .orElse(LoadRequest.Mode.MERGE),
                         inputs.tables(),
                         request.fromClone());
-        boolean preview = inputs.field("preview").map(LoadResource::bool).orElse(request.preview());
+        boolean preview = inputs.field("dryRun").map(LoadResource::bool).orElse(request.dryRun());
         WriteResult result =
                 preview ? preview(principal, graph, load) : load(principal, graph, load);
         return result.withRead(events.rowsRead());
@@ -348,7 +358,7 @@ public final class LoadResource {
             case "true" -> true;
             case "false" -> false;
             default ->
-                    throw Call.invalid("'preview' must be true or false, got '%s'".formatted(word));
+                    throw Call.invalid("'dryRun' must be true or false, got '%s'".formatted(word));
         };
     }
 
@@ -381,7 +391,7 @@ public final class LoadResource {
             for (String name : form.names()) {
                 if (!FIELDS.contains(name)) {
                     throw Call.invalid(
-                            ("Unknown form field '%s': fields are on, message, mode, preview, nulls, zone, node,"
+                            ("Unknown form field '%s': fields are on, message, mode, dryRun, nulls, timeZone, node,"
                                             + " edge, rows, columns, export, by, file")
                                     .formatted(name));
                 }

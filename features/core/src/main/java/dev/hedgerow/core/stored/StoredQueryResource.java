@@ -1,16 +1,16 @@
 package dev.hedgerow.core.stored;
 
-import dev.hedgerow.api.GraphQuery;
-import dev.hedgerow.api.GraphQuery.RunGq;
-import dev.hedgerow.api.GraphQuery.RunGraphQuery;
-import dev.hedgerow.api.GraphQuery.SaveGraphQuery;
 import dev.hedgerow.api.QueryEndpoints.ValueForm;
+import dev.hedgerow.api.StoredQuery;
+import dev.hedgerow.api.StoredQuery.RunGq;
+import dev.hedgerow.api.StoredQuery.RunStoredQuery;
+import dev.hedgerow.api.StoredQuery.SaveStoredQuery;
 import dev.hedgerow.api.StoredQueryEndpoints;
-import dev.hedgerow.api.StoredQueryEndpoints.DeleteGraphQueryRequest;
-import dev.hedgerow.api.StoredQueryEndpoints.ListGraphQueriesRequest;
+import dev.hedgerow.api.StoredQueryEndpoints.DeleteStoredQueryRequest;
+import dev.hedgerow.api.StoredQueryEndpoints.ListStoredQueriesRequest;
 import dev.hedgerow.api.StoredQueryEndpoints.RunGqRequest;
-import dev.hedgerow.api.StoredQueryEndpoints.RunGraphQueryRequest;
-import dev.hedgerow.api.StoredQueryEndpoints.SaveGraphQueryRequest;
+import dev.hedgerow.api.StoredQueryEndpoints.RunStoredQueryRequest;
+import dev.hedgerow.api.StoredQueryEndpoints.SaveStoredQueryRequest;
 import dev.hedgerow.api.StoredQueryEndpoints.StoreGqRequest;
 import dev.hedgerow.core.Core;
 import dev.hedgerow.core.access.Authorizer;
@@ -65,18 +65,18 @@ public final class StoredQueryResource {
 
     public List<Route> routes() {
         return List.of(
-                Route.replying(StoredQueryEndpoints.RUN_GRAPH_QUERY, this::runStored)
+                Route.replying(StoredQueryEndpoints.RUN_STORED_QUERY, this::runStored)
                         .admittingLimitedTokens()
                         .onlyCommits(),
                 Route.replying(StoredQueryEndpoints.RUN_GQ, this::runGq)
                         .needs(Privilege.READ, QUERY)
                         .onlyCommits(),
-                Route.of(StoredQueryEndpoints.LIST_GRAPH_QUERIES, this::list)
+                Route.of(StoredQueryEndpoints.LIST_STORED_QUERIES, this::list)
                         .admittingLimitedTokens(),
-                Route.of(StoredQueryEndpoints.SAVE_GRAPH_QUERY, this::put)
+                Route.of(StoredQueryEndpoints.SAVE_STORED_QUERY, this::put)
                         .needs(Privilege.WRITE, SAVE_QUERY)
                         .onlyCommits(),
-                Route.of(StoredQueryEndpoints.DELETE_GRAPH_QUERY, this::delete)
+                Route.of(StoredQueryEndpoints.DELETE_STORED_QUERY, this::delete)
                         .needs(Privilege.WRITE, DELETE_QUERY)
                         .onlyCommits(),
                 Route.of(StoredQueryEndpoints.STORE_GQ, this::putFile)
@@ -85,7 +85,7 @@ public final class StoredQueryResource {
     }
 
     /** Lists queries by name. A token that is limited to queries gets the signatures of its own. */
-    private GraphQuery.GraphQueries list(Call call, ListGraphQueriesRequest request) {
+    private StoredQuery.Page list(Call call, ListStoredQueriesRequest request) {
         Principal principal = call.principal();
         ViewAddress at = Parameters.view(request.at());
         Graph open = authorizer.graph(principal, Privilege.RUN, "list queries", request.graph());
@@ -126,18 +126,18 @@ public final class StoredQueryResource {
         return definitions;
     }
 
-    private static GraphQuery.GraphQueries view(
+    private static StoredQuery.Page view(
             Graph graph, CommitTimestamp commit, List<SavedQuery> queries, Optional<String> next) {
-        return new GraphQuery.GraphQueries(
+        return new StoredQuery.Page(
                 graph.entry().name(),
                 commit.toString(),
                 queries.stream().map(StoredQueryResource::view).toList(),
                 next);
     }
 
-    private static GraphQuery view(SavedQuery query) {
+    private static StoredQuery view(SavedQuery query) {
         Optional<String> text = Optional.of(query.text()).filter(each -> !each.isEmpty());
-        return new GraphQuery(
+        return new StoredQuery(
                 query.name(),
                 ResponseFormats.word(query.kind()),
                 text.filter(_ -> query.language() == Cypher.Language.CYPHER),
@@ -152,7 +152,7 @@ public final class StoredQueryResource {
      * Runs a stored query. Its text is that of the head of the view on which it runs, also if a
      * release is pinned, or that of main for a token that is limited to queries.
      */
-    private Reply runStored(Call call, RunGraphQueryRequest request) {
+    private Reply runStored(Call call, RunStoredQueryRequest request) {
         Principal principal = call.principal();
         String name = request.name();
         ViewAddress at = ViewAddress.parse(Parameters.branch(request.body().at()));
@@ -205,7 +205,7 @@ public final class StoredQueryResource {
                 graph,
                 GqFiles.query(declaration, declaration.placedText()),
                 request.form(),
-                new RunGraphQuery(
+                new RunStoredQuery(
                         body.parameters(),
                         body.at(),
                         Optional.empty(),
@@ -224,7 +224,7 @@ public final class StoredQueryResource {
             Graph graph,
             SavedQuery query,
             ValueForm values,
-            RunGraphQuery run) {
+            RunStoredQuery run) {
         CellViews.Form form = CellViews.Form.of(values);
 
         QueryRequest bound =
@@ -250,7 +250,7 @@ public final class StoredQueryResource {
         return core.cypher().execute(call, form, request);
     }
 
-    private List<Declaration> parse(Principal principal, GraphQuery.GqFile file) {
+    private List<Declaration> parse(Principal principal, StoredQuery.GqFile file) {
         return core.queries()
                 .admit(
                         principal.account(),
@@ -259,8 +259,8 @@ public final class StoredQueryResource {
     }
 
     /** Saves or replaces a query, as one commit of a branch. */
-    private GraphQuery.GraphQueries put(Call call, SaveGraphQueryRequest request) {
-        SaveGraphQuery body = request.body();
+    private StoredQuery.Page put(Call call, SaveStoredQueryRequest request) {
+        SaveStoredQuery body = request.body();
         var query =
                 new SavedQuery(
                         request.name(),
@@ -292,7 +292,7 @@ public final class StoredQueryResource {
      * Saves all queries of a {@code .gq} file as one commit, or none. They replace those with their
      * names.
      */
-    private GraphQuery.GraphQueries putFile(Call call, StoreGqRequest request) {
+    private StoredQuery.Page putFile(Call call, StoreGqRequest request) {
         Principal principal = call.principal();
         String branch = Parameters.branch(request.on());
         Graph open = authorizer.commit(principal, SAVE_QUERY, request.graph(), branch);
@@ -305,8 +305,7 @@ public final class StoredQueryResource {
         return save(call, open, branch, all);
     }
 
-    private GraphQuery.GraphQueries save(
-            Call call, Graph graph, String branch, List<SavedQuery> all) {
+    private StoredQuery.Page save(Call call, Graph graph, String branch, List<SavedQuery> all) {
         List<Row> rows = all.stream().map(GraphQueries::upsert).toList();
         String message =
                 all.size() == 1
@@ -327,7 +326,7 @@ public final class StoredQueryResource {
     }
 
     /** Deletes a query, as one commit of a branch. */
-    private GraphQuery.GraphQueries delete(Call call, DeleteGraphQueryRequest request) {
+    private StoredQuery.Page delete(Call call, DeleteStoredQueryRequest request) {
         String branch = Parameters.branch(request.on());
         String name = request.name();
         Graph open = authorizer.commit(call.principal(), DELETE_QUERY, request.graph(), branch);

@@ -445,7 +445,7 @@ final class Push {
     }
 
     private List<CommitTimestamp> newest(String branch) {
-        return origin.get("commits?limit=2&on=" + encoded(branch)).get("commits").items().stream()
+        return origin.get("log?limit=2&on=" + encoded(branch)).get("commits").items().stream()
                 .map(each -> each.get("commit").commit())
                 .toList();
     }

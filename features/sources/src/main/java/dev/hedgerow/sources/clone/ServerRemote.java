@@ -214,7 +214,7 @@ final class ServerRemote implements Remote {
     }
 
     private List<Untrusted> log(String query) {
-        return get("commits?" + query).get("commits").items();
+        return get("log?" + query).get("commits").items();
     }
 
     /** Waits for a commit after one. Returns the newest commit, also beyond a release. */

@@ -80,7 +80,8 @@ final class Dispatcher {
         special.put(FleetEndpoints.LIST_VOLUMES, visit -> lists.partial(visit, "volumes", "id"));
         special.put(OperationEndpoints.LIST_OPERATIONS, lists::operations);
         special.put(
-                QueryEndpoints.LIST_QUERIES, visit -> lists.complete(visit, "queries", "since"));
+                QueryEndpoints.LIST_RUNNING_QUERIES,
+                visit -> lists.complete(visit, "queries", "since"));
         special.put(
                 AutomationEndpoints.LIST_WEBHOOKS,
                 visit -> lists.partial(visit, "webhooks", "name"));

@@ -32,7 +32,7 @@ record Visit(
     static final Set<Endpoint<?, ?>> QUERIES =
             Set.of(
                     QueryEndpoints.QUERY,
-                    StoredQueryEndpoints.RUN_GRAPH_QUERY,
+                    StoredQueryEndpoints.RUN_STORED_QUERY,
                     StoredQueryEndpoints.RUN_GQ);
 
     /** Only the member that has begun the transaction has it. */

@@ -41,7 +41,7 @@ final class CallerAccess {
         return !exceedsScope(principal, tool)
                 && switch (tool.name()) {
                     // these also have actions that only read
-                    case "run_query", "operation", "release", "source" -> true;
+                    case "run_stored_query", "operation", "release", "source" -> true;
                     case "create_graph" -> Authorizer.mayCreateSome(principal);
                     case "change_schema" -> Authorizer.has(principal, Privilege.SCHEMA);
                     case "merge", "comment" ->

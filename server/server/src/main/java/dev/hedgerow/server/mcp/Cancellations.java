@@ -44,10 +44,14 @@ final class Cancellations {
     static void cancel(ToolCall call, String prefix) {
         for (Object query :
                 ReadTools.list(
-                        call.send(QueryEndpoints.LIST_QUERIES, NoParameters.NONE), "queries")) {
+                        call.send(QueryEndpoints.LIST_RUNNING_QUERIES, NoParameters.NONE),
+                        "queries")) {
             if (((Map<?, ?>) query).get("id") instanceof String id && id.startsWith(prefix)) {
                 try {
-                    var _ = call.send(QueryEndpoints.CANCEL_QUERY, new QueryEndpoints.OfQuery(id));
+                    var _ =
+                            call.send(
+                                    QueryEndpoints.CANCEL_RUNNING_QUERY,
+                                    new QueryEndpoints.OfQuery(id));
                 } catch (HedgerowException e) {
                     if (e.failure() != Failure.ENTITY_NOT_FOUND) {
                         throw e;

@@ -39,7 +39,7 @@ final class GraphResources {
                             "propose_change",
                             "Change a graph on a branch, for review",
                             "change",
-                            "Make the change on a new branch. Check it with diff and preview_merge, then call merge with a message that says why."));
+                            "Make the change on a new branch. Check it with diff and dry_run_merge, then call merge with a message that says why."));
 
     /** The names of some graphs, and the position of the next page. */
     record Page(List<String> graphs, Optional<String> next) {}

@@ -276,7 +276,7 @@ final class MemoryTools {
             content.put("next_step", "It was merged immediately, so other agents recall it too.");
             return;
         }
-        if ("returned".equals(proposal.get("state"))) {
+        if ("changes_requested".equals(proposal.get("state"))) {
             content.put(
                     "next_step",
                     "A reviewer requested changes. New facts are held until you answer that request in the project that it concerns.");

@@ -7,7 +7,7 @@ import dev.hedgerow.api.GraphEndpoints;
 import dev.hedgerow.api.GraphEndpoints.ListGraphsRequest;
 import dev.hedgerow.api.History;
 import dev.hedgerow.api.MergeEndpoints;
-import dev.hedgerow.api.MergeEndpoints.PreviewMergeRequest;
+import dev.hedgerow.api.MergeEndpoints.DryRunMergeRequest;
 import dev.hedgerow.api.PageRequest;
 import dev.hedgerow.api.Query;
 import dev.hedgerow.api.QueryEndpoints;
@@ -59,7 +59,7 @@ final class ReadTools {
                 ReadTools::search,
                 "diff",
                 ReadTools::diff,
-                "preview_merge",
+                "dry_run_merge",
                 ReadTools::preview,
                 "reviews",
                 ReviewTool::answer,
@@ -185,16 +185,16 @@ final class ReadTools {
     }
 
     /** The preview of the merge of {@code from} and {@code into}. */
-    static Map<String, Object> previewMerge(ToolCall call) {
+    static Map<String, Object> dryRunMerge(ToolCall call) {
         var body =
-                new History.PreviewMerge(
+                new History.DryRunMerge(
                         call.text("from"),
                         call.optional("into"),
                         Optional.empty(),
                         Optional.empty(),
                         Optional.empty(),
                         Optional.empty());
-        return call.send(MergeEndpoints.PREVIEW_MERGE, new PreviewMergeRequest(call.graph(), body));
+        return call.send(MergeEndpoints.DRY_RUN_MERGE, new DryRunMergeRequest(call.graph(), body));
     }
 
     /**
@@ -288,7 +288,7 @@ final class ReadTools {
     }
 
     private static ToolAnswer preview(ToolCall call) {
-        Map<String, Object> preview = previewMerge(call);
+        Map<String, Object> preview = dryRunMerge(call);
         var content =
                 changes(preview, fields(preview, "graph", "from", "into", "counts", "violations"));
         content.put("conflicts", AnswerSize.conflicts(preview));

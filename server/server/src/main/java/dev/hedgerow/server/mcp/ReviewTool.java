@@ -164,7 +164,7 @@ final class ReviewTool {
             content.putAll(checks);
             content.merge(
                     "next_step",
-                    "`failedChecks` block the merge of a review: see their rows with run_query at your branch, correct them, and call merge.",
+                    "`failedChecks` block the merge of a review: see their rows with run_stored_query at your branch, correct them, and call merge.",
                     (old, first) -> first + " " + old);
         }
     }

@@ -1,13 +1,13 @@
 package dev.hedgerow.server.mcp;
 
 import dev.hedgerow.api.AccessEndpoints;
-import dev.hedgerow.api.GraphQuery;
 import dev.hedgerow.api.NoParameters;
 import dev.hedgerow.api.PageRequest;
 import dev.hedgerow.api.QueryEndpoints.ValueForm;
+import dev.hedgerow.api.StoredQuery;
 import dev.hedgerow.api.StoredQueryEndpoints;
-import dev.hedgerow.api.StoredQueryEndpoints.ListGraphQueriesRequest;
-import dev.hedgerow.api.StoredQueryEndpoints.RunGraphQueryRequest;
+import dev.hedgerow.api.StoredQueryEndpoints.ListStoredQueriesRequest;
+import dev.hedgerow.api.StoredQueryEndpoints.RunStoredQueryRequest;
 import dev.hedgerow.kernel.ControlCharacters;
 import dev.hedgerow.kernel.Failure;
 import dev.hedgerow.kernel.HedgerowException;
@@ -25,9 +25,9 @@ import java.util.function.Function;
 import java.util.function.Predicate;
 
 /**
- * Stored queries as tools. {@code list_queries} and {@code run_query} reach all of them. A token
- * that names its graphs also gets a tool {@code GRAPH__QUERY} for each saved query and mutation of
- * their main branches, and one that is limited to queries gets nothing else.
+ * Stored queries as tools. {@code list_stored_queries} and {@code run_stored_query} reach all of
+ * them. A token that names its graphs also gets a tool {@code GRAPH__QUERY} for each saved query
+ * and mutation of their main branches, and one that is limited to queries gets nothing else.
  */
 final class StoredTools {
     private static final String SEPARATOR = "__";
@@ -45,7 +45,7 @@ final class StoredTools {
     private final Map<String, Object> self;
 
     /**
-     * @param generic the description of {@code run_query}
+     * @param generic the description of {@code run_stored_query}
      * @param caller a call without arguments
      */
     StoredTools(ToolDescription generic, ToolCall caller) {
@@ -56,17 +56,17 @@ final class StoredTools {
 
     static Map<String, ToolFunction> functions() {
         return Map.of(
-                "list_queries",
+                "list_stored_queries",
                 StoredTools::page,
-                "run_query",
+                "run_stored_query",
                 call -> run(call, Optional.empty()));
     }
 
     private static ToolAnswer page(ToolCall call) {
         Map<String, Object> page =
                 call.send(
-                        StoredQueryEndpoints.LIST_GRAPH_QUERIES,
-                        new ListGraphQueriesRequest(
+                        StoredQueryEndpoints.LIST_STORED_QUERIES,
+                        new ListStoredQueriesRequest(
                                 call.graph(),
                                 call.optional("at"),
                                 new PageRequest(PAGE, call.optional("after"))));
@@ -102,7 +102,7 @@ final class StoredTools {
 
     private static ToolAnswer run(ToolCall call, Optional<String> definedAt) {
         var body =
-                new GraphQuery.RunGraphQuery(
+                new StoredQuery.RunStoredQuery(
                         call.parameters(),
                         call.optional("at"),
                         definedAt,
@@ -114,8 +114,8 @@ final class StoredTools {
                         Optional.empty());
         Map<String, Object> result =
                 call.send(
-                        StoredQueryEndpoints.RUN_GRAPH_QUERY,
-                        new RunGraphQueryRequest(
+                        StoredQueryEndpoints.RUN_STORED_QUERY,
+                        new RunStoredQueryRequest(
                                 call.graph(), call.text("name"), ValueForm.PLAIN, body));
         Map<String, Object> content =
                 ReadTools.rows(
@@ -191,8 +191,8 @@ final class StoredTools {
             do {
                 Map<String, Object> page =
                         caller.send(
-                                StoredQueryEndpoints.LIST_GRAPH_QUERIES,
-                                new ListGraphQueriesRequest(
+                                StoredQueryEndpoints.LIST_STORED_QUERIES,
+                                new ListStoredQueriesRequest(
                                         graph,
                                         Optional.empty(),
                                         new PageRequest(PageRequest.LIMIT_MAX, after)));
@@ -235,8 +235,8 @@ final class StoredTools {
     }
 
     /**
-     * The options of {@code run_query} begin with an underscore here, so that the parameters have
-     * their own names.
+     * The options of {@code run_stored_query} begin with an underscore here, so that the parameters
+     * have their own names.
      */
     private Tool tool(String graph, Map<?, ?> query) {
         String name = String.valueOf(query.get("name"));
@@ -296,8 +296,8 @@ final class StoredTools {
     }
 
     /**
-     * The same call with the arguments of {@code run_query}. The route rejects what is neither a
-     * parameter nor an option.
+     * The same call with the arguments of {@code run_stored_query}. The route rejects what is
+     * neither a parameter nor an option.
      */
     private static ToolCall generic(
             ToolCall call,

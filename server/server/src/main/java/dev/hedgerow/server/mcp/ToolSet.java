@@ -130,7 +130,7 @@ final class ToolSet {
 
     StoredTools stored(Caller caller) {
         return new StoredTools(
-                find("run_query", caller).orElseThrow().description(),
+                find("run_stored_query", caller).orElseThrow().description(),
                 new ToolCall(Map.of(), Map.of(), caller, requests));
     }
 

@@ -6,9 +6,9 @@ import dev.hedgerow.api.Graph;
 import dev.hedgerow.api.GraphEndpoints;
 import dev.hedgerow.api.History;
 import dev.hedgerow.api.MergeEndpoints;
+import dev.hedgerow.api.MergeEndpoints.DryRunPickRequest;
 import dev.hedgerow.api.MergeEndpoints.MergeInGraph;
 import dev.hedgerow.api.MergeEndpoints.PickRequest;
-import dev.hedgerow.api.MergeEndpoints.PreviewPickRequest;
 import dev.hedgerow.api.MergeEndpoints.UnifyDuplicatesRequest;
 import dev.hedgerow.api.Query;
 import dev.hedgerow.api.Review;
@@ -80,7 +80,7 @@ final class WriteTools {
                         Optional.empty());
         Map<String, Object> plan =
                 call.send(
-                        call.flag("plan_only")
+                        call.flag("dry_run")
                                 ? SchemaEndpoints.PLAN_SCHEMA
                                 : SchemaEndpoints.APPLY_SCHEMA,
                         new SchemaRequest(call.graph(), body));
@@ -101,7 +101,7 @@ final class WriteTools {
     }
 
     private static ToolAnswer revert(ToolCall call) {
-        if (!call.flag("preview")) {
+        if (!call.flag("dry_run")) {
             var pick =
                     new History.Pick(
                             call.text("commit"),
@@ -123,14 +123,13 @@ final class WriteTools {
                     "A dry run shows conflicts unresolved: remove 'take' and 'message'");
         }
         var body =
-                new History.PreviewPick(
+                new History.DryRunPick(
                         call.text("commit"),
                         call.optional("branch"),
                         Optional.empty(),
                         Optional.empty());
         Map<String, Object> preview =
-                call.send(
-                        MergeEndpoints.PREVIEW_REVERT, new PreviewPickRequest(call.graph(), body));
+                call.send(MergeEndpoints.DRY_RUN_REVERT, new DryRunPickRequest(call.graph(), body));
         var content =
                 ReadTools.changes(
                         preview, ReadTools.fields(preview, "graph", "counts", "violations"));
@@ -301,7 +300,7 @@ final class WriteTools {
     private static ToolAnswer askForMerge(ToolCall call) {
         Map<String, Object> preview;
         try {
-            preview = ReadTools.previewMerge(call);
+            preview = ReadTools.dryRunMerge(call);
         } catch (HedgerowException e) {
             return ReviewTool.mergedBefore(call)
                     .filter(_ -> e.failure() == Failure.BRANCH_NOT_FOUND)

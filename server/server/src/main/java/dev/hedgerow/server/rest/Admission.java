@@ -26,8 +26,8 @@ final class Admission {
                     // They end work, and must get through while all slots are taken.
                     AccessEndpoints.REVOKE_TOKEN,
                     OperationEndpoints.CANCEL_OPERATION,
-                    QueryEndpoints.CANCEL_QUERY,
-                    QueryEndpoints.LIST_QUERIES,
+                    QueryEndpoints.CANCEL_RUNNING_QUERY,
+                    QueryEndpoints.LIST_RUNNING_QUERIES,
                     TransactionEndpoints.COMMIT_TRANSACTION,
                     TransactionEndpoints.ROLL_BACK_TRANSACTION,
                     // They only wait, or keep a lease.
@@ -36,7 +36,7 @@ final class Admission {
                     TransactionEndpoints.RENEW_TRANSACTION,
                     // The engine admits a statement, under its own deadline, as it does for Bolt.
                     QueryEndpoints.QUERY,
-                    StoredQueryEndpoints.RUN_GRAPH_QUERY,
+                    StoredQueryEndpoints.RUN_STORED_QUERY,
                     TransactionEndpoints.RUN_STATEMENT);
 
     private final Engine engine;

@@ -123,7 +123,7 @@ tools:
       warnings: {type: array, items: {type: string}}
       next_step: {is: next_step, optional: true}
 
-  - name: list_queries
+  - name: list_stored_queries
     title: List stored queries
     description: |
       Lists the stored queries of a graph, with what they do and the types of their parameters. Prefer one of them to Cypher
@@ -138,7 +138,7 @@ tools:
       queries: {type: array, items: {type: object, required: [name, kind], properties: {name: {type: string}, kind: {type: string}, description: {type: string}, types: {type: object}, defaults: {type: object}}}}
       next: {type: string, optional: true}
 
-  - name: run_query
+  - name: run_stored_query
     title: Run a stored query
     description: Runs a stored query by its name. A `mutation` changes the branch `at` in one atomic commit.
     effect: write
@@ -222,21 +222,21 @@ tools:
     title: Change the schema of a branch
     description: |
       Migrates a branch to a schema, as one commit. Get the current text with describe_schema and `as_text`, edit it, and
-      send all of it: anything omitted is dropped, although earlier commits keep the data. Call it with `plan_only` first.
+      send all of it: anything omitted is dropped, although earlier commits keep the data. Call it with `dry_run` first.
       `refusals` says why a change cannot be made. A merge carries the change to another branch.
     effect: destroy
     input:
       graph: {is: graph}
       branch: {is: branch}
       schema: {is: schema}
-      plan_only: {type: boolean, optional: true, description: List the steps and change nothing}
+      dry_run: {type: boolean, optional: true, description: List the steps and change nothing}
       idempotency_key: {is: key, optional: true}
     output:
       graph: {type: string}
       branch: {type: string}
       steps: {type: array}
       refusals: {type: array, items: {type: object}}
-      broken_queries: {type: array, optional: true, items: {type: object}, description: "With `plan_only`: the stored queries that the change breaks"}
+      broken_queries: {type: array, optional: true, items: {type: object}, description: "With `dry_run`: the stored queries that the change breaks"}
       operation: {type: string, optional: true}
       next_step: {is: next_step, optional: true}
 
@@ -251,7 +251,7 @@ tools:
       graph: {is: graph}
       branch: {is: branch}
       commit: {type: string, description: "The commit to undo, co_…"}
-      preview: {type: boolean, optional: true, description: List changes and conflicts and write nothing}
+      dry_run: {type: boolean, optional: true, description: List changes and conflicts and write nothing}
       take: {type: string, optional: true, enum: [ours, theirs], description: "ours keeps the later value, theirs takes the one before the commit"}
       message: {is: message, optional: true}
       idempotency_key: {is: key, optional: true}
@@ -282,8 +282,8 @@ tools:
       truncated: {type: boolean}
       next_step: {is: next_step, optional: true}
 
-  - name: preview_merge
-    title: Preview a merge
+  - name: dry_run_merge
+    title: Dry-run a merge
     description: Shows what the merge of a branch would change, its conflicts and failing checks. Writes nothing.
     effect: read
     input:
@@ -336,7 +336,7 @@ tools:
         type: array
         optional: true
         maxItems: 1000
-        description: "For each conflict its `entity` and `property` as the preview names them, and the side to take"
+        description: "For each conflict its `entity` and `property` as the dry run names them, and the side to take"
         items:
           type: object
           additionalProperties: false
@@ -369,7 +369,7 @@ tools:
     input:
       graph: {is: graph}
       review: {type: string, optional: true, description: "Show only this review number"}
-      state: {type: string, optional: true, enum: [open, returned, merged, closed]}
+      state: {type: string, optional: true, enum: [open, changes_requested, merged, closed]}
       group: {type: string, optional: true, description: Lists the rows of this group of the review}
       after: {type: string, optional: true, description: "`next` from the previous page"}
     output:

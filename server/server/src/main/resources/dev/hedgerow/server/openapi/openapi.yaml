@@ -4,7 +4,7 @@ info:
   title: Hedgerow
   version: "1"
   summary: Typed, versioned property graphs with Cypher.
-  description: "The endpoints of the REST API. Each response to a write has the graph, the branch, the new commit and the numbers of changed rows. Each response to a read has the commit that was read. A view of a graph is a branch (`main`), a commit (`co_…`) or an RFC 3339 time.\n\nA write with an `Idempotency-Key` can be repeated, and gets the first response. A key belongs to the token that sent it. An error is a problem (RFC 9457) with a `code` from a closed list.\n\nConcurrent requests, and the memory for bodies and responses, are limited for each token, each tenant and the server. After `overloaded` (503), try again after the seconds in `Retry-After`. HEAD works wherever GET does.\n\nLists are pages. `limit` is the maximum number of items, and `next` of a page is the `after` of the next request."
+  description: "The endpoints of the REST API. Each response to a write has the graph, the branch, the new commit and the numbers of changed rows. Each response to a read has the commit that was read. A view of a graph is a branch (`main`), a commit (`co_…`) or an RFC 3339 time.\n\nA write with an `Idempotency-Key` can be repeated, and returns the first response. A key belongs to the token that sent it. An error is a problem (RFC 9457) with a `code` from a closed list.\n\nConcurrent requests, and the memory for bodies and responses, are limited for each token, each tenant and the server. After `overloaded` (503), try again after the seconds in `Retry-After`. HEAD works wherever GET does.\n\nLists are pages. `limit` is the maximum number of items, and `next` of a page is the `after` of the next request.\n\nOperations marked `x-stability: preview` can change in any release."
   license: {name: Apache-2.0, identifier: Apache-2.0}
 servers:
   - url: http://127.0.0.1:7420
@@ -14,7 +14,7 @@ tags:
   - {name: Graph, description: "Graphs as a whole."}
   - {name: Schema, description: "Schemas and their migrations."}
   - {name: Branch, description: "Branches, tags and commits."}
-  - {name: Row, description: "Writes and reads of nodes and edges."}
+  - {name: Row, description: "Writes and reads of nodes and relationships."}
   - {name: Import, description: "Graphs that the server makes of files."}
   - {name: Query, description: "Cypher queries."}
   - {name: Transaction, description: "Transactions of several Cypher statements."}
@@ -25,7 +25,7 @@ tags:
   - {name: Release, description: "Which commit the readers of a branch see."}
   - {name: Operation, description: "Background operations and their events."}
   - {name: Automation, description: "Dependent operations, schedules and webhooks."}
-  - {name: Source, description: "Databases and directories that graphs are kept equal to."}
+  - {name: Source, description: "Databases and directories that graphs are synchronized with."}
   - {name: Storage, description: "What the store keeps: retention, compaction, erasure, deleted graphs."}
   - {name: Archive, description: "Exports, archived backups and hibernation."}
   - {name: Fleet, description: "Cells, tiers, placements, instances and volumes."}
@@ -33,7 +33,7 @@ tags:
   - {name: Access, description: "Tenants, access tokens and the sessions of browsers."}
   - {name: User, description: "Users, their policy and identity provider, and the audit log. Most of them need the right to administer all graphs."}
   - {name: Table, description: "The DynamoDB API and its access keys."}
-  - {name: Node, description: "The server itself."}
+  - {name: Server, description: "The server itself."}
   - {name: Console, description: "The console. All of its views are one page, which reads the path itself."}
 
 paths:
@@ -76,7 +76,7 @@ paths:
       description: "Deletes a graph. It can be undeleted for seven days. The operation frees its memory, or erases it."
       parameters:
         - {name: graph, in: path, required: true, description: "The name or id of a graph", schema: {type: string}}
-        - {name: purge, in: query, description: "Ends the graph at once, also one that is deleted already, and erases it from all files", schema: {type: boolean, default: false}}
+        - {name: purge, in: query, description: "Erase the graph permanently from all files, even if it is already deleted", schema: {type: boolean, default: false}}
         - {$ref: "#/components/parameters/idempotencyKey"}
       responses:
         "202": {description: "An operation does the work", content: {"application/json": {schema: {$ref: "#/components/schemas/Operation"}}}}
@@ -109,7 +109,7 @@ paths:
     get:
       tags: [Graph]
       operationId: dumpGraph
-      description: "Writes the graph with its schemas, branches, tags, reviews, releases and all retained history, while writers continue. This needs the right to administer. If the dump fails, the last line is {@code {\"problem\": {…}}}. The lines are a header, pages with checksums, and a trailer."
+      description: "Writes the graph with its schemas, branches, tags, reviews, releases and all retained history, while writers continue. Requires the right to administer. If the dump fails, the last line is {@code {\"problem\": {…}}}. The lines are a header, pages with checksums, and a trailer."
       parameters:
         - {name: graph, in: path, required: true, description: "The name or id of a graph", schema: {type: string}}
       responses:
@@ -118,7 +118,7 @@ paths:
     put:
       tags: [Graph]
       operationId: loadDump
-      description: "Creates a graph with this name from a dump, with a new id and the same commit ids. It appears complete or not at all. A damaged or cut dump is refused with its position. This needs the right to administer all graphs."
+      description: "Creates a graph with this name from a dump, with a new id and the same commit ids. It appears complete or not at all. A corrupt or truncated dump is rejected with its position. Requires the right to administer all graphs."
       parameters:
         - {name: graph, in: path, required: true, description: "The name or id of a graph", schema: {type: string}}
         - {$ref: "#/components/parameters/idempotencyKey"}
@@ -150,7 +150,7 @@ paths:
       parameters:
         - {name: graph, in: path, required: true, description: "The name or id of a graph", schema: {type: string}}
         - {name: at, in: query, description: "A view: a branch, a commit or a time. Default: `main`.", schema: {type: string}}
-        - {name: counts, in: query, description: "Whether the answer has the number of nodes or edges of each type, and for an open graph the types in use", schema: {type: boolean, default: false}}
+        - {name: counts, in: query, description: "Whether the answer has the number of nodes or relationships of each type, and for an open graph the types in use", schema: {type: boolean, default: false}}
       responses:
         "200": {description: Success, content: {"application/json": {schema: {$ref: "#/components/schemas/Schema"}}, "text/plain": {schema: {type: string}}}}
         default: {$ref: "#/components/responses/problem"}
@@ -235,7 +235,7 @@ paths:
     put:
       tags: [Branch]
       operationId: changeBranch
-      description: "Protects a branch, or ends its protection. Only merges of reviews change a protected branch, and callers with the right to administer, which this request needs too."
+      description: "Protects or unprotects a branch. Only merged reviews and administrators can change a protected branch. Requires the right to administer."
       parameters:
         - {name: graph, in: path, required: true, description: "The name or id of a graph", schema: {type: string}}
         - {name: branch, in: path, required: true, schema: {type: string}}
@@ -259,7 +259,7 @@ paths:
     get:
       tags: [Branch]
       operationId: showBranchTree
-      description: "Lists a branch with all its forks and theirs, in one response. The tree of `main` has every branch. It compares no branches, so it is much cheaper than their list."
+      description: "Lists a branch with all its descendants, in one response. The tree of `main` has every branch. It compares no branches, so it is much cheaper than their list."
       parameters:
         - {name: graph, in: path, required: true, description: "The name or id of a graph", schema: {type: string}}
         - {name: branch, in: path, required: true, schema: {type: string}}
@@ -269,7 +269,7 @@ paths:
     delete:
       tags: [Branch]
       operationId: deleteBranchTree
-      description: "Deletes a branch with all its forks and theirs, but nothing unless the caller may delete each, and none is protected, standing or under review. A tree that does not fit into one transaction is deleted leaves first. An obstacle that arises meanwhile stops that, and the problem has the number of branches that are gone in `deleted`."
+      description: "Deletes a branch with all its descendants, but nothing unless the caller may delete each, and none is protected, standing or under review. A tree that does not fit into one transaction is deleted leaves first. An obstacle that arises meanwhile stops that, and the problem has the number of branches that are gone in `deleted`."
       parameters:
         - {name: graph, in: path, required: true, description: "The name or id of a graph", schema: {type: string}}
         - {name: branch, in: path, required: true, schema: {type: string}}
@@ -304,7 +304,7 @@ paths:
     delete:
       tags: [Branch]
       operationId: deleteTag
-      description: "Deletes a tag. Needs the right to administer."
+      description: "Deletes a tag. Requires the right to administer."
       parameters:
         - {name: graph, in: path, required: true, description: "The name or id of a graph", schema: {type: string}}
         - {name: tag, in: path, required: true, schema: {type: string}}
@@ -312,10 +312,10 @@ paths:
       responses:
         "200": {description: Success, content: {"application/json": {schema: {$ref: "#/components/schemas/DeletedTag"}}}}
         default: {$ref: "#/components/responses/problem"}
-  /v1/graphs/{graph}/commits:
+  /v1/graphs/{graph}/log:
     get:
       tags: [Branch]
-      operationId: listCommits
+      operationId: showLog
       description: "Lists the commits of a branch, newest first."
       parameters:
         - {name: graph, in: path, required: true, description: "The name or id of a graph", schema: {type: string}}
@@ -329,7 +329,7 @@ paths:
     post:
       tags: [Branch]
       operationId: revertTo
-      description: "Reverts a branch to the nodes and edges that it had at a commit or time, as one new commit. Later commits stay in the history, and the branch keeps its schema: properties that were added since then get their default. During a large revert, other writers of the branch are refused with `locked`. If no row differs, the response has the head. A client that disconnects from its events cancels it."
+      description: "Reverts a branch to the nodes and relationships that it had at a commit or time, as one new commit. Later commits stay in the history, and the branch keeps its schema: properties that were added since then get their default. During a large revert, other writers of the branch are rejected with `locked`. If no row differs, the response has the head. A client that disconnects from its events cancels it."
       parameters:
         - {name: graph, in: path, required: true, description: "The name or id of a graph", schema: {type: string}}
         - {$ref: "#/components/parameters/idempotencyKey"}
@@ -354,14 +354,14 @@ paths:
     post:
       tags: [Row]
       operationId: load
-      description: "Loads files in one commit. If one row is invalid, nothing is written. In a form, the fields `node`, `edge` and `rows` describe the files, and the parts `file` contain them. The file names connect both:\n\n    curl -F node=Airport=airports.csv -F edge=Route=flights.csv:from=origin,to=destination,flights=count \\\n         -F file=@airports.csv -F file=@flights.csv http://127.0.0.1:7420/v1/graphs/flights/load\n\nIn an open graph, the type of a table is a label, or `Source:TYPE:Target`, and the counts are by label.\n\nWith NDJSON, the body contains the rows, and the fields are query parameters.\n\n`mode` applies to rows without an `op`. With `merge`, the default, missing properties keep their values. `replace` writes whole rows. `insert` refuses rows that exist. `sync` merges, and deletes the rows that the load does not contain, for each type in the load. Two rows for one node or edge are refused. With `preview=true` nothing is written, and `diff` lists the first 1,000 changes."
+      description: "Loads files in one commit. If one row is invalid, nothing is written. In a form, the fields `node`, `edge` and `rows` describe the files, and the parts `file` contain them. The file names connect both:\n\n    curl -F node=Airport=airports.csv -F edge=Route=flights.csv:from=origin,to=destination,flights=count \\\n         -F file=@airports.csv -F file=@flights.csv http://127.0.0.1:7420/v1/graphs/flights/load\n\nIn an open graph, the type of a table is a label, or `Source:TYPE:Target`, and the counts are by label.\n\nWith NDJSON, the body contains the rows, and the fields are query parameters.\n\n`mode` applies to rows without an `op`. With `merge`, the default, missing properties keep their values. `replace` writes whole rows. `insert` rejects rows that exist. `sync` merges, and deletes the rows that the load does not contain, for each type in the load. Two rows for one node or relationship are rejected. With `dryRun=true` nothing is written, and `diff` lists the first 1,000 changes."
       parameters:
         - {name: graph, in: path, required: true, description: "The name or id of a graph", schema: {type: string}}
         - {name: "on", in: query, description: "A branch. Default: `main`.", schema: {type: string}}
         - {name: message, in: query, schema: {type: string, maxLength: 4096}}
         - {name: mode, in: query, schema: {type: string, enum: [merge, replace, insert, sync], default: merge}}
-        - {name: preview, in: query, schema: {type: boolean, default: false}}
-        - {name: zone, in: query, description: "Of the times without an offset, such as `Europe/Berlin` or `UTC`. Default: such times are refused.", schema: {type: string}}
+        - {name: dryRun, in: query, schema: {type: boolean, default: false}}
+        - {name: timeZone, in: query, description: "The time zone of the times without an offset, such as `Europe/Berlin` or `UTC`. Default: such times are rejected.", schema: {type: string}}
         - {name: fromClone, in: query, description: "Whether the ids in the NDJSON rows are those of a clone. One that the caller cannot choose is replaced with a hash, the same one in each load.", schema: {type: boolean, default: false}}
         - {$ref: "#/components/parameters/idempotencyKey"}
       requestBody: {required: true, content: {"multipart/form-data": {schema: {$ref: "#/components/schemas/LoadForm"}}, "application/x-ndjson": {schema: {$ref: "#/components/schemas/Row"}}}}
@@ -376,7 +376,7 @@ paths:
       parameters:
         - {name: graph, in: path, required: true, description: "The name or id of a graph", schema: {type: string}}
         - {name: type, in: path, required: true, schema: {type: string}}
-        - {name: key, in: path, required: true, description: "The key as text. A composite key is a JSON array. Nodes of a type without a key have generated ids.", schema: {type: string}}
+        - {name: key, in: path, required: true, description: "The key as a string. A composite key is a JSON array. Nodes of a type without a key have generated ids.", schema: {type: string}}
         - {name: at, in: query, description: "A view: a branch, a commit or a time. Default: `main`.", schema: {type: string}}
         - {name: numbers, in: query, description: "`safe` writes integers above 2^53 as strings", schema: {type: string, enum: [plain, safe]}}
       responses:
@@ -390,7 +390,7 @@ paths:
       parameters:
         - {name: graph, in: path, required: true, description: "The name or id of a graph", schema: {type: string}}
         - {name: type, in: path, required: true, schema: {type: string}}
-        - {name: key, in: path, required: true, description: "The key as text, as for the node itself", schema: {type: string}}
+        - {name: key, in: path, required: true, description: "The node's key as a string. A composite key is a JSON array.", schema: {type: string}}
         - {name: "on", in: query, description: "A branch, tag, commit or time, at which the history ends. Default: `main`.", schema: {type: string}}
         - {name: limit, in: query, description: "The maximum number of items", schema: {type: integer, minimum: 1, maximum: 1000, default: 100}}
         - {name: after, in: query, description: "`next` of the previous page", schema: {type: string}}
@@ -425,7 +425,7 @@ paths:
         - {name: key, in: query, description: "The key of a node, or the key or element id of one of several relationships between the same nodes", schema: {type: string}}
         - {name: from, in: query, description: "For a relationship, the key of its source", schema: {type: string}}
         - {name: to, in: query, description: "For a relationship, the key of its target", schema: {type: string}}
-        - {name: at, in: query, description: "A view. Default: `main`.", schema: {type: string}}
+        - {name: at, in: query, description: "A branch, tag, commit or time. Default: `main`.", schema: {type: string}}
       responses:
         "200": {description: Success, content: {"application/json": {schema: {$ref: "#/components/schemas/Blame"}}}}
         default: {$ref: "#/components/responses/problem"}
@@ -433,7 +433,7 @@ paths:
     post:
       tags: [Row]
       operationId: find
-      description: "Finds nodes or edges of a type, or nodes of all types of an interface, by the values of properties. The rows are ordered by key. The search reads the store, at any view. An index over some of the properties makes it fast."
+      description: "Finds nodes or relationships of a type, or nodes of all types of an interface, by the values of properties. The rows are ordered by key. The search reads the store, at any view. An index over some of the properties makes it fast."
       parameters:
         - {name: graph, in: path, required: true, description: "The name or id of a graph", schema: {type: string}}
         - {name: numbers, in: query, description: "`safe` writes integers above 2^53 as strings", schema: {type: string, enum: [plain, safe]}}
@@ -445,7 +445,7 @@ paths:
     post:
       tags: [Row]
       operationId: search
-      description: "Searches nodes and edges by words and by meaning, at any view. All full-text indexes give one ranking, the vector indexes another, and reciprocal rank fusion combines them. A graph without such an index is an invalid request."
+      description: "Searches nodes and relationships by words and by meaning, at any view. All full-text indexes give one ranking, the vector indexes another, and reciprocal rank fusion combines them. A graph without such an index is an invalid request."
       parameters:
         - {name: graph, in: path, required: true, description: "The name or id of a graph", schema: {type: string}}
         - {name: numbers, in: query, description: "`safe` writes integers above 2^53 as strings", schema: {type: string, enum: [plain, safe]}}
@@ -461,9 +461,9 @@ paths:
       description: "Lists the rows that differ between two views."
       parameters:
         - {name: graph, in: path, required: true, description: "The name or id of a graph", schema: {type: string}}
-        - {name: from, in: query, required: true, description: "A view", schema: {type: string}}
-        - {name: to, in: query, description: "A view, `main` when absent", schema: {type: string}}
-        - {name: type, in: query, description: "Lists only rows of this node or edge type", schema: {type: string}}
+        - {name: from, in: query, required: true, description: "The first version: a branch, tag, commit or time", schema: {type: string}}
+        - {name: to, in: query, description: "The second version; default: `main`", schema: {type: string}}
+        - {name: type, in: query, description: "Lists only rows of this node or relationship type", schema: {type: string}}
         - {name: op, in: query, description: "Lists only changes of this kind", schema: {type: string, enum: [insert, update, delete]}}
         - {name: limit, in: query, description: "The maximum number of listed changes", schema: {type: integer, minimum: 0, maximum: 10000, default: 100}}
         - {name: after, in: query, description: "`next` of the previous page", schema: {type: string}}
@@ -492,8 +492,8 @@ paths:
       description: "Sends a file for an import. An import is a proposal to make a graph of files, as `hedgerow import` does. The server keeps the files for the token until they are loaded, the import is deleted, or half an hour has passed without a request. After that, and after a restart, requests fail with `not_found`, and the caller sends the files again. An import has at most 1,000 files with 16 GiB together."
       parameters:
         - {name: import, in: path, required: true, description: "An id that the caller chooses: letters, digits and hyphens", schema: {type: string, pattern: "^[A-Za-z0-9-]{1,64}$"}}
-        - {name: file, in: path, required: true, description: "Its name. For a table, the ending says the format: csv, jsonl, ndjson, json or parquet, also with .gz or .zst. A .zip archive stands for its files", schema: {type: string, maxLength: 100}}
-        - {name: path, in: query, description: "Of a table at the caller, with slashes. Problems name it, and its last part takes the place of `file` as the name of the table. So several files can have one name", schema: {type: string, maxLength: 4096}}
+        - {name: file, in: path, required: true, description: "Its name. For a table, the extension determines the format: csv, jsonl, ndjson, json or parquet, also with .gz or .zst. A .zip archive stands for its files", schema: {type: string, maxLength: 100}}
+        - {name: path, in: query, description: "The file's path on the client, with slashes. Errors refer to it, and its last segment replaces `file` as the table name, so several files can share a name", schema: {type: string, maxLength: 4096}}
         - {name: graph, in: query, description: "In a fleet, every request of an import into an existing graph names it, so that the files go to its cell", schema: {type: string}}
       requestBody: {required: true, content: {"application/octet-stream": {schema: {type: string, contentMediaType: "application/octet-stream"}}}}
       responses:
@@ -503,7 +503,7 @@ paths:
     post:
       tags: [Import]
       operationId: proposeImport
-      description: "Proposes types, keys and relationships for the files. The request has decisions that take the place of what the server would find. With `graph`, the rows are for a graph that exists, and its schema gets what is new in them. Files that describe a graph, such as GML or a Cypher script, become a new open graph or update one, and have no decisions but `dataset`, `by` and `sync`. Its last event is called `proposal`."
+      description: "Proposes types, keys and relationships for the files. The request can override what the server infers. With `graph`, the rows are for a graph that exists, and its schema gets what is new in them. Files that describe a graph, such as GML or a Cypher script, become a new open graph or update one, and accept no options but `dataset`, `by` and `sync`. Its last event is called `proposal`."
       parameters:
         - {name: import, in: path, required: true, description: "An id that the caller chooses: letters, digits and hyphens", schema: {type: string, pattern: "^[A-Za-z0-9-]{1,64}$"}}
         - {name: graph, in: query, description: "In a fleet, every request of an import into an existing graph names it, so that the files go to its cell", schema: {type: string}}
@@ -515,7 +515,7 @@ paths:
     post:
       tags: [Import]
       operationId: loadImport
-      description: "Loads the rows of the last proposal. With `create` they are the first commit of a new graph. With `on` they are a commit on that branch. Otherwise they are a commit on a new branch of the graph, with a review for its merge into `main`. After a failure, and when the import is deleted meanwhile, there is neither the graph nor the branch. A repeated request gets the first response, and one for another graph or branch fails with `wrong_state`. An import into an existing graph is a three-way merge of the dataset's previous files, the new files and the graph. With unresolved conflicts, it and its preview fail with `merge_conflict`, list them in `conflicts`, and keep the files."
+      description: "Loads the rows of the last proposal. With `create` they are the first commit of a new graph. With `on` they are a commit on that branch. Otherwise they are a commit on a new branch of the graph, with a review for its merge into `main`. After a failure, and when the import is deleted meanwhile, there is neither the graph nor the branch. A repeated request returns the first response, and one for another graph or branch fails with `wrong_state`. An import into an existing graph is a three-way merge of the dataset's previous files, the new files and the graph. With unresolved conflicts, it and its dry run fail with `merge_conflict`, list them in `conflicts`, and keep the files."
       parameters:
         - {name: import, in: path, required: true, description: "An id that the caller chooses: letters, digits and hyphens", schema: {type: string, pattern: "^[A-Za-z0-9-]{1,64}$"}}
         - {name: graph, in: query, description: "In a fleet, every request of an import into an existing graph names it, so that the files go to its cell", schema: {type: string}}
@@ -573,7 +573,7 @@ paths:
     post:
       tags: [Query]
       operationId: query
-      description: "Executes a Cypher query. A reading query sees one commit of the graph. A query that changes the graph needs the right to write: it begins at the newest commit of the branch `at`, and its changes are one commit.\n\nWith `Accept: application/x-ndjson` the lines are {@code {\"header\": {…}}}, one array for each row, and {@code {\"summary\": {…}}}. A reading query then sends its rows while it runs: there is no limit unless `maxRows` is set, and the default of `timeoutMs` is its maximum. After an error the last line is {@code {\"problem\": {…}}}.\n\nA node is `{\"type\", \"key\", \"id\", \"properties\"}`, an edge `{\"type\", \"from\", \"to\", \"properties\"}` with the keys of the nodes at its ends, a path `{\"nodes\": […], \"edges\": […]}`. A point is a list of its SRID and coordinates.\n\nWith `values=typed`, each value that JSON does not have is an object that names its type, also inside lists, maps and nodes: `{\"$date\": \"2026-01-31\"}`. The other types are `$datetime`, `$localdatetime`, `$time`, `$localtime`, `$duration`, `$decimal`, `$bytes` (base64), `$float` for `NaN` and infinity, `$point`, `$node`, `$edge` and `$path`. A map whose only name begins with `$` is inside `{\"$map\": …}`. Parameters have the same form, without nodes, edges and paths. {@code {\"$rows\": {\"rows\": 2, \"columns\": {\"name\": [\"a\", null]}}}} is a list of maps.\n\n`values=packed` is `typed`, and a stream has batches in place of rows: `{\"rows\": 2, \"columns\": […]}`. A column is a list of values, or `{\"type\", \"data\", \"nulls\", \"zone\"}`. `data` is the base64 of eight little-endian bytes for each row, of the type `integer`, `float`, or since 1970 `date`, `micros` or `nanos`. `nulls` has a byte for each row, 1 for null. Times without a `zone` are local."
+      description: "Executes a Cypher query. A reading query sees one commit of the graph. A query that changes the graph needs the right to write: it begins at the newest commit of the branch `at`, and its changes are one commit.\n\nWith `Accept: application/x-ndjson` the lines are {@code {\"header\": {…}}}, one array for each row, and {@code {\"summary\": {…}}}. A reading query then sends its rows while it runs: there is no limit unless `maxRows` is set, and the default of `timeoutMs` is its maximum. After an error the last line is {@code {\"problem\": {…}}}.\n\nA node is `{\"type\", \"key\", \"id\", \"properties\"}`, a relationship `{\"type\", \"from\", \"to\", \"properties\"}` with the keys of the nodes at its ends, a path `{\"nodes\": […], \"edges\": […]}`. A point is a list of its SRID and coordinates.\n\nWith `values=typed`, each value that JSON does not have is an object that names its type, also inside lists, maps and nodes: `{\"$date\": \"2026-01-31\"}`. The other types are `$datetime`, `$localdatetime`, `$time`, `$localtime`, `$duration`, `$decimal`, `$bytes` (base64), `$float` for `NaN` and infinity, `$point`, `$node`, `$edge` and `$path`. A map whose only name begins with `$` is inside `{\"$map\": …}`. Parameters have the same form, without nodes, relationships and paths. {@code {\"$rows\": {\"rows\": 2, \"columns\": {\"name\": [\"a\", null]}}}} is a list of maps.\n\n`values=packed` is `typed`, and a stream has batches in place of rows: `{\"rows\": 2, \"columns\": […]}`. A column is a list of values, or `{\"type\", \"data\", \"nulls\", \"zone\"}`. `data` is the base64 of eight little-endian bytes for each row, of the type `integer`, `float`, or since 1970 `date`, `micros` or `nanos`. `nulls` has a byte for each row, 1 for null. Times without a `zone` are local."
       parameters:
         - {name: graph, in: path, required: true, description: "The name or id of a graph", schema: {type: string}}
         - {name: numbers, in: query, description: "`safe` writes integers above 2^53 as strings", schema: {type: string, enum: [plain, safe]}}
@@ -594,30 +594,30 @@ paths:
       responses:
         "200": {description: Success, content: {"application/json": {schema: {$ref: "#/components/schemas/QueryCheck"}}}}
         default: {$ref: "#/components/responses/problem"}
-  /v1/queries:
+  /v1/running-queries:
     get:
       tags: [Query]
-      operationId: listQueries
+      operationId: listRunningQueries
       description: "The running queries and open transactions of all members, the oldest first. Those of other tokens need the right to administer."
       responses:
         "200": {description: Success, content: {"application/json": {schema: {$ref: "#/components/schemas/RunningQueries"}}}}
         default: {$ref: "#/components/responses/problem"}
-  /v1/queries/slow:
+  /v1/slow-queries:
     get:
       tags: [Query]
-      operationId: slowQueries
+      operationId: listSlowQueries
       description: "The queries that this server has run since its start, with their number, time, memory and last plan. Queries that differ only in values count together, and the text has `?` for each value. The server keeps the 500 texts that took most time."
       parameters:
-        - {name: sort, in: query, description: "What comes first", schema: {type: string, enum: [total, p99, count, memory], default: total}}
+        - {name: sort, in: query, description: "The sort order", schema: {type: string, enum: [total, p99, count, memory], default: total}}
         - {name: limit, in: query, description: "The maximum number of items", schema: {type: integer, minimum: 1, maximum: 1000, default: 100}}
         - {name: after, in: query, description: "`next` of the previous page", schema: {type: string}}
       responses:
         "200": {description: Success, content: {"application/json": {schema: {$ref: "#/components/schemas/SlowQueries"}}}}
         default: {$ref: "#/components/responses/problem"}
-  /v1/queries/{id}:
+  /v1/running-queries/{id}:
     delete:
       tags: [Query]
-      operationId: cancelQuery
+      operationId: cancelRunningQuery
       description: "Cancels a query, or rolls a transaction back. Its caller gets the problem `cancelled`. The query of another token needs the right to administer."
       parameters:
         - {name: id, in: path, required: true, description: "The id of a running query", schema: {type: string}}
@@ -682,10 +682,10 @@ paths:
       responses:
         "200": {description: Success, content: {"application/json": {schema: {$ref: "#/components/schemas/Transaction"}}}}
         default: {$ref: "#/components/responses/problem"}
-  /v1/graphs/{graph}/queries:
+  /v1/graphs/{graph}/stored-queries:
     get:
       tags: [StoredQuery]
-      operationId: listGraphQueries
+      operationId: listStoredQueries
       description: "The stored queries of the graph, ordered by name. They are versioned with its branches. A token that is limited to queries gets its own ones of `main`, without their texts."
       parameters:
         - {name: graph, in: path, required: true, description: "The name or id of a graph", schema: {type: string}}
@@ -693,25 +693,25 @@ paths:
         - {name: limit, in: query, description: "The maximum number of items", schema: {type: integer, minimum: 1, maximum: 1000, default: 100}}
         - {name: after, in: query, description: "`next` of the previous page", schema: {type: string}}
       responses:
-        "200": {description: Success, content: {"application/json": {schema: {$ref: "#/components/schemas/GraphQueryPage"}}}}
+        "200": {description: Success, content: {"application/json": {schema: {$ref: "#/components/schemas/StoredQueryPage"}}}}
         default: {$ref: "#/components/responses/problem"}
-  /v1/graphs/{graph}/queries/{name}:
+  /v1/graphs/{graph}/stored-queries/{name}:
     put:
       tags: [StoredQuery]
-      operationId: saveGraphQuery
+      operationId: saveStoredQuery
       description: "Saves a query as one commit of a branch, or replaces it."
       parameters:
         - {name: graph, in: path, required: true, description: "The name or id of a graph", schema: {type: string}}
         - {name: name, in: path, required: true, schema: {type: string, maxLength: 100}}
         - {name: "on", in: query, description: "A branch. Default: `main`.", schema: {type: string}}
         - {$ref: "#/components/parameters/idempotencyKey"}
-      requestBody: {required: true, content: {"application/json": {schema: {$ref: "#/components/schemas/SaveGraphQuery"}}}}
+      requestBody: {required: true, content: {"application/json": {schema: {$ref: "#/components/schemas/SaveStoredQuery"}}}}
       responses:
-        "200": {description: Success, content: {"application/json": {schema: {$ref: "#/components/schemas/GraphQueryPage"}}}}
+        "200": {description: Success, content: {"application/json": {schema: {$ref: "#/components/schemas/StoredQueryPage"}}}}
         default: {$ref: "#/components/responses/problem"}
     delete:
       tags: [StoredQuery]
-      operationId: deleteGraphQuery
+      operationId: deleteStoredQuery
       description: "Deletes a query as one commit of a branch."
       parameters:
         - {name: graph, in: path, required: true, description: "The name or id of a graph", schema: {type: string}}
@@ -719,12 +719,12 @@ paths:
         - {name: "on", in: query, description: "A branch. Default: `main`.", schema: {type: string}}
         - {$ref: "#/components/parameters/idempotencyKey"}
       responses:
-        "200": {description: Success, content: {"application/json": {schema: {$ref: "#/components/schemas/GraphQueryPage"}}}}
+        "200": {description: Success, content: {"application/json": {schema: {$ref: "#/components/schemas/StoredQueryPage"}}}}
         default: {$ref: "#/components/responses/problem"}
-  /v1/graphs/{graph}/queries/{name}/run:
+  /v1/graphs/{graph}/stored-queries/{name}/run:
     post:
       tags: [StoredQuery]
-      operationId: runGraphQuery
+      operationId: runStoredQuery
       description: "Runs a stored query with typed parameters. The response is that of `query`. A mutation makes one commit, and needs the right to write to the branch."
       parameters:
         - {name: graph, in: path, required: true, description: "The name or id of a graph", schema: {type: string}}
@@ -732,7 +732,7 @@ paths:
         - {name: numbers, in: query, description: "`safe` writes integers above 2^53 as strings", schema: {type: string, enum: [plain, safe]}}
         - {name: values, in: query, description: "`typed` names the types of dates, decimals and other values. `packed` does too, and streams rows as batches of columns.", schema: {type: string, enum: [plain, typed, packed], default: plain}}
         - {$ref: "#/components/parameters/idempotencyKey"}
-      requestBody: {required: true, content: {"application/json": {schema: {$ref: "#/components/schemas/RunGraphQuery"}}}}
+      requestBody: {required: true, content: {"application/json": {schema: {$ref: "#/components/schemas/RunStoredQuery"}}}}
       responses:
         "200": {description: Success, content: {"application/json": {schema: {$ref: "#/components/schemas/QueryResult"}}, "application/x-ndjson": {schema: {oneOf: [{$ref: "#/components/schemas/QueryLine"}, {type: array}]}}}}
         default: {$ref: "#/components/responses/problem"}
@@ -740,6 +740,7 @@ paths:
     post:
       tags: [StoredQuery]
       operationId: runGq
+      x-stability: preview
       description: "Runs one query of a .gq file. The response is that of `query`, and errors have positions in the file."
       parameters:
         - {name: graph, in: path, required: true, description: "The name or id of a graph", schema: {type: string}}
@@ -754,6 +755,7 @@ paths:
     post:
       tags: [StoredQuery]
       operationId: storeGq
+      x-stability: preview
       description: "Stores all queries of a .gq file as one commit of a branch, or none. They replace those with their names."
       parameters:
         - {name: graph, in: path, required: true, description: "The name or id of a graph", schema: {type: string}}
@@ -761,7 +763,7 @@ paths:
         - {$ref: "#/components/parameters/idempotencyKey"}
       requestBody: {required: true, content: {"application/json": {schema: {$ref: "#/components/schemas/GqFile"}}}}
       responses:
-        "200": {description: Success, content: {"application/json": {schema: {$ref: "#/components/schemas/GraphQueryPage"}}}}
+        "200": {description: Success, content: {"application/json": {schema: {$ref: "#/components/schemas/StoredQueryPage"}}}}
         default: {$ref: "#/components/responses/problem"}
   /v1/graphs/{graph}/compare:
     post:
@@ -780,7 +782,7 @@ paths:
     post:
       tags: [Merge]
       operationId: merge
-      description: "Merges one branch into another, with any number of changes. Conflicts without a resolution are the problem `merge_conflict`, which lists the first 1,000. During a large merge, other writers of `into` are refused with `locked`. A client that disconnects from its events cancels it."
+      description: "Merges one branch into another, with any number of changes. Conflicts without a resolution are the problem `merge_conflict`, which lists the first 1,000. During a large merge, other writers of `into` are rejected with `locked`. A client that disconnects from its events cancels it."
       parameters:
         - {name: graph, in: path, required: true, description: "The name or id of a graph", schema: {type: string}}
         - {$ref: "#/components/parameters/idempotencyKey"}
@@ -788,14 +790,14 @@ paths:
       responses:
         "200": {description: "With `Accept: text/event-stream` the response is a stream of `progress` events. The last event has the result (`written`) or is a `problem`.", content: {"application/json": {schema: {$ref: "#/components/schemas/WriteResult"}}, "text/event-stream": {schema: {$ref: "#/components/schemas/Progress"}}}}
         default: {$ref: "#/components/responses/problem"}
-  /v1/graphs/{graph}/merge/preview:
+  /v1/graphs/{graph}/merge/dry-run:
     post:
       tags: [Merge]
-      operationId: previewMerge
-      description: "Previews a merge, with its first 1,000 changes and a page of its conflicts. Changes nothing."
+      operationId: dryRunMerge
+      description: "Shows the first 1,000 changes that a merge would make, and a page of its conflicts. Writes nothing."
       parameters:
         - {name: graph, in: path, required: true, description: "The name or id of a graph", schema: {type: string}}
-      requestBody: {required: true, content: {"application/json": {schema: {$ref: "#/components/schemas/PreviewMerge"}}}}
+      requestBody: {required: true, content: {"application/json": {schema: {$ref: "#/components/schemas/DryRunMerge"}}}}
       responses:
         "200": {description: Success, content: {"application/json": {schema: {$ref: "#/components/schemas/MergePreview"}}}}
         default: {$ref: "#/components/responses/problem"}
@@ -835,14 +837,14 @@ paths:
       responses:
         "200": {description: "With `Accept: text/event-stream` the response is a stream of `progress` events. The last event has the result (`written`) or is a `problem`.", content: {"application/json": {schema: {$ref: "#/components/schemas/WriteResult"}}, "text/event-stream": {schema: {$ref: "#/components/schemas/Progress"}}}}
         default: {$ref: "#/components/responses/problem"}
-  /v1/graphs/{graph}/revert/preview:
+  /v1/graphs/{graph}/revert/dry-run:
     post:
       tags: [Merge]
-      operationId: previewRevert
+      operationId: dryRunRevert
       description: "Shows what a revert would change, and its conflicts. Writes nothing."
       parameters:
         - {name: graph, in: path, required: true, description: "The name or id of a graph", schema: {type: string}}
-      requestBody: {required: true, content: {"application/json": {schema: {$ref: "#/components/schemas/PreviewPick"}}}}
+      requestBody: {required: true, content: {"application/json": {schema: {$ref: "#/components/schemas/DryRunPick"}}}}
       responses:
         "200": {description: Success, content: {"application/json": {schema: {$ref: "#/components/schemas/MergePreview"}}}}
         default: {$ref: "#/components/responses/problem"}
@@ -858,14 +860,14 @@ paths:
       responses:
         "200": {description: "With `Accept: text/event-stream` the response is a stream of `progress` events. The last event has the result (`written`) or is a `problem`.", content: {"application/json": {schema: {$ref: "#/components/schemas/WriteResult"}}, "text/event-stream": {schema: {$ref: "#/components/schemas/Progress"}}}}
         default: {$ref: "#/components/responses/problem"}
-  /v1/graphs/{graph}/cherry-pick/preview:
+  /v1/graphs/{graph}/cherry-pick/dry-run:
     post:
       tags: [Merge]
-      operationId: previewCherryPick
+      operationId: dryRunCherryPick
       description: "Shows what a cherry-pick would change, and its conflicts. Writes nothing."
       parameters:
         - {name: graph, in: path, required: true, description: "The name or id of a graph", schema: {type: string}}
-      requestBody: {required: true, content: {"application/json": {schema: {$ref: "#/components/schemas/PreviewPick"}}}}
+      requestBody: {required: true, content: {"application/json": {schema: {$ref: "#/components/schemas/DryRunPick"}}}}
       responses:
         "200": {description: Success, content: {"application/json": {schema: {$ref: "#/components/schemas/MergePreview"}}}}
         default: {$ref: "#/components/responses/problem"}
@@ -876,7 +878,7 @@ paths:
       description: "Lists the requests to merge a branch, newest first."
       parameters:
         - {name: graph, in: path, required: true, description: "The name or id of a graph", schema: {type: string}}
-        - {name: state, in: query, description: "Only reviews in this state", schema: {type: string, enum: [open, returned, merged, closed]}}
+        - {name: state, in: query, description: "Only reviews in this state", schema: {type: string, enum: [open, changes_requested, merged, closed]}}
         - {name: limit, in: query, description: "The maximum number of items", schema: {type: integer, minimum: 1, maximum: 1000, default: 100}}
         - {name: after, in: query, description: "`next` of the previous page", schema: {type: string}}
       responses:
@@ -885,7 +887,7 @@ paths:
     post:
       tags: [Review]
       operationId: openReview
-      description: "Asks for the merge of a branch, for callers that may not merge it themselves. Two branches have one review that has not ended: a further request adds its message as a comment, and opens it again if it was returned. The merge of the branches ends it. If the rule of `into` allows it, it is merged at once."
+      description: "Asks for the merge of a branch, for callers that may not merge it themselves. Two branches have one review that has not ended: a further request adds its message as a comment, and opens it again if changes were requested. The merge of the branches ends it. If the rule of `into` allows it, it is merged at once."
       parameters:
         - {name: graph, in: path, required: true, description: "The name or id of a graph", schema: {type: string}}
         - {$ref: "#/components/parameters/idempotencyKey"}
@@ -908,14 +910,14 @@ paths:
     get:
       tags: [Review]
       operationId: listReviewChanges
-      description: "A page of the changes that the merge would make in `into`, with the stored decisions. `from` is the head of `into`."
+      description: "A page of the changes that the merge would make in `into`, with the stored resolutions. `from` is the head of `into`."
       parameters:
         - {name: graph, in: path, required: true, description: "The name or id of a graph", schema: {type: string}}
         - {name: review, in: path, required: true, schema: {type: string}}
         - {name: group, in: query, description: "Lists only the rows of the group, or the row, with this id", schema: {type: string}}
-        - {name: intoCommit, in: query, description: "Of an earlier page, so that later commits of `into` do not count. A merged review always has the one before its merge.", schema: {type: string}}
+        - {name: intoCommit, in: query, description: "The target commit of an earlier page, so that later commits of `into` do not count. A merged review always has the one before its merge.", schema: {type: string}}
         - {name: since, in: query, description: "The id of an event, such as the review's `lastReview`: lists only how the result differs from the one that its actor had read", schema: {type: string}}
-        - {name: type, in: query, description: "Lists only rows of this node or edge type", schema: {type: string}}
+        - {name: type, in: query, description: "Lists only rows of this node or relationship type", schema: {type: string}}
         - {name: op, in: query, description: "Lists only changes of this kind", schema: {type: string, enum: [insert, update, delete]}}
         - {name: limit, in: query, description: "The maximum number of listed changes", schema: {type: integer, minimum: 0, maximum: 10000, default: 100}}
         - {name: after, in: query, description: "`next` of the previous page", schema: {type: string}}
@@ -931,7 +933,7 @@ paths:
         - {name: graph, in: path, required: true, description: "The name or id of a graph", schema: {type: string}}
         - {name: review, in: path, required: true, schema: {type: string}}
         - {name: label, in: query, description: "Lists only groups with rows of this entry of the summary", schema: {type: string}}
-        - {name: intoCommit, in: query, description: "Of an earlier page, so that later commits of `into` do not count. A merged review always has the one before its merge.", schema: {type: string}}
+        - {name: intoCommit, in: query, description: "The target commit of an earlier page, so that later commits of `into` do not count. A merged review always has the one before its merge.", schema: {type: string}}
         - {name: since, in: query, description: "The id of an event, such as the review's `lastReview`: lists only how the result differs from the one that its actor had read", schema: {type: string}}
         - {name: limit, in: query, description: "The maximum number of items", schema: {type: integer, minimum: 1, maximum: 1000, default: 100}}
         - {name: after, in: query, description: "`next` of the previous page", schema: {type: string}}
@@ -942,7 +944,7 @@ paths:
     post:
       tags: [Review]
       operationId: leaveOut
-      description: "Returns rows to the merge base, with a commit on the merged branch. It needs the right to merge, and makes nobody an author. The review keeps the rows and the reason for its author."
+      description: "Returns rows to the merge base, with a commit on the merged branch. Requires the right to merge, and makes nobody an author. The review keeps the rows and the reason for its author."
       parameters:
         - {name: graph, in: path, required: true, description: "The name or id of a graph", schema: {type: string}}
         - {name: review, in: path, required: true, schema: {type: string}}
@@ -964,7 +966,7 @@ paths:
     post:
       tags: [Review]
       operationId: changeRules
-      description: "Changes some of the rules. Needs the right to administer all branches."
+      description: "Changes some of the rules. Requires the right to administer all branches."
       parameters:
         - {name: graph, in: path, required: true, description: "The name or id of a graph", schema: {type: string}}
         - {$ref: "#/components/parameters/idempotencyKey"}
@@ -976,7 +978,7 @@ paths:
     get:
       tags: [Review]
       operationId: listReviewConflicts
-      description: "A page of all conflicts, ordered by id, with the decisions that apply."
+      description: "A page of all conflicts, ordered by id, with the resolutions that apply."
       parameters:
         - {name: graph, in: path, required: true, description: "The name or id of a graph", schema: {type: string}}
         - {name: review, in: path, required: true, schema: {type: string}}
@@ -988,26 +990,26 @@ paths:
   /v1/graphs/{graph}/reviews/{review}/resolutions:
     put:
       tags: [Review]
-      operationId: decideReview
-      description: "Stores decisions about conflicts. Each replaces the earlier one for its conflict, and the others stay. A decision applies as long as the three values of the conflict stay the same. The response has no `effect`."
+      operationId: resolveReview
+      description: "Stores conflict resolutions. Each replaces the earlier one for its conflict, and the others stay. A resolution applies as long as the three values of the conflict stay the same. The response has no `effect`."
       parameters:
         - {name: graph, in: path, required: true, description: "The name or id of a graph", schema: {type: string}}
         - {name: review, in: path, required: true, schema: {type: string}}
         - {$ref: "#/components/parameters/idempotencyKey"}
-      requestBody: {required: true, content: {"application/json": {schema: {$ref: "#/components/schemas/DecideReview"}}}}
+      requestBody: {required: true, content: {"application/json": {schema: {$ref: "#/components/schemas/ResolveReview"}}}}
       responses:
         "200": {description: Success, content: {"application/json": {schema: {$ref: "#/components/schemas/Review"}}}}
         default: {$ref: "#/components/responses/problem"}
-  /v1/graphs/{graph}/reviews/{review}/return:
+  /v1/graphs/{graph}/reviews/{review}/request-changes:
     post:
       tags: [Review]
-      operationId: returnReview
-      description: "Gives the review back to its author. Agents read the message with the MCP tool `reviews`."
+      operationId: requestChanges
+      description: "Asks the author for changes. Agents read the message with the MCP tool `reviews`."
       parameters:
         - {name: graph, in: path, required: true, description: "The name or id of a graph", schema: {type: string}}
         - {name: review, in: path, required: true, schema: {type: string}}
         - {$ref: "#/components/parameters/idempotencyKey"}
-      requestBody: {required: true, content: {"application/json": {schema: {$ref: "#/components/schemas/ReturnReview"}}}}
+      requestBody: {required: true, content: {"application/json": {schema: {$ref: "#/components/schemas/RequestChanges"}}}}
       responses:
         "200": {description: Success, content: {"application/json": {schema: {$ref: "#/components/schemas/Review"}}}}
         default: {$ref: "#/components/responses/problem"}
@@ -1015,7 +1017,7 @@ paths:
     post:
       tags: [Review]
       operationId: commentOnReview
-      description: "Adds a comment, as an author of the review or as a caller who may decide it. An author's comment answers its feedback. The response has no `effect`."
+      description: "Adds a comment, as an author of the review or as a reviewer. An author's comment answers its feedback. The response has no `effect`."
       parameters:
         - {name: graph, in: path, required: true, description: "The name or id of a graph", schema: {type: string}}
         - {name: review, in: path, required: true, schema: {type: string}}
@@ -1028,7 +1030,7 @@ paths:
     post:
       tags: [Review]
       operationId: redactComment
-      description: "Removes the text of a comment or reason. Needs the right to administer all branches."
+      description: "Removes the text of a comment or reason. Requires the right to administer all branches."
       parameters:
         - {name: graph, in: path, required: true, description: "The name or id of a graph", schema: {type: string}}
         - {name: review, in: path, required: true, schema: {type: string}}
@@ -1041,7 +1043,7 @@ paths:
     post:
       tags: [Review]
       operationId: updateReview
-      description: "Adds the newer facts of a standing branch to its review. It needs the right to merge, and makes nobody an author."
+      description: "Adds the newer facts of a standing branch to its review. Requires the right to merge, and makes nobody an author."
       parameters:
         - {name: graph, in: path, required: true, description: "The name or id of a graph", schema: {type: string}}
         - {name: review, in: path, required: true, schema: {type: string}}
@@ -1063,7 +1065,7 @@ paths:
     post:
       tags: [Review]
       operationId: mergeReview
-      description: "Merges the branch with the stored decisions. The checks of `into` run on exactly what is merged. If one fails, the merge is refused with `check_failed`, unless the request gives a reason, which needs the right to administer and is recorded in the commit. Commits or decisions that the request does not prove to have seen give `precondition_failed`."
+      description: "Merges the branch with the stored resolutions. The checks of `into` run on exactly what is merged. If one fails, the merge is rejected with `check_failed`, unless the request gives a reason, which needs the right to administer and is recorded in the commit. Commits or resolutions that the request does not prove to have seen give `precondition_failed`."
       parameters:
         - {name: graph, in: path, required: true, description: "The name or id of a graph", schema: {type: string}}
         - {name: review, in: path, required: true, schema: {type: string}}
@@ -1114,7 +1116,7 @@ paths:
     get:
       tags: [Memory]
       operationId: showMemory
-      description: "Where the caller's facts go."
+      description: "Shows the branch that stores the caller's facts."
       parameters:
         - {name: graph, in: path, required: true, description: "The name or id of a graph", schema: {type: string}}
       responses:
@@ -1123,7 +1125,7 @@ paths:
     put:
       tags: [Memory]
       operationId: prepareMemory
-      description: "Declares the indexes of a memory on `main`, and makes its text the caption of a fact. It needs the right to administer. Without it, each agent declares the indexes on its branch, and its first review has them."
+      description: "Declares the indexes of a memory on `main`, and makes its text the caption of a fact. Requires the right to administer. Without it, each agent declares the indexes on its branch, and its first review has them."
       parameters:
         - {name: graph, in: path, required: true, description: "The name or id of a graph", schema: {type: string}}
       responses:
@@ -1205,7 +1207,7 @@ paths:
     post:
       tags: [Memory]
       operationId: eraseScope
-      description: "Erases the facts, entities and links of a scope from every commit of every branch, and from the files of all members. It needs the right to administer. The operation cannot be cancelled. Its output is the report."
+      description: "Erases the facts, entities and links of a scope from every commit of every branch, and from the files of all members. Requires the right to administer. The operation cannot be cancelled. Its output is the report."
       parameters:
         - {name: graph, in: path, required: true, description: "The name or id of a graph", schema: {type: string}}
         - {$ref: "#/components/parameters/idempotencyKey"}
@@ -1220,7 +1222,7 @@ paths:
       description: "The commit that readers of a branch see, compared with its newest one."
       parameters:
         - {name: graph, in: path, required: true, description: "The name or id of a graph", schema: {type: string}}
-        - {name: branch, in: query, description: "`main` when absent", schema: {type: string}}
+        - {name: branch, in: query, description: "The branch to release; `main` when absent", schema: {type: string}}
       responses:
         "200": {description: Success, content: {"application/json": {schema: {$ref: "#/components/schemas/Release"}}}}
         default: {$ref: "#/components/responses/problem"}
@@ -1319,7 +1321,7 @@ paths:
     post:
       tags: [Operation]
       operationId: cancelOperation
-      description: "Requests cancellation. The operation stops at its next step. An ended operation does not change. This needs the right that starting the operation needs. The operator's administrators can cancel the operations of any tenant."
+      description: "Requests cancellation. The operation stops at its next step. An ended operation does not change. Requires the right that starting the operation needs. The operator's administrators can cancel the operations of any tenant."
       parameters:
         - {name: operation, in: path, required: true, description: "The id of an operation", schema: {type: string, pattern: "^op_[0-9a-z]{26}$"}}
         - {$ref: "#/components/parameters/idempotencyKey"}
@@ -1330,7 +1332,7 @@ paths:
     post:
       tags: [Operation]
       operationId: retryOperation
-      description: "Runs an operation that failed, expired or was cancelled again, as a new operation with the same request. This needs the right that starting the operation needs."
+      description: "Runs an operation that failed, expired or was cancelled again, as a new operation with the same request. Requires the right that starting the operation needs."
       parameters:
         - {name: operation, in: path, required: true, description: "The id of an operation", schema: {type: string, pattern: "^op_[0-9a-z]{26}$"}}
         - {$ref: "#/components/parameters/idempotencyKey"}
@@ -1354,7 +1356,7 @@ paths:
       description: "Server-sent events `operation` for the newest operations, each with the whole operation after a change. With `graph`, also events `branch` and `review` for each one of these graphs that changes. A commit changes the head of its branch. They only have names; read what you show after a connection begins, and again after an event.\n\nAfter a lost connection, the header `Last-Event-ID` continues the stream, also on another server: the response begins with what has changed since. An event `branches` then says that some were created or deleted. The stream ends with an event `problem` when the token is revoked or expires."
       parameters:
         - {name: graph, in: query, description: "Also sends what changes in these graphs, at most 20, with commas between their names", schema: {type: string}}
-        - {name: Last-Event-ID, in: header, description: "The last `id` of the stream before", schema: {type: string}}
+        - {name: Last-Event-ID, in: header, description: "The last `id` received on the previous connection", schema: {type: string}}
       responses:
         "200": {description: Success, content: {"text/event-stream": {schema: {$ref: "#/components/schemas/Operation"}}}}
         default: {$ref: "#/components/responses/problem"}
@@ -1372,7 +1374,7 @@ paths:
     put:
       tags: [Automation]
       operationId: putSchedule
-      description: "Creates or replaces a schedule. Needs the right to administer."
+      description: "Creates or replaces a schedule. Requires the right to administer."
       parameters:
         - {name: graph, in: path, required: true, description: "The name or id of a graph", schema: {type: string}}
         - {name: name, in: path, required: true, schema: {type: string, maxLength: 64}}
@@ -1416,7 +1418,7 @@ paths:
     get:
       tags: [Automation]
       operationId: listWebhooks
-      description: "Lists the webhooks. Needs the right to administer all graphs."
+      description: "Lists the webhooks. Requires the right to administer all graphs."
       responses:
         "200": {description: Success, content: {"application/json": {schema: {$ref: "#/components/schemas/Webhooks"}}}}
         default: {$ref: "#/components/responses/problem"}
@@ -1455,9 +1457,10 @@ paths:
     get:
       tags: [Source]
       operationId: listSources
+      x-stability: preview
       description: "The sources of the graphs that the token sees."
       parameters:
-        - {name: graph, in: query, description: "Only that of this graph", schema: {type: string}}
+        - {name: graph, in: query, description: "List only the source of this graph", schema: {type: string}}
         - {name: limit, in: query, description: "The maximum number of items", schema: {type: integer, minimum: 1, maximum: 1000, default: 100}}
         - {name: after, in: query, description: "`next` of the previous page", schema: {type: string}}
       responses:
@@ -1467,7 +1470,8 @@ paths:
     post:
       tags: [Source]
       operationId: planSource
-      description: "Reads the catalog or the files, and proposes a mapping and a schema. Needs the right to administer all graphs."
+      x-stability: preview
+      description: "Reads the catalog or the files, and proposes a mapping and a schema. Requires the right to administer all graphs."
       requestBody: {required: true, content: {"application/json": {schema: {$ref: "#/components/schemas/SourceUpstream"}}}}
       responses:
         "200": {description: Success, content: {"application/json": {schema: {$ref: "#/components/schemas/SourcePlan"}}}}
@@ -1476,6 +1480,7 @@ paths:
     get:
       tags: [Source]
       operationId: showSource
+      x-stability: preview
       description: "The source with its freshness, last failure and mapping."
       parameters:
         - {name: graph, in: path, required: true, description: "The name or id of a graph", schema: {type: string}}
@@ -1485,7 +1490,8 @@ paths:
     put:
       tags: [Source]
       operationId: addSource
-      description: "Gives a typed graph a source, which is `stale` until its first load is merged. Needs the right to administer all graphs."
+      x-stability: preview
+      description: "Gives a typed graph a source, which is `stale` until its first load is merged. Requires the right to administer all graphs."
       parameters:
         - {name: graph, in: path, required: true, description: "The name or id of a graph", schema: {type: string}}
         - {$ref: "#/components/parameters/idempotencyKey"}
@@ -1496,6 +1502,7 @@ paths:
     post:
       tags: [Source]
       operationId: changeSource
+      x-stability: preview
       description: "`touch` needs the right to write to main, and the other actions the right to administer. A snapshot follows in the background."
       parameters:
         - {name: graph, in: path, required: true, description: "The name or id of a graph", schema: {type: string}}
@@ -1507,6 +1514,7 @@ paths:
     delete:
       tags: [Source]
       operationId: removeSource
+      x-stability: preview
       description: "Removes the source. The graph keeps its rows, and other writers can change them."
       parameters:
         - {name: graph, in: path, required: true, description: "The name or id of a graph", schema: {type: string}}
@@ -1518,7 +1526,8 @@ paths:
     post:
       tags: [Source]
       operationId: cloneGraph
-      description: "Creates a graph in this server's cell whose main follows that of another graph. It appears complete or not at all. Needs the right to administer all graphs."
+      x-stability: preview
+      description: "Creates a graph in this server's cell whose main follows that of another graph. It appears complete or not at all. Requires the right to administer all graphs."
       parameters:
         - {$ref: "#/components/parameters/idempotencyKey"}
       requestBody: {required: true, content: {"application/json": {schema: {$ref: "#/components/schemas/CloneGraph"}}}}
@@ -1529,7 +1538,8 @@ paths:
     post:
       tags: [Source]
       operationId: pullGraph
-      description: "Brings the main of a clone up to date, and changes no other branch. Needs the right to write to main, and for `reset` and `address` the right to administer all graphs. Fails with `wrong_state` if the origin was restored or replaced."
+      x-stability: preview
+      description: "Brings the main of a clone up to date, and changes no other branch. Requires the right to write to main, and for `reset` and `address` the right to administer all graphs. Fails with `wrong_state` if the origin was restored or replaced."
       parameters:
         - {name: graph, in: path, required: true, description: "The name or id of a graph", schema: {type: string}}
       requestBody: {required: true, content: {"application/json": {schema: {$ref: "#/components/schemas/PullGraph"}}}}
@@ -1540,7 +1550,8 @@ paths:
     post:
       tags: [Source]
       operationId: pushBranch
-      description: "Proposes a branch of a clone to its origin, as a branch and a review there. A later push adds a round to that review, and a repetition finishes an interrupted one. Needs the right to write to the branch on both servers. Fails with `wrong_state` once the review has ended."
+      x-stability: preview
+      description: "Proposes a branch of a clone to its origin, as a branch and a review there. A later push adds a round to that review, and a repetition finishes an interrupted one. Requires the right to write to the branch on both servers. Fails with `wrong_state` once the review has ended."
       parameters:
         - {name: graph, in: path, required: true, description: "The name or id of a graph", schema: {type: string}}
       requestBody: {required: true, content: {"application/json": {schema: {$ref: "#/components/schemas/PushBranch"}}}}
@@ -1584,7 +1595,7 @@ paths:
     post:
       tags: [Storage]
       operationId: eraseNode
-      description: "Erases a node with its edges from every commit of every branch, and from the files of all members. The operation cannot be cancelled. Its output is the report."
+      description: "Erases a node with its relationships from every commit of every branch, and from the files of all members. The operation cannot be cancelled. Its output is the report."
       parameters:
         - {name: graph, in: path, required: true, description: "The name or id of a graph", schema: {type: string}}
         - {$ref: "#/components/parameters/idempotencyKey"}
@@ -1608,18 +1619,18 @@ paths:
     get:
       tags: [Storage]
       operationId: listDeletedGraphs
-      description: "Lists the graphs that can be undeleted. This needs the right to administer."
+      description: "Lists the graphs that can be undeleted. Requires the right to administer."
       parameters:
         - {name: limit, in: query, description: "The maximum number of items", schema: {type: integer, minimum: 1, maximum: 1000, default: 100}}
         - {name: after, in: query, description: "`next` of the previous page", schema: {type: string}}
       responses:
         "200": {description: Success, content: {"application/json": {schema: {$ref: "#/components/schemas/DeletedGraphPage"}}}}
         default: {$ref: "#/components/responses/problem"}
-  /v1/backup:
+  /v1/backups/local:
     post:
       tags: [Storage]
-      operationId: backup
-      description: "Backs up the store, as it is at one timestamp, into a folder on the server's machine. The server keeps running. `hedgerow backup restore` creates a data directory from it. This needs the right to administer all graphs."
+      operationId: backUpLocally
+      description: "Backs up the store, as it is at one timestamp, into a directory on the server's machine. The server keeps running. `hedgerow backup restore` creates a data directory from it. Requires the right to administer all graphs."
       parameters:
         - {$ref: "#/components/parameters/idempotencyKey"}
       requestBody: {required: true, content: {"application/json": {schema: {$ref: "#/components/schemas/CreateBackup"}}}}
@@ -1630,7 +1641,7 @@ paths:
     get:
       tags: [Archive]
       operationId: export
-      description: "Exports all nodes, then all edges, as one JSON row a line. `load` accepts the same format. The header `Hedgerow-Commit` has the commit. If the export fails, the last line is {@code {\"problem\": {…}}}.\n\nParquet and CSV come as a ZIP archive with a directory for each type. Its last file is `manifest.json`, or `problem.json` if the export fails."
+      description: "Exports all nodes, then all relationships, as one JSON row a line. `load` accepts the same format. The header `Hedgerow-Commit` has the commit. If the export fails, the last line is {@code {\"problem\": {…}}}.\n\nParquet and CSV come as a ZIP archive with a directory for each type. Its last file is `manifest.json`, or `problem.json` if the export fails."
       parameters:
         - {name: graph, in: path, required: true, description: "The name or id of a graph", schema: {type: string}}
         - {name: at, in: query, description: "A view: a branch, a commit or a time. Default: `main`.", schema: {type: string}}
@@ -1641,7 +1652,7 @@ paths:
     post:
       tags: [Archive]
       operationId: startExport
-      description: "Starts an operation that writes a commit as Parquet or CSV to a location of the setting `export-locations`. It needs the right to administer. Its output has `to`, `commit` and `rows`."
+      description: "Starts an operation that writes a commit as Parquet or CSV to a location of the setting `export-locations`. Requires the right to administer. Its output has `to`, `commit` and `rows`."
       parameters:
         - {name: graph, in: path, required: true, description: "The name or id of a graph", schema: {type: string}}
         - {$ref: "#/components/parameters/idempotencyKey"}
@@ -1653,7 +1664,8 @@ paths:
     post:
       tags: [Archive]
       operationId: publishGraph
-      description: "Starts an operation that creates or updates a publication, from which other servers can clone and pull what readers of main see. It needs the right to administer. Its output has `to`, `commit` and `sequence`."
+      x-stability: preview
+      description: "Starts an operation that creates or updates a publication, from which other servers can clone and pull what readers of main see. Requires the right to administer. Its output has `to`, `commit` and `sequence`."
       parameters:
         - {name: graph, in: path, required: true, description: "The name or id of a graph", schema: {type: string}}
         - {$ref: "#/components/parameters/idempotencyKey"}
@@ -1665,7 +1677,7 @@ paths:
     post:
       tags: [Archive]
       operationId: hibernateGraph
-      description: "Keeps the rows of the graph in the archive location, until the next request for them."
+      description: "Moves the graph's rows to the archive location until a request needs them."
       parameters:
         - {name: graph, in: path, required: true, description: "The name or id of a graph", schema: {type: string}}
         - {$ref: "#/components/parameters/idempotencyKey"}
@@ -1682,7 +1694,7 @@ paths:
       responses:
         "200": {description: Success, content: {"application/json": {schema: {$ref: "#/components/schemas/Graph"}}}}
         default: {$ref: "#/components/responses/problem"}
-  /v1/graphs/{graph}/backup:
+  /v1/graphs/{graph}/backups:
     post:
       tags: [Archive]
       operationId: backUpGraph
@@ -1706,13 +1718,13 @@ paths:
     get:
       tags: [Archive]
       operationId: listBackups
-      description: "The archived backups of the graphs that have had a name, or else those of this server's cell."
+      description: "Lists the archived backups of a graph, or by default those of this server's cell."
       parameters:
-        - {name: graph, in: query, description: "A name", schema: {type: string}}
+        - {name: graph, in: query, description: "The current or a former name of the graph", schema: {type: string}}
       responses:
         "200": {description: Success, content: {"application/json": {schema: {$ref: "#/components/schemas/ArchivedBackups"}}}}
         default: {$ref: "#/components/responses/problem"}
-  /v1/graphs/{graph}/backup/check:
+  /v1/graphs/{graph}/backups/check:
     post:
       tags: [Archive]
       operationId: checkGraphBackup
@@ -1728,7 +1740,7 @@ paths:
     post:
       tags: [Archive]
       operationId: checkCellBackup
-      description: "The same check for a backup of this server's cell."
+      description: "Starts an operation that reads an archived backup of this server's cell and verifies its checksums."
       parameters:
         - {$ref: "#/components/parameters/idempotencyKey"}
       requestBody: {required: true, content: {"application/json": {schema: {$ref: "#/components/schemas/CheckBackup"}}}}
@@ -1750,7 +1762,7 @@ paths:
     post:
       tags: [Archive]
       operationId: restoreInPlace
-      description: "Replaces a graph with one of its backups, atomically. It gets a new id, and keeps its name and its current tokens, grants, protections, retention, schedules and webhooks. The earlier state becomes a deleted graph without tokens. This needs the right to administer all branches. A backup that is older than an erasure fails with `precondition_failed`, unless the request allows it."
+      description: "Replaces a graph with one of its backups, atomically. It gets a new id, and keeps its name and its current tokens, grants, protections, retention, schedules and webhooks. The earlier state becomes a deleted graph without tokens. Requires the right to administer all branches. A backup that is older than an erasure fails with `precondition_failed`, unless the request allows it."
       parameters:
         - {name: graph, in: path, required: true, description: "The name or id of a graph", schema: {type: string}}
         - {$ref: "#/components/parameters/idempotencyKey"}
@@ -1770,6 +1782,7 @@ paths:
     get:
       tags: [Fleet]
       operationId: listCells
+      x-stability: preview
       description: "Lists the cells of the fleet. Only the tenant `default` operates it."
       responses:
         "200": {description: Success, content: {"application/json": {schema: {$ref: "#/components/schemas/Cells"}}}}
@@ -1777,7 +1790,8 @@ paths:
     post:
       tags: [Fleet]
       operationId: createCell
-      description: "Adds a cell. For one that has no node yet, it replaces the token."
+      x-stability: preview
+      description: "Adds a cell. For one that has no server yet, it replaces the token."
       parameters:
         - {$ref: "#/components/parameters/idempotencyKey"}
       requestBody: {required: true, content: {"application/json": {schema: {$ref: "#/components/schemas/CreateCell"}}}}
@@ -1788,10 +1802,11 @@ paths:
     delete:
       tags: [Fleet]
       operationId: removeCell
+      x-stability: preview
       description: "Removes a cell permanently. It fails with `wrong_state` while the cell has graphs."
       parameters:
         - {name: cell, in: path, required: true, schema: {type: string}}
-        - {name: lost, in: query, description: "It is silent and will not return: give up its graphs, and free their names", schema: {type: boolean, default: false}}
+        - {name: lost, in: query, description: "Remove a cell that is permanently unreachable: abandon its graphs and free their names", schema: {type: boolean, default: false}}
         - {$ref: "#/components/parameters/idempotencyKey"}
       responses:
         "200": {description: Success, content: {"application/json": {schema: {$ref: "#/components/schemas/Cell"}}}}
@@ -1800,7 +1815,8 @@ paths:
     post:
       tags: [Fleet]
       operationId: cordonCell
-      description: "The cell serves its graphs, and gets no new ones."
+      x-stability: preview
+      description: "Stops placing new graphs in a cell. It keeps serving its existing graphs."
       parameters:
         - {name: cell, in: path, required: true, schema: {type: string}}
         - {$ref: "#/components/parameters/idempotencyKey"}
@@ -1811,7 +1827,8 @@ paths:
     post:
       tags: [Fleet]
       operationId: uncordonCell
-      description: "The cell gets new graphs again."
+      x-stability: preview
+      description: "Resumes placing new graphs in a cell."
       parameters:
         - {name: cell, in: path, required: true, schema: {type: string}}
         - {$ref: "#/components/parameters/idempotencyKey"}
@@ -1822,7 +1839,8 @@ paths:
     post:
       tags: [Fleet]
       operationId: maintainCell
-      description: "For a time, the instance of the cell is not replaced automatically."
+      x-stability: preview
+      description: "Suspends the automatic replacement of the cell's instance for a given time."
       parameters:
         - {name: cell, in: path, required: true, schema: {type: string}}
         - {$ref: "#/components/parameters/idempotencyKey"}
@@ -1834,6 +1852,7 @@ paths:
     post:
       tags: [Fleet]
       operationId: drainCell
+      x-stability: preview
       description: "Cordons a cell and moves its graphs to the others of its tier. It fails with `no_capacity` unless all fit."
       parameters:
         - {name: cell, in: path, required: true, schema: {type: string}}
@@ -1845,6 +1864,7 @@ paths:
     get:
       tags: [Fleet]
       operationId: listCellGraphs
+      x-stability: preview
       description: "Lists the graphs of all tenants in a cell by id, with the deleted and the arriving ones."
       parameters:
         - {name: cell, in: path, required: true, schema: {type: string}}
@@ -1853,13 +1873,14 @@ paths:
       responses:
         "200": {description: Success, content: {"application/json": {schema: {$ref: "#/components/schemas/PlacementPage"}}}}
         default: {$ref: "#/components/responses/problem"}
-  /v1/fleet/plan:
+  /v1/fleet/dry-run:
     get:
       tags: [Fleet]
-      operationId: planMoves
-      description: "Says what a rebalance would move, or the drain of a cell."
+      operationId: dryRunMoves
+      x-stability: preview
+      description: "Lists the moves that a rebalance, or the drain of a cell, would make."
       parameters:
-        - {name: drain, in: query, description: "The name of a cell", schema: {type: string}}
+        - {name: drain, in: query, description: "The cell to drain; default: plan a rebalance", schema: {type: string}}
       responses:
         "200": {description: Success, content: {"application/json": {schema: {$ref: "#/components/schemas/FleetPlan"}}}}
         default: {$ref: "#/components/responses/problem"}
@@ -1867,6 +1888,7 @@ paths:
     post:
       tags: [Fleet]
       operationId: rebalanceFleet
+      x-stability: preview
       description: "Moves graphs until the cells of each tier have a similar load."
       parameters:
         - {$ref: "#/components/parameters/idempotencyKey"}
@@ -1877,7 +1899,8 @@ paths:
     post:
       tags: [Fleet]
       operationId: reconcileFleet
-      description: "Compares registry, cells and volumes. The output of the operation has the `findings`."
+      x-stability: preview
+      description: "Compares registry, cells and volumes, and repairs the registry. The output of the operation has the `findings`."
       parameters:
         - {$ref: "#/components/parameters/idempotencyKey"}
       requestBody: {required: true, content: {"application/json": {schema: {$ref: "#/components/schemas/Reconcile"}}}}
@@ -1888,6 +1911,7 @@ paths:
     get:
       tags: [Fleet]
       operationId: listTiers
+      x-stability: preview
       description: "Lists the tiers that a new graph can ask for."
       responses:
         "200": {description: Success, content: {"application/json": {schema: {$ref: "#/components/schemas/Tiers"}}}}
@@ -1896,6 +1920,7 @@ paths:
     put:
       tags: [Fleet]
       operationId: putTier
+      x-stability: preview
       description: "Creates a tier, or replaces all its limits."
       parameters:
         - {name: tier, in: path, required: true, schema: {type: string}}
@@ -1908,23 +1933,25 @@ paths:
     get:
       tags: [Fleet]
       operationId: showPlacement
+      x-stability: preview
       description: "Shows the cell of a graph."
       parameters:
         - {name: graph, in: path, required: true, description: "The name or id of a graph", schema: {type: string}}
       responses:
         "200": {description: Success, content: {"application/json": {schema: {$ref: "#/components/schemas/Placement"}}}}
         default: {$ref: "#/components/responses/problem"}
-  /v1/allocations/{name}:
+  /v1/placements/{name}/explanation:
     get:
       tags: [Fleet]
       operationId: explainPlacement
-      description: "Says which cell would get a new graph of this name, and why the others would not."
+      x-stability: preview
+      description: "Shows which cell would get a new graph of this name, and why the others would not."
       parameters:
         - {name: name, in: path, required: true, schema: {type: string}}
-        - {name: tier, in: query, description: "In a cell of this tier; default: standard", schema: {type: string}}
-        - {name: zone, in: query, description: "In a cell with a node in this zone", schema: {type: string}}
-        - {name: cell, in: query, description: "In this cell", schema: {type: string}}
-        - {name: parent, in: query, description: "As a subgraph, always in the cell of this graph", schema: {type: string}}
+        - {name: tier, in: query, description: "Place the graph in a cell of this tier; default: standard", schema: {type: string}}
+        - {name: zone, in: query, description: "Place the graph in a cell that has a server in this availability zone", schema: {type: string}}
+        - {name: cell, in: query, description: "Place the graph in this cell", schema: {type: string}}
+        - {name: parent, in: query, description: "Place it as a subgraph, in the cell of this graph", schema: {type: string}}
       responses:
         "200": {description: Success, content: {"application/json": {schema: {$ref: "#/components/schemas/PlacementExplanation"}}}}
         default: {$ref: "#/components/responses/problem"}
@@ -1932,6 +1959,7 @@ paths:
     post:
       tags: [Fleet]
       operationId: moveGraph
+      x-stability: preview
       description: "Moves a graph with its history and subgraphs to another cell. Requests continue. Only for the operator."
       parameters:
         - {$ref: "#/components/parameters/idempotencyKey"}
@@ -1939,10 +1967,11 @@ paths:
       responses:
         "202": {description: "An operation does the work", content: {"application/json": {schema: {$ref: "#/components/schemas/Operation"}}}}
         default: {$ref: "#/components/responses/problem"}
-  /v1/moves/plan:
+  /v1/moves/dry-run:
     post:
       tags: [Fleet]
-      operationId: planMove
+      operationId: dryRunMove
+      x-stability: preview
       description: "Checks a move. Changes nothing."
       requestBody: {required: true, content: {"application/json": {schema: {$ref: "#/components/schemas/MoveGraph"}}}}
       responses:
@@ -1952,6 +1981,7 @@ paths:
     get:
       tags: [Fleet]
       operationId: listInstances
+      x-stability: preview
       description: "Lists the instances, ordered by id."
       parameters:
         - {name: limit, in: query, description: "The maximum number of items", schema: {type: integer, minimum: 1, maximum: 1000, default: 100}}
@@ -1963,6 +1993,7 @@ paths:
     get:
       tags: [Fleet]
       operationId: listVolumes
+      x-stability: preview
       description: "Lists the volumes, ordered by id."
       parameters:
         - {name: limit, in: query, description: "The maximum number of items", schema: {type: integer, minimum: 1, maximum: 1000, default: 100}}
@@ -1974,6 +2005,7 @@ paths:
     get:
       tags: [Fleet]
       operationId: showProvider
+      x-stability: preview
       description: "Asks the provider for its instances, volumes and snapshots. It needs no answer of their cells."
       responses:
         "200": {description: Success, content: {"application/json": {schema: {$ref: "#/components/schemas/Provider"}}}}
@@ -1982,7 +2014,8 @@ paths:
     post:
       tags: [Fleet]
       operationId: startProviderTask
-      description: "Replaces an instance, or creates, grows or snapshots a volume. This needs the right to administer the fleet."
+      x-stability: preview
+      description: "Replaces an instance, or creates, grows or snapshots a volume. Requires the right to administer the fleet."
       parameters:
         - {$ref: "#/components/parameters/idempotencyKey"}
       requestBody: {required: true, content: {"application/json": {schema: {$ref: "#/components/schemas/ProviderTask"}}}}
@@ -2009,7 +2042,7 @@ paths:
     post:
       tags: [Cluster]
       operationId: moveRange
-      description: "Splits a table from its range, and gives it to a Raft group. Reads and writes continue. A repeated request changes nothing. This needs the right to administer all graphs."
+      description: "Splits a table from its range, and gives it to a Raft group. Reads and writes continue. A repeated request changes nothing. Requires the right to administer all graphs."
       requestBody: {required: true, content: {"application/json": {schema: {$ref: "#/components/schemas/MoveRange"}}}}
       responses:
         "200": {description: Success, content: {"application/json": {schema: {$ref: "#/components/schemas/Ranges"}}}}
@@ -2018,7 +2051,7 @@ paths:
     post:
       tags: [Cluster]
       operationId: createJoinToken
-      description: "Creates a token with which one node can join the cluster. Only this response contains it. This needs the right to administer all graphs."
+      description: "Creates a token with which one server can join the cluster. Only this response contains it. Requires the right to administer all graphs."
       responses:
         "201": {description: Created, content: {"application/json": {schema: {$ref: "#/components/schemas/JoinToken"}}}}
         default: {$ref: "#/components/responses/problem"}
@@ -2026,7 +2059,7 @@ paths:
     post:
       tags: [Cluster]
       operationId: joinCluster
-      description: "Gives a new node its certificate. The node signs the request with a join token, whose secret it does not send."
+      description: "Gives a new server its certificate. The server signs the request with a join token, whose secret it does not send."
       security: []
       requestBody: {required: true, content: {"application/json": {schema: {$ref: "#/components/schemas/JoinRequest"}}}}
       responses:
@@ -2036,7 +2069,7 @@ paths:
     post:
       tags: [Cluster]
       operationId: changeLeader
-      description: "Makes another member the leader. This needs the right to administer all graphs."
+      description: "Makes another member the leader. Requires the right to administer all graphs."
       requestBody: {required: true, content: {"application/json": {schema: {$ref: "#/components/schemas/ChangeLeader"}}}}
       responses:
         "200": {description: Success, content: {"application/json": {schema: {$ref: "#/components/schemas/Cluster"}}}}
@@ -2045,17 +2078,17 @@ paths:
     post:
       tags: [Cluster]
       operationId: upgradeCluster
-      description: "Activates the newest format. All members must run and support it. This needs the right to administer."
+      description: "Activates the newest format. All members must run and support it. Requires the right to administer."
       responses:
         "200": {description: Success, content: {"application/json": {schema: {$ref: "#/components/schemas/Cluster"}}}}
         default: {$ref: "#/components/responses/problem"}
-  /v1/cluster/members/{node}/rotate:
+  /v1/cluster/members/{member}/rotate:
     post:
       tags: [Cluster]
       operationId: rotateMemberKey
-      description: "Gives a running member a new key and certificate. This needs the right to administer."
+      description: "Gives a running member a new key and certificate. Requires the right to administer."
       parameters:
-        - {name: node, in: path, required: true, description: "The id of the member", schema: {type: string, pattern: "^in_[0-9a-z]{26}$"}}
+        - {name: member, in: path, required: true, description: "The id of the member", schema: {type: string, pattern: "^in_[0-9a-z]{26}$"}}
       responses:
         "200": {description: Success, content: {"application/json": {schema: {$ref: "#/components/schemas/MemberKey"}}}}
         default: {$ref: "#/components/responses/problem"}
@@ -2063,28 +2096,28 @@ paths:
     post:
       tags: [Cluster]
       operationId: changeRetention
-      description: "Sets how long old versions of tables are kept on all members. A shorter retention deletes history within minutes. This needs the right to administer all graphs."
+      description: "Sets how long old versions of tables are kept on all members. A shorter retention deletes history within minutes. Requires the right to administer all graphs."
       requestBody: {required: true, content: {"application/json": {schema: {$ref: "#/components/schemas/ChangeRetention"}}}}
       responses:
         "200": {description: Success, content: {"application/json": {schema: {$ref: "#/components/schemas/Cluster"}}}}
         default: {$ref: "#/components/responses/problem"}
-  /v1/cluster/members/{node}:
+  /v1/cluster/members/{member}:
     delete:
       tags: [Cluster]
       operationId: removeMember
-      description: "Removes a member permanently. It is refused if the remaining members that run are no majority. This needs the right to administer all graphs."
+      description: "Removes a member permanently. It is rejected if the remaining live members would not form a majority. Requires the right to administer all graphs."
       parameters:
-        - {name: node, in: path, required: true, description: "The id of the member", schema: {type: string, pattern: "^in_[0-9a-z]{26}$"}}
+        - {name: member, in: path, required: true, description: "The id of the member", schema: {type: string, pattern: "^in_[0-9a-z]{26}$"}}
       responses:
         "200": {description: Success, content: {"application/json": {schema: {$ref: "#/components/schemas/Cluster"}}}}
         default: {$ref: "#/components/responses/problem"}
-  /v1/cluster/members/{node}/checksum:
+  /v1/cluster/members/{member}/checksum:
     get:
       tags: [Cluster]
       operationId: checksumMember
-      description: "Reads everything that a member stores. Members with different checksums at the same timestamp do not have the same data. This needs the right to administer all graphs."
+      description: "Reads everything that a member stores. Members with different checksums at the same timestamp do not have the same data. Requires the right to administer all graphs."
       parameters:
-        - {name: node, in: path, required: true, description: "The id of a member", schema: {type: string, pattern: "^in_[0-9a-z]{26}$"}}
+        - {name: member, in: path, required: true, description: "The id of a member", schema: {type: string, pattern: "^in_[0-9a-z]{26}$"}}
         - {name: at, in: query, description: "The timestamp of an earlier checksum, to compare with it", schema: {type: string}}
       responses:
         "200": {description: Success, content: {"application/json": {schema: {$ref: "#/components/schemas/MemberChecksum"}}}}
@@ -2114,7 +2147,7 @@ paths:
     post:
       tags: [Access]
       operationId: createTenantToken
-      description: "Creates a further token that administers the tenant."
+      description: "Creates an additional token that administers the tenant."
       parameters:
         - {name: tenant, in: path, required: true, schema: {type: string}}
         - {$ref: "#/components/parameters/idempotencyKey"}
@@ -2125,7 +2158,7 @@ paths:
     get:
       tags: [Access]
       operationId: listTokens
-      description: "Lists the tenant's tokens, oldest first, without their secrets. A user who does not administer all graphs gets the own ones."
+      description: "Lists the tenant's tokens, oldest first, without their secrets. A user who does not administer all graphs sees only their own."
       parameters:
         - {name: limit, in: query, description: "The maximum number of items", schema: {type: integer, minimum: 1, maximum: 1000, default: 100}}
         - {name: after, in: query, description: "`next` of the previous page", schema: {type: string}}
@@ -2135,7 +2168,7 @@ paths:
     post:
       tags: [Access]
       operationId: createToken
-      description: "Creates a token for the caller's tenant. Only this response contains the secret, in `token`. A repeated request with the same Idempotency-Key gets the response without it. Users create tokens for themselves; others need the right to administer all graphs."
+      description: "Creates a token for the caller's tenant. Only this response contains the secret, in `token`. A repeated request with the same Idempotency-Key returns the response without it. Users create tokens for themselves; others need the right to administer all graphs."
       parameters:
         - {$ref: "#/components/parameters/idempotencyKey"}
       requestBody: {required: true, content: {"application/json": {schema: {$ref: "#/components/schemas/CreateToken"}}}}
@@ -2154,7 +2187,7 @@ paths:
     delete:
       tags: [Access]
       operationId: revokeToken
-      description: "Revokes a token. The next request with it is refused."
+      description: "Revokes a token. The next request with it is rejected."
       parameters:
         - {name: token, in: path, required: true, description: "The id of a token, not its secret", schema: {type: string, pattern: "^to_[0-9a-z]{26}$"}}
         - {$ref: "#/components/parameters/idempotencyKey"}
@@ -2243,10 +2276,10 @@ paths:
     get:
       tags: [User]
       operationId: showSignIn
-      description: "Says how the users of a tenant sign in."
+      description: "Shows how the users of a tenant sign in."
       security: []
       parameters:
-        - {name: tenant, in: query, description: "Default: `default`", schema: {type: string}}
+        - {name: tenant, in: query, description: "The tenant's name; default: `default`", schema: {type: string}}
       responses:
         "200": {description: Success, content: {"application/json": {schema: {$ref: "#/components/schemas/SignInOptions"}}}}
         default: {$ref: "#/components/responses/problem"}
@@ -2265,14 +2298,14 @@ paths:
       operationId: showPolicy
       description: "Shows the tenant's policy."
       parameters:
-        - {name: version, in: query, description: "One of the last 100; default: the present one", schema: {type: integer}}
+        - {name: version, in: query, description: "The policy version, one of the last 100; default: the current one", schema: {type: integer}}
       responses:
         "200": {description: Success, content: {"application/json": {schema: {$ref: "#/components/schemas/AccessPolicy"}}}}
         default: {$ref: "#/components/responses/problem"}
     post:
       tags: [User]
       operationId: applyPolicy
-      description: "Replaces the policy. One with errors is refused with their lines, and the old one stays."
+      description: "Replaces the policy. An invalid policy is rejected with line numbers, and the old one stays in effect."
       parameters:
         - {$ref: "#/components/parameters/idempotencyKey"}
       requestBody: {required: true, content: {"application/json": {schema: {$ref: "#/components/schemas/ApplyPolicy"}}}}
@@ -2287,8 +2320,8 @@ paths:
       parameters:
         - {name: user, in: query, required: true, schema: {type: string}}
         - {name: action, in: query, required: true, description: "Run, read, write, schema, release, approve, create or administer", schema: {type: string}}
-        - {name: graph, in: query, required: true, description: "A name, which need not exist", schema: {type: string}}
-        - {name: branch, in: query, description: "Default: main", schema: {type: string}}
+        - {name: graph, in: query, required: true, description: "The name of a graph, which need not exist", schema: {type: string}}
+        - {name: branch, in: query, description: "The branch to check; default: main", schema: {type: string}}
       responses:
         "200": {description: Success, content: {"application/json": {schema: {$ref: "#/components/schemas/Explanation"}}}}
         default: {$ref: "#/components/responses/problem"}
@@ -2329,9 +2362,9 @@ paths:
       operationId: listAudit
       description: "Lists the tenant's audit log of all cells, oldest first."
       parameters:
-        - {name: since, in: query, description: "A time in ISO 8601", schema: {type: string}}
+        - {name: since, in: query, description: "List only entries from this ISO 8601 time on", schema: {type: string}}
         - {name: user, in: query, description: "The name of a user or a token, or the id of a user", schema: {type: string}}
-        - {name: graph, in: query, description: "The name that it had, or a pattern such as `cust/*`", schema: {type: string}}
+        - {name: graph, in: query, description: "The graph's name at the time, or a pattern such as `cust/*`", schema: {type: string}}
         - {name: newest, in: query, description: "Whether the newest comes first", schema: {type: boolean, default: false}}
         - {name: limit, in: query, description: "The maximum number of items", schema: {type: integer, minimum: 1, maximum: 1000, default: 100}}
         - {name: after, in: query, description: "`next` of the previous page", schema: {type: string}}
@@ -2342,7 +2375,7 @@ paths:
     post:
       tags: [Table]
       operationId: useTables
-      description: "Executes an operation of the DynamoDB API with its JSON. Reads need the right to read, writes of items the right to write, and all other operations the right to administer. The token must see all graphs, because tables belong to no graph. An error of DynamoDB becomes a problem with the name of the error in `error`. A repeated request with the same Idempotency-Key gets the first response, or `outcome_unknown`."
+      description: "Executes an operation of the DynamoDB API with its JSON. Reads need the right to read, writes of items the right to write, and all other operations the right to administer. The token must see all graphs, because tables belong to no graph. An error of DynamoDB becomes a problem with the name of the error in `error`. A repeated request with the same Idempotency-Key returns the first response, or `outcome_unknown`."
       parameters:
         - {name: action, in: path, required: true, description: "An operation of the DynamoDB API, such as `GetItem`", schema: {type: string}}
         - {$ref: "#/components/parameters/idempotencyKey"}
@@ -2354,7 +2387,7 @@ paths:
     get:
       tags: [Table]
       operationId: listKeys
-      description: "Lists the access keys for the DynamoDB API, oldest first, without their secrets. This needs the right to administer all graphs."
+      description: "Lists the access keys for the DynamoDB API, oldest first, without their secrets. Requires the right to administer all graphs."
       parameters:
         - {name: limit, in: query, description: "The maximum number of items", schema: {type: integer, minimum: 1, maximum: 1000, default: 100}}
         - {name: after, in: query, description: "`next` of the previous page", schema: {type: string}}
@@ -2364,7 +2397,7 @@ paths:
     post:
       tags: [Table]
       operationId: createKey
-      description: "Creates an access key for the DynamoDB API. Only this response contains the secret. A repeated request with the same Idempotency-Key gets the response without it. Tables belong to the server, not to a tenant. This needs the right to administer all graphs."
+      description: "Creates an access key for the DynamoDB API. Only this response contains the secret. A repeated request with the same Idempotency-Key returns the response without it. Tables belong to the server, not to a tenant. Requires the right to administer all graphs."
       parameters:
         - {$ref: "#/components/parameters/idempotencyKey"}
       requestBody: {required: true, content: {"application/json": {schema: {$ref: "#/components/schemas/CreateKey"}}}}
@@ -2375,7 +2408,7 @@ paths:
     delete:
       tags: [Table]
       operationId: revokeKey
-      description: "Revokes an access key. The next request with it is refused."
+      description: "Revokes an access key. The next request with it is rejected."
       parameters:
         - {name: key, in: path, required: true, description: "The id of a key", schema: {type: string, pattern: "^AK[0-9A-Z]{26}$"}}
         - {$ref: "#/components/parameters/idempotencyKey"}
@@ -2384,7 +2417,7 @@ paths:
         default: {$ref: "#/components/responses/problem"}
   /v1/version:
     get:
-      tags: [Node]
+      tags: [Server]
       operationId: version
       description: "Shows the versions of the server and its parts."
       security: []
@@ -2393,7 +2426,7 @@ paths:
         default: {$ref: "#/components/responses/problem"}
   /healthz:
     get:
-      tags: [Node]
+      tags: [Server]
       operationId: health
       description: "Fails only if the server needs a restart: after an I/O error of its log, or if its requests make no progress."
       security: []
@@ -2402,7 +2435,7 @@ paths:
         default: {$ref: "#/components/responses/problem"}
   /readyz:
     get:
-      tags: [Node]
+      tags: [Server]
       operationId: readiness
       description: "Succeeds while the server accepts requests."
       security: []
@@ -2411,7 +2444,7 @@ paths:
         default: {$ref: "#/components/responses/problem"}
   /metrics:
     get:
-      tags: [Node]
+      tags: [Server]
       operationId: metrics
       description: "Metrics in the text format of Prometheus."
       security: []
@@ -2420,7 +2453,7 @@ paths:
         default: {$ref: "#/components/responses/problem"}
   /openapi.yaml:
     get:
-      tags: [Node]
+      tags: [Server]
       operationId: openapi
       description: "The OpenAPI document of all endpoints."
       security: []
@@ -2576,7 +2609,7 @@ components:
       required: [id, name, tables, actions, issuer, createdAt]
       properties:
         id: {type: string}
-        secret: {type: string, description: "Only the first response to the request contains it"}
+        secret: {type: string, description: "The secret key; only the first response to the request contains it"}
         name: {type: string}
         tables: {type: array, items: {type: string}}
         actions: {type: array, items: {type: string}}
@@ -2588,9 +2621,9 @@ components:
       type: object
       required: [version, text]
       properties:
-        version: {type: integer, description: "0 before the first"}
-        text: {type: string, description: "In YAML, as it was applied"}
-        changes: {type: array, items: {type: string}, description: "Of an application or its preview: the rules and groups that differ"}
+        version: {type: integer, description: "The version number; 0 if no policy was ever applied"}
+        text: {type: string, description: "The policy in YAML, as it was applied"}
+        changes: {type: array, items: {type: string}, description: "The rules and groups that changed, or that would change in a dry run"}
         unconfirmed: {type: array, items: {type: string}, description: "Servers that did not confirm it. It holds for them after `token-cache-grace` at the latest."}
     AcquireLock:
       description: "A claim, or its renewal when the request has a token."
@@ -2605,8 +2638,8 @@ components:
       required: [upstream]
       properties:
         upstream: {$ref: "#/components/schemas/SourceUpstream"}
-        quietMs: {type: integer, description: "Without further changes, before a refresh or promotion. Default: 5 seconds"}
-        limitMs: {type: integer, description: "After which they start in any case. Default: a minute"}
+        quietMs: {type: integer, description: "How long the source must be idle before a refresh or promotion. Default: 5 seconds"}
+        limitMs: {type: integer, description: "The maximum delay of a refresh or promotion. Default: a minute"}
         allowProtected: {type: boolean, description: "Whether it may commit to a protected main"}
         replace: {type: boolean, description: "Whether it replaces a source, and the rows of existing types"}
       additionalProperties: false
@@ -2616,23 +2649,23 @@ components:
       required: [text]
       properties:
         text: {type: string}
-        preview: {type: boolean, description: "Only checks it, and lists the changes"}
-        ifVersion: {type: integer, description: "Fails unless the present policy has this version"}
+        dryRun: {type: boolean, description: "Only validate the policy and list the changes"}
+        ifVersion: {type: integer, description: "Fails unless the current policy has this version"}
       additionalProperties: false
     Approvals:
       description: "Who has approved what would be merged now, or what was merged."
       type: object
       required: [needed, users, overridden]
       properties:
-        needed: {type: integer, description: "By the target branch"}
+        needed: {type: integer, description: "The number of approvals required by the target branch"}
         users: {type: array, items: {type: string}}
         overridden: {type: boolean, description: "Whether an administrator has merged it with fewer"}
     ApproveReview:
-      description: "A request to approve a review. Another commit, decision or change voids the approval."
+      description: "A request to approve a review. Another commit, resolution or change voids the approval."
       type: object
       properties:
         ifFrom: {type: string, description: "The `fromCommit` that the caller has seen. It is needed if the review was updated."}
-        ifDecisions: {type: string, description: "The `decisions` that the caller has seen. It is needed if the effect has changed since the review was opened, or if others have decided about conflicts."}
+        ifResolutions: {type: string, description: "The `resolutions` that the caller has seen. It is needed if the effect has changed since the review was opened, or if others have resolved conflicts."}
       additionalProperties: false
     ArchiveStatus:
       description: "What a server can read of the archives of its cell."
@@ -2652,7 +2685,7 @@ components:
       required: [id, at]
       properties:
         id: {type: string}
-        at: {type: string, format: date-time, description: "It has every commit before this time"}
+        at: {type: string, format: date-time, description: "The backup contains every commit before this time"}
     ArchivedBackups:
       description: "Backups, newest first."
       type: object
@@ -2668,29 +2701,29 @@ components:
         cell: {type: string}
         user: {type: string, description: "The name, or the id after the deletion of the user"}
         client: {type: string, description: "The name of the token or agent, or of the rule or work of the server that has acted"}
-        token: {type: string, description: "Its id, or that of the session"}
-        address: {type: string, description: "Of the client"}
+        token: {type: string, description: "The id of the token or session"}
+        address: {type: string, description: "The client's network address"}
         action: {type: string}
-        graph: {type: string, description: "Its name at that time"}
+        graph: {type: string, description: "The graph's name at that time"}
         object: {type: string}
-        outcome: {type: string, enum: [done, requested, refused], description: "`requested` was written before an action that can have failed"}
+        outcome: {type: string, enum: [done, requested, refused], description: "`requested` is logged before the action runs, so the action may have failed"}
         result: {type: string, description: "The id of a commit or operation, a setting, or the code of a refusal"}
-        count: {type: integer, description: "Of sign-ins, refusals or checks of the right to read, in the minute before `time`; else 1"}
+        count: {type: integer, description: "The number of sign-ins, refusals or checks of the right to read, in the minute before `time`; else 1"}
     AuditPage:
       description: "Entries of all cells. A page can be empty although more follow."
       type: object
       required: [entries, cursor, more]
       properties:
         entries: {type: array, items: {$ref: "#/components/schemas/AuditEntry"}}
-        cursor: {type: string, description: "Continues after them, also later"}
+        cursor: {type: string, description: "The position after these entries; it stays valid for later requests"}
         more: {type: boolean, description: "Whether the cells that have answered have further entries now"}
-        silentCells: {type: array, items: {type: string}, description: "Did not answer. The cursor keeps their positions."}
+        silentCells: {type: array, items: {type: string}, description: "The cells that did not answer. The cursor keeps their positions."}
     Backup:
       description: "A backup on the server's machine, and the newest transaction in it."
       type: object
-      required: [folder, commit, at, bytes]
+      required: [directory, commit, at, bytes]
       properties:
-        folder: {type: string}
+        directory: {type: string}
         commit: {type: string, description: "The newest transaction in the backup"}
         at: {type: string, format: date-time}
         bytes: {type: integer}
@@ -2699,7 +2732,7 @@ components:
       type: object
       properties:
         at: {type: string, description: "A branch, `main` when absent"}
-        message: {type: string, maxLength: 4096, description: "Of its commit"}
+        message: {type: string, maxLength: 4096, description: "The commit message"}
         leaseMs: {type: integer, minimum: 100, maximum: 300000, description: "How long it lives after the arrival or the end of a request, also during a statement. Default: 30,000."}
       additionalProperties: false
     Blame:
@@ -2748,7 +2781,7 @@ components:
         branches: {type: array, items: {$ref: "#/components/schemas/Branch"}}
         next: {type: string}
     BranchTree:
-      description: "A branch with all its forks and theirs."
+      description: "A branch with all its descendants."
       type: object
       required: [graph, branches]
       properties:
@@ -2767,12 +2800,12 @@ components:
       type: object
       required: [label, text]
       properties:
-        label: {type: string, description: "As that of a row"}
+        label: {type: string, description: "The node's labels, joined by colons"}
         text: {type: string}
-        key: {type: string, description: "Only if another node of the page, or of a review or its target, has a caption that looks the same"}
+        key: {type: string, description: "The node's key, present only if another node of the page, or of a review or its target, has a caption that looks the same"}
         warning: {type: string, description: "Only if the text or a key mixes scripts, such as `mixes Latin and Cyrillic`"}
     Cell:
-      description: "One store of a fleet: a node, or a cluster. The sizes are those of one member at the last heartbeat."
+      description: "One store of a fleet: a server, or a cluster. The sizes are those of one member at the last heartbeat."
       type: object
       required: [name, number, state, silent, tier, members, graphs, slots, storedBytes, freeBytes, memoryBytes]
       properties:
@@ -2782,19 +2815,19 @@ components:
         silent: {type: boolean, description: "Whether its heartbeats are missing"}
         tier: {type: string}
         members: {type: array, items: {$ref: "#/components/schemas/CellMember"}}
-        graphs: {type: integer, description: "Its taken slots: with deleted and arriving graphs, without subgraphs"}
+        graphs: {type: integer, description: "The number of occupied slots, including deleted and arriving graphs but not subgraphs"}
         slots: {type: integer}
         storedBytes: {type: integer}
         freeBytes: {type: integer}
-        memoryBytes: {type: integer, description: "Of the graphs that are loaded for queries"}
+        memoryBytes: {type: integer, description: "The memory use of the graphs that are loaded for queries"}
         heartbeatAt: {type: string, format: date-time}
         maintainedUntil: {type: string, format: date-time, description: "Until then, its instance is not replaced automatically"}
         replacementBlocked: {type: string, description: "The rule that keeps its silent instance from being replaced"}
         writeFailure: {type: string, description: "Why it could not commit at its last heartbeat; it then gets no new graphs"}
         lastOperation: {$ref: "#/components/schemas/Operation"}
-        token: {type: string, description: "For `hedgerow up --cell-token`, valid once within an hour. Only the first response to the creation contains it."}
+        token: {type: string, description: "The token for `hedgerow up --cell-token`, valid once within an hour. Only the first response to the creation contains it."}
     CellMember:
-      description: "A node of a cell."
+      description: "A server of a cell."
       type: object
       required: [instance, url, zone, volumes]
       properties:
@@ -2876,9 +2909,9 @@ components:
     ChangeLeader:
       description: "A request to change the leader."
       type: object
-      required: [node]
+      required: [member]
       properties:
-        node: {type: string}
+        member: {type: string}
         group: {type: integer, minimum: 0, default: 0}
       additionalProperties: false
     ChangeOutline:
@@ -2892,7 +2925,7 @@ components:
         nodes: {type: array, items: {$ref: "#/components/schemas/Caption"}, description: "The node, or the source and the target of a relationship"}
         text: {type: string, description: "The row on one line, formatted for a terminal"}
     ChangePassword:
-      description: "A request of a user to change the own password."
+      description: "A request to change the caller's password."
       type: object
       required: [current, password]
       properties:
@@ -2915,8 +2948,8 @@ components:
       required: [action]
       properties:
         action: {type: string, enum: [promote, rollback, follow], description: "`promote`, `rollback` or `follow`"}
-        branch: {type: string, description: "`main` when absent"}
-        commit: {type: string, description: "For `promote`; the newest one when absent"}
+        branch: {type: string, description: "The branch to release; `main` when absent"}
+        commit: {type: string, description: "The commit to promote; default: the newest"}
         reason: {type: string, maxLength: 1000, description: "Why the commit is promoted although a check fails; needs the right to administer"}
       additionalProperties: false
     ChangeRetention:
@@ -2941,13 +2974,13 @@ components:
         schema: {type: string, description: "The text of a .pg file"}
         "on": {type: string, description: "A branch. Default: `main`."}
         file: {type: string, description: "The file name in error messages"}
-        ifVersion: {type: integer, description: "The change is refused if the branch follows another version"}
-        allowDataLoss: {type: boolean, description: "Erases what the change drops from all history and all files, by a second operation that the output names. This needs the right to administer."}
+        ifVersion: {type: integer, description: "The change is rejected if the branch follows another version"}
+        allowDataLoss: {type: boolean, description: "Erases what the change drops from all history and all files, by a second operation that the output names. Requires the right to administer."}
         addProperty: {$ref: "#/components/schemas/NewProperty"}
         addRelationship: {$ref: "#/components/schemas/NewRelationship"}
       additionalProperties: false
     ChangeSource:
-      description: "A request to steer a source."
+      description: "A request to control a source."
       type: object
       required: [action]
       properties:
@@ -2957,8 +2990,8 @@ components:
       description: "A request to change a user."
       type: object
       properties:
-        password: {type: string, description: "A new one, which ends the user's sessions and tokens"}
-        disabled: {type: boolean, description: "True ends all sessions and tokens of the user, and refuses sign-ins"}
+        password: {type: string, description: "A new password; setting it revokes the user's sessions and tokens"}
+        disabled: {type: boolean, description: "True revokes all sessions and tokens of the user, and rejects sign-ins"}
       additionalProperties: false
     ChangeView:
       description: "A changed row as people and models read it. In all of its texts, backslashes and characters that are invisible or control a display are escaped."
@@ -3002,13 +3035,13 @@ components:
       required: [name, id]
       properties:
         name: {type: string}
-        id: {type: string, description: "By which the audit log finds its entries, also after its deletion"}
+        id: {type: string, description: "The id by which the audit log finds its entries, also after its deletion"}
         unconfirmed: {type: array, items: {type: string}, description: "Servers that did not confirm the change. It holds for them after `token-cache-grace` at the latest."}
     CheckBackup:
       description: "A request to check an archived backup."
       type: object
       properties:
-        backup: {type: string, description: "Its id. Default: the newest."}
+        backup: {type: string, description: "The id of the backup. Default: the newest."}
       additionalProperties: false
     CheckQuery:
       description: "A request to check a query without running it."
@@ -3016,7 +3049,7 @@ components:
       required: [cypher]
       properties:
         cypher: {type: string}
-        at: {type: string, description: "A view. Default: `main`."}
+        at: {type: string, description: "A branch, tag, commit or time. Default: `main`."}
       additionalProperties: false
     CloneGraph:
       description: "A request to clone a graph."
@@ -3024,17 +3057,17 @@ components:
       required: [address]
       properties:
         address: {type: string, description: "`https://SERVER/GRAPH`, or a publication or export: `https://HOST/PATH/manifest.json`, `s3://BUCKET/PREFIX`, or a directory of the server"}
-        name: {type: string, description: "Default: that of the origin"}
+        name: {type: string, description: "The name of the clone; default: the origin's name"}
         depth: {type: integer, minimum: 0, maximum: 1000, description: "From a server, the number of commits to replay after the snapshot. Default: 1,000"}
         follow: {type: boolean, description: "Whether the server keeps pulling"}
-        token: {type: string, description: "For the origin's server; stored, encrypted, only with `follow`"}
+        token: {type: string, description: "An access token for the origin's server; stored, encrypted, only with `follow`"}
       additionalProperties: false
     CloseReview:
       description: "A request to end a review without a merge."
       type: object
       properties:
         reason: {type: string, maxLength: 2000}
-        ifFrom: {type: string, description: "The request is refused if the review has another `commit`. It is needed to reject the review of a standing branch that was updated."}
+        ifFrom: {type: string, description: "The request is rejected if the review has another `commit`. It is needed to reject the review of a standing branch that was updated."}
       additionalProperties: false
     Cluster:
       description: "A cluster with its members."
@@ -3044,7 +3077,7 @@ components:
         id: {type: string}
         members: {type: array, items: {$ref: "#/components/schemas/Member"}}
         retentionDays: {type: integer, description: "How long old versions of tables, operations and tokens are kept"}
-        format: {type: integer, description: "Of the data and messages that the members write"}
+        format: {type: integer, description: "The format version of the data and messages that the members write"}
     Column:
       description: "A column's name and its Cypher type; `ANY` when its values have several."
       type: object
@@ -3053,7 +3086,7 @@ components:
         name: {type: string}
         type: {type: string}
     ColumnChoice:
-      description: "Decisions about a column."
+      description: "Import options for a column."
       type: object
       properties:
         name: {type: string, description: "The property"}
@@ -3106,23 +3139,23 @@ components:
       properties:
         queries: {type: array, items: {type: string}, description: "Names of queries of the graph. Default: its checks and watched queries, as `into` has them."}
         cypher: {type: string, description: "A query, instead of `queries`"}
-        parameters: {type: object, additionalProperties: {}, description: "For `cypher`"}
+        parameters: {type: object, additionalProperties: {}, description: "The parameters for `cypher`"}
         from: {type: string, description: "The first version, a view. Default: `into` of the merge, else `main`."}
         to: {$ref: "#/components/schemas/CompareTarget", description: "The second version: a view, or an object with `merge` or `review`"}
         limit: {type: integer, minimum: 0, maximum: 1000, default: 100, description: "The maximum number of rows in each list"}
       additionalProperties: false
     CompareMerge:
-      description: "A merge that is not made."
+      description: "A hypothetical merge, which is not committed."
       type: object
       required: [from]
       properties:
         from: {type: string}
-        into: {type: string, description: "Default: `main`"}
+        into: {type: string, description: "The target branch; default: `main`"}
         resolutions: {type: array, items: {$ref: "#/components/schemas/ConflictChoice"}}
       additionalProperties: false
     CompareTarget:
       description: "A view as text, or an object with the result of a merge or review."
-      oneOf: [{type: string}, {type: object, properties: {view: {type: string}, merge: {$ref: "#/components/schemas/CompareMerge"}, review: {type: string, description: "The merge that a review asks for, with its decisions"}}, additionalProperties: false}]
+      oneOf: [{type: string}, {type: object, properties: {view: {type: string}, merge: {$ref: "#/components/schemas/CompareMerge"}, review: {type: string, description: "The merge that a review asks for, with its resolutions"}}, additionalProperties: false}]
     Comparison:
       description: "The results of one query on two versions of a graph: a line of the response."
       type: object
@@ -3137,11 +3170,11 @@ components:
         fromRows: {type: integer}
         toRows: {type: integer}
         counts: {$ref: "#/components/schemas/Counts", description: "The numbers of added (`inserted`), changed (`updated`) and removed (`deleted`) rows"}
-        added: {type: array, items: {type: array, items: {}}, description: "The first of these rows"}
-        removed: {type: array, items: {type: array, items: {}}, description: "The first of these rows"}
+        added: {type: array, items: {type: array, items: {}}, description: "The first added rows"}
+        removed: {type: array, items: {type: array, items: {}}, description: "The first removed rows"}
         changed: {type: array, items: {$ref: "#/components/schemas/ChangedRow"}, description: "Rows that have the same first columns in both results, and other values"}
         truncated: {type: boolean, description: "Whether a list does not have all rows, or a result has more than 100,000 rows, which are not compared"}
-        ms: {type: number, description: "For both results"}
+        ms: {type: number, description: "The time to compute both results, in milliseconds"}
         problem: {$ref: "#/components/schemas/Problem", description: "Why the query has no result, as in the response of a failed request"}
     Conflict:
       description: "A conflict: both branches changed the same row or property in different ways."
@@ -3152,13 +3185,13 @@ components:
         entity: {type: string, examples: ["Airport ABE"], description: "The row. Repeat it in a resolution."}
         type: {type: string, description: "The stored type of the row"}
         keys: {type: array, items: {type: string}, description: "As text: the key of a node, or those of a relationship's source and target, followed by its own if it has one"}
-        caption: {type: string, description: "In an open graph, the entity for people"}
+        caption: {type: string, description: "The entity's display name, in an open graph"}
         kind: {type: string, examples: [property, deleted-and-changed, duplicate, id-collision], description: "`duplicate` has no resolution: its nodes must be unified"}
         property: {type: string}
         base: {$ref: "#/components/schemas/ConflictSide", description: "The state before both changes"}
         ours: {$ref: "#/components/schemas/ConflictSide", description: "The branch that gets the merge"}
         theirs: {$ref: "#/components/schemas/ConflictSide", description: "The merged branch"}
-        digest: {type: string, description: "Of the three values. A decision of a review applies while it stays the same."}
+        digest: {type: string, description: "A digest of the three values. A stored resolution applies while it stays the same."}
         problem: {type: string}
     ConflictChoice:
       description: "The choice for a conflict."
@@ -3191,17 +3224,17 @@ components:
     CreateBackup:
       description: "A request to create a backup."
       type: object
-      required: [folder]
+      required: [directory]
       properties:
-        folder: {type: string, description: "An absolute path that does not exist yet"}
+        directory: {type: string, description: "An absolute path that does not exist yet"}
       additionalProperties: false
     CreateBranch:
       description: "A request to create a branch."
       type: object
       properties:
-        name: {type: string, pattern: "^[A-Za-z][A-Za-z0-9._/-]{0,99}$", description: "Default: one that the caller may create, such as `draft/3f9c0a1b7d2e` after the branch prefix of its token"}
-        from: {type: string, description: "A view. Default: `main`."}
-        lifetime: {$ref: "#/components/schemas/Lifetime", description: "Default: that of its prefix in the rules of the graph, or none"}
+        name: {type: string, pattern: "^[A-Za-z][A-Za-z0-9._/-]{0,99}$", description: "The name of the new branch; default: one that the caller may create, such as `draft/3f9c0a1b7d2e` after the branch prefix of its token"}
+        from: {type: string, description: "The branch, tag, commit or time to start from. Default: `main`."}
+        lifetime: {$ref: "#/components/schemas/Lifetime", description: "When the branch is deleted automatically; default: the graph's rule for its prefix, or never"}
       additionalProperties: false
     CreateCell:
       description: "A request to add a cell."
@@ -3209,7 +3242,7 @@ components:
       required: [name]
       properties:
         name: {type: string}
-        tier: {type: string, description: "Default: standard"}
+        tier: {type: string, description: "The cell's tier; default: standard"}
       additionalProperties: false
     CreateGraph:
       description: "A request to create a graph."
@@ -3229,15 +3262,15 @@ components:
         name: {type: string, minLength: 1, maxLength: 64, pattern: "^[A-Za-z0-9_+=,.@-]+$", description: "The holder of the key"}
         tables: {type: array, items: {type: string}, maxItems: 100, description: "Names of tables, or prefixes followed by `*`. Default: all tables. An empty list means none."}
         actions: {type: array, items: {type: string}, maxItems: 100, description: "Actions of DynamoDB, or `read`, `write` and `admin`. Default: `read`. An empty list means none."}
-        validSeconds: {type: integer, minimum: 1, maximum: 315360000, description: "Default: never expires"}
+        validSeconds: {type: integer, minimum: 1, maximum: 315360000, description: "The lifetime in seconds; default: never expires"}
       additionalProperties: false
     CreateTag:
       description: "A request to create a tag."
       type: object
       required: [name]
       properties:
-        name: {type: string, pattern: "^[A-Za-z][A-Za-z0-9._/-]{0,99}$", description: "Unique among the tags and branches of the graph"}
-        at: {type: string, description: "A view. Default: `main`."}
+        name: {type: string, pattern: "^[A-Za-z][A-Za-z0-9._/-]{0,99}$", description: "The tag's name, unique among the tags and branches of the graph"}
+        at: {type: string, description: "A branch, tag, commit or time. Default: `main`."}
         message: {type: string, maxLength: 4096}
       additionalProperties: false
     CreateTenant:
@@ -3255,10 +3288,10 @@ components:
         name: {type: string, minLength: 1, maxLength: 128, description: "The actor of commits and operations"}
         right: {type: string, enum: [read, write, administer], description: "`write` includes `read`. `administer` includes both, and the deletion of graphs and the administration of tokens."}
         graphs: {type: array, items: {type: string}, maxItems: 100, description: "Names or ids of graphs, or patterns in which an asterisk stands for any characters. The token sees only these. Default: all graphs. An empty list means none."}
-        branches: {type: string, description: "The prefix of branches that the token can write, such as `agent/`, or one name followed by `$`. Default: all branches. An empty text means none."}
+        branches: {type: string, description: "The prefix of branches that the token can write, such as `agent/`, or one name followed by `$`. Default: all branches. An empty string means none."}
         queries: {type: array, items: {type: string}, maxItems: 1000, description: "Names of stored queries. The token can then only run these, on its `graphs`, with their text of `main`. A mutation also needs the right `write`."}
-        validSeconds: {type: integer, minimum: 1, maximum: 315360000, description: "Default: never expires. The token of a user needs it."}
-        ownerless: {type: boolean, description: "Whether an administrator who has signed in creates a token that is independent of users. Otherwise it has at most the present grants of its owner, and never approves."}
+        validSeconds: {type: integer, minimum: 1, maximum: 315360000, description: "The lifetime in seconds; required for a user's token. Default: never expires."}
+        ownerless: {type: boolean, description: "Whether an administrator who has signed in creates a token that is independent of users. Otherwise it has at most the current grants of its owner, and never approves."}
         memory: {type: string, description: "The name or id of a graph. The token can then call only the endpoints and the tools of this memory, and has the right `write` by default. It takes no `graphs` or `queries`."}
         scope: {type: string, minLength: 1, maxLength: 200, description: "Binds a token for a `memory` to this scope, such as the id of an end user. It then reads that scope and global data, and changes only that scope, on its own standing branch."}
       additionalProperties: false
@@ -3267,15 +3300,15 @@ components:
       type: object
       required: [name, password]
       properties:
-        name: {type: string, description: "1 to 64 of a-z, 0-9, '.', '_' and '-'. It is never used again."}
-        password: {type: string, description: "8 to 1,024 characters"}
+        name: {type: string, description: "The user name: 1 to 64 characters from a-z, 0-9, '.', '_' and '-'. It can never be reused."}
+        password: {type: string, description: "The password, 8 to 1,024 characters"}
       additionalProperties: false
     Credentials:
       description: "An attempt to sign in with a password."
       type: object
       required: [user, password]
       properties:
-        user: {type: string, description: "`NAME`, or `TENANT/NAME`"}
+        user: {type: string, description: "The user, as `NAME`, or `TENANT/NAME`"}
         password: {type: string}
       additionalProperties: false
     Dataset:
@@ -3301,32 +3334,6 @@ components:
       properties:
         graph: {type: string}
         datasets: {type: array, items: {$ref: "#/components/schemas/Dataset"}}
-    DecideConflict:
-      description: "A decision about a conflict; `take: none` withdraws it."
-      type: object
-      required: [conflict, digest]
-      properties:
-        conflict: {type: string, description: "The id of the conflict"}
-        digest: {type: string, description: "That of the conflict as you saw it"}
-        take: {type: string, enum: [ours, theirs, base, none], description: "`none` withdraws the decision"}
-        value: {description: "A value, instead of `take`"}
-      additionalProperties: false
-    DecideReview:
-      description: "Decisions about conflicts."
-      type: object
-      required: [resolutions]
-      properties:
-        resolutions: {type: array, items: {$ref: "#/components/schemas/DecideConflict"}}
-      additionalProperties: false
-    Decision:
-      description: "A decision about a conflict."
-      type: object
-      required: [take, actor, at]
-      properties:
-        take: {type: string, enum: [ours, theirs, base, value], description: "`ours`, `theirs`, `base` or `value`"}
-        value: {description: "The value instead of a side"}
-        actor: {type: string}
-        at: {type: string, format: date-time}
     DeletedGraph:
       description: "A graph that can be undeleted."
       type: object
@@ -3383,11 +3390,33 @@ components:
         to: {type: string}
         counts: {type: object, additionalProperties: {$ref: "#/components/schemas/Counts"}, description: "The numbers of inserted, changed and deleted rows by type"}
         counted: {type: boolean, description: "Whether `counts` is complete. It is not if more than 250,000 rows differ."}
-        changes: {type: array, items: {$ref: "#/components/schemas/Change"}, description: "Nodes before edges, ordered by type and key"}
+        changes: {type: array, items: {$ref: "#/components/schemas/Change"}, description: "Nodes before relationships, ordered by type and key"}
         truncated: {type: boolean, description: "Whether there are more changes after this page"}
         next: {type: string, description: "The `after` of the next page; absent on the last one"}
+    DryRunMerge:
+      description: "A request for a dry run of a merge. `limit` and `after` select conflicts."
+      type: object
+      required: [from]
+      properties:
+        from: {type: string}
+        into: {type: string, description: "The target branch; default: `main`"}
+        ifFrom: {type: string, description: "The request is rejected if `from` has another head"}
+        ifHead: {type: string, description: "The request is rejected if `into` has another head"}
+        limit: {type: integer, minimum: 0, maximum: 1000, default: 1000, description: "The maximum number of listed conflicts"}
+        after: {type: string, description: "`next` of the previous page of conflicts"}
+      additionalProperties: false
+    DryRunPick:
+      description: "A request for a dry run of a revert or a cherry-pick. `limit` and `after` select conflicts."
+      type: object
+      required: [commit]
+      properties:
+        commit: {type: string}
+        "on": {type: string, description: "The target branch; default: `main`"}
+        limit: {type: integer, minimum: 0, maximum: 1000, default: 1000, description: "The maximum number of listed conflicts"}
+        after: {type: string, description: "`next` of the previous page of conflicts"}
+      additionalProperties: false
     EdgeCell:
-      description: "An edge in a cell, with the keys of its ends where they are known."
+      description: "A relationship in a cell, with the keys of its ends where they are known."
       type: object
       required: [type, properties]
       properties:
@@ -3400,27 +3429,27 @@ components:
         ends: {type: array, items: {type: string}, description: "In a typed graph, the types of its source and target. With plain values, only if they are different nodes with equal keys"}
         endNames: {type: array, items: {type: string}, description: "With typed values: the type and the name of each end, for the first 1,000 ends of a result"}
         name: {type: string, description: "With typed values: its caption, if the rules of the graph choose one for its type"}
-        virtual: {type: boolean, description: "As for a node"}
+        virtual: {type: boolean, description: "With typed values: true if a procedure has computed it, and no graph stores it"}
     EdgeType:
-      description: "The edges of one type between two node types. A type with several ends is listed once for each pair of them."
+      description: "The relationships of one type between two node types. A type with several ends is listed once for each pair of them."
       type: object
       required: [name, relationshipType, multi, key, properties, from, to]
       properties:
         name: {type: string, description: "The name in rows, changes and counts: the relationship type, or `Source:TYPE:Target` if another pair or type has that name too"}
         relationshipType: {type: string, description: "The name in Cypher"}
-        multi: {type: boolean, description: "Whether parallel edges have generated ids"}
+        multi: {type: boolean, description: "Whether parallel relationships have generated ids"}
         key: {type: array, items: {type: string}}
         properties: {type: array, items: {$ref: "#/components/schemas/Property"}}
         description: {type: string}
         from: {type: string}
         to: {type: string}
     EraseNode:
-      description: "The node to erase. It is in the body, because addresses get into logs."
+      description: "The node to erase. It is in the body, because URLs are logged."
       type: object
       required: [type, key]
       properties:
         type: {type: string}
-        key: {type: array, items: {type: string}, description: "The values of its key as text, or its generated id"}
+        key: {type: array, items: {type: string}, description: "The values of its key as a string, or its generated id"}
       additionalProperties: false
     EraseScope:
       description: "The scope to erase."
@@ -3435,8 +3464,8 @@ components:
       required: [allowed, reason]
       properties:
         allowed: {type: boolean}
-        rule: {type: string, description: "The first one that grants it"}
-        reason: {type: string, description: "A sentence, also about the protection of the branch"}
+        rule: {type: string, description: "The first rule that grants the action"}
+        reason: {type: string, description: "An explanation, which also covers branch protection"}
     Fact:
       description: "A fact with the time and the actor of the commit that wrote its text."
       type: object
@@ -3471,9 +3500,9 @@ components:
         release: {type: string, description: "The commit that readers see, if the branch has a pinned release"}
         commits: {type: array, items: {$ref: "#/components/schemas/Delta"}, description: "Oldest first; empty if there is no commit after the position"}
         next: {type: string, description: "The `after` of the next request"}
-        seed: {type: string, description: "From which an open graph derives ids; only for callers who may write"}
+        seed: {type: string, description: "The seed from which an open graph derives ids; only for callers who may write"}
     FileChoice:
-      description: "Decisions about a file."
+      description: "Import options for a file."
       type: object
       properties:
         type: {type: string, description: "The type of the rows"}
@@ -3481,10 +3510,10 @@ components:
         key: {type: array, items: {type: string}, description: "The columns that identify a row"}
         ends: {type: array, items: {type: string}, description: "The columns of the source and the target, to make the rows relationships"}
         columns: {type: object, additionalProperties: {$ref: "#/components/schemas/ColumnChoice"}}
-        encoding: {type: string, description: "Of a CSV file, such as `windows-1252`; UTF-8 by default"}
-        separator: {type: string, description: "Of the fields of a CSV file: one character, or `tab`; by default, the first line shows it"}
-        header: {type: boolean, description: "Whether the first line of a CSV file names its columns; by default, the values show it"}
-        dayFirst: {type: boolean, description: "Whether 01/02/2026 is in February; by default, other values must show it"}
+        encoding: {type: string, description: "The character encoding of a CSV file, such as `windows-1252`; UTF-8 by default"}
+        separator: {type: string, description: "The CSV field separator: one character, or `tab`; by default it is detected from the first line"}
+        header: {type: boolean, description: "Whether the first line of a CSV file names its columns; by default, this is inferred from the values"}
+        dayFirst: {type: boolean, description: "Whether 01/02/2026 is in February; by default, this is inferred from other values"}
         skipBadRows: {type: boolean, description: "Whether rows that cannot be read are left out and counted"}
         names: {type: array, items: {type: string}, description: "The columns of a CSV file without a header"}
       additionalProperties: false
@@ -3493,9 +3522,9 @@ components:
       type: object
       required: [type]
       properties:
-        type: {type: string, description: "A node type, an edge type or an interface"}
+        type: {type: string, description: "A node type, a relationship type or an interface"}
         where: {type: object, additionalProperties: {}, description: "The values of properties, as in a row. `null` finds rows without a value."}
-        at: {type: string, description: "A view. Default: `main`."}
+        at: {type: string, description: "A branch, tag, commit or time. Default: `main`."}
         limit: {type: integer, minimum: 1, maximum: 1000, default: 100}
         after: {type: object, additionalProperties: {}, description: "`next` of the previous page"}
       additionalProperties: false
@@ -3509,8 +3538,8 @@ components:
       description: "What to forget. An unknown id, name or link fails the request."
       type: object
       properties:
-        facts: {type: array, items: {type: string}, maxItems: 100, description: Ids}
-        entities: {type: array, items: {type: string}, maxItems: 100, description: "Names; the facts about them go too. Other scopes keep their entities."}
+        facts: {type: array, items: {type: string}, maxItems: 100, description: "The ids of the facts to forget"}
+        entities: {type: array, items: {type: string}, maxItems: 100, description: "The names of the entities to forget, with the facts about them. Other scopes keep their entities."}
         links: {type: array, items: {$ref: "#/components/schemas/MemoryLink"}, maxItems: 100}
         scope: {type: string, maxLength: 200, description: "The project whose facts can be forgotten, besides those without a scope"}
         propose: {type: boolean, default: true, description: "Whether a review is opened afterwards. An open one is updated only if something was deleted."}
@@ -3520,8 +3549,8 @@ components:
       type: object
       required: [name]
       properties:
-        name: {type: string, pattern: "^[A-Za-z][A-Za-z0-9._/-]{0,99}$", description: "Of the new graph"}
-        at: {type: string, description: "A view. Default: `main`."}
+        name: {type: string, pattern: "^[A-Za-z][A-Za-z0-9._/-]{0,99}$", description: "The name of the new graph"}
+        at: {type: string, description: "A branch, tag, commit or time. Default: `main`."}
       additionalProperties: false
     Found:
       description: "A page, in the order of the keys."
@@ -3531,10 +3560,10 @@ components:
         graph: {type: string}
         branch: {type: string}
         commit: {type: string}
-        rows: {type: array, items: {$ref: "#/components/schemas/FoundRow"}, description: "Either nodes or edges"}
+        rows: {type: array, items: {$ref: "#/components/schemas/FoundRow"}, description: "Either nodes or relationships"}
         next: {type: object, additionalProperties: {}, description: "The position of the next page. Absent on the last page."}
     FoundRow:
-      description: "A node, which has a type, a key and an id, or an edge, which has its type as `edge` and the keys of its ends."
+      description: "A node, which has a type, a key and an id, or a relationship, which has its type as `edge` and the keys of its ends."
       type: object
       required: [key, version, properties]
       properties:
@@ -3546,8 +3575,8 @@ components:
         id: {type: string}
         version: {type: string, description: "The commit that wrote it"}
         properties: {type: object, additionalProperties: {}}
-        labels: {type: array, items: {type: string}, description: "Of a node of an open graph, whose `type` is the first of them"}
-        caption: {type: string, description: "Of a node of an open graph: the node for people"}
+        labels: {type: array, items: {type: string}, description: "The labels of a node of an open graph, whose `type` is the first of them"}
+        caption: {type: string, description: "The display name of a node in an open graph"}
     Freshness:
       description: "The commit that readers of a branch see, compared with its newest commit."
       type: object
@@ -3566,7 +3595,7 @@ components:
       required: [text, edition]
       properties:
         text: {type: string, maxLength: 1048576}
-        edition: {type: integer, description: "Of the language. Only 2 is supported. There is no default, because the same text can have another meaning in edition 3."}
+        edition: {type: integer, description: "The edition of the language. Only 2 is supported. There is no default, because the same text can have another meaning in edition 3."}
       additionalProperties: false
     Grant:
       description: "What a rule of the policy allows a user."
@@ -3575,9 +3604,9 @@ components:
       properties:
         rule: {type: string}
         actions: {type: array, items: {type: string}}
-        graphs: {type: array, items: {type: string}, description: Patterns}
-        branches: {type: array, items: {type: string}, description: "Patterns; they restrict only changes"}
-        queries: {type: array, items: {type: string}, description: "Of the action `run`"}
+        graphs: {type: array, items: {type: string}, description: "Patterns of graph names"}
+        branches: {type: array, items: {type: string}, description: "Patterns of branch names; they restrict only writes"}
+        queries: {type: array, items: {type: string}, description: "The stored queries that the action `run` allows"}
     Graph:
       description: "A graph with its default branch, row counts and last operation."
       type: object
@@ -3590,12 +3619,12 @@ components:
         schemaVersion: {type: integer}
         branch: {type: string, description: "The default branch"}
         commit: {type: string, description: "The head of the default branch"}
-        counts: {type: object, additionalProperties: {type: integer}, description: "The number of nodes or edges by type"}
+        counts: {type: object, additionalProperties: {type: integer}, description: "The number of nodes or relationships by type"}
         freshness: {$ref: "#/components/schemas/Freshness"}
         lastOperation: {$ref: "#/components/schemas/Operation"}
         hibernated: {type: boolean, description: "Whether its rows are in the archive location, until the next request for them"}
-        restored: {$ref: "#/components/schemas/RestoreReport", description: "Only in the response to a restore, or to the load of a dump"}
-        recentExecutionMs: {type: number, description: "Only in the order by usage: the execution time of the last seven days, in its present cell"}
+        restored: {$ref: "#/components/schemas/RestoreReport", description: "The restore report; only in the response to a restore, or to the load of a dump"}
+        recentExecutionMs: {type: number, description: "Only in the order by usage: the execution time of the last seven days, in its current cell"}
     GraphPage:
       description: "A page of graphs."
       type: object
@@ -3603,8 +3632,8 @@ components:
       properties:
         graphs: {type: array, items: {$ref: "#/components/schemas/Graph"}}
         next: {type: string, description: "The position of the next page, empty on the last one"}
-        offline: {type: array, items: {$ref: "#/components/schemas/OfflineGraph"}, description: "In the order by name: further graphs of this page"}
-        silentCells: {type: array, items: {type: string}, description: "In other orders: they did not answer, so their graphs are missing"}
+        offline: {type: array, items: {$ref: "#/components/schemas/OfflineGraph"}, description: "When sorted by name, the graphs of this page whose cell did not answer"}
+        silentCells: {type: array, items: {type: string}, description: "In other sort orders, the cells that did not answer, and whose graphs are missing"}
     GraphPlan:
       description: "The graphs with the same plan. Without steps and refusals, they are up to date."
       type: object
@@ -3621,35 +3650,13 @@ components:
       properties:
         plans: {type: array, items: {$ref: "#/components/schemas/GraphPlan"}}
         next: {type: string, description: "The `after` of the next page; absent on the last one"}
-    GraphQuery:
-      description: "A stored query: one that belongs to a graph and is versioned with its branches. A token that is limited to queries sees neither texts nor constants."
-      type: object
-      required: [name, kind, parameters, commit]
-      properties:
-        name: {type: string}
-        kind: {type: string, enum: [saved, watched, check, mutation], description: "`saved`: people and programs run it. `mutation`: the same for a query that writes. `watched`: reviews show how its result changes. `check`: it must have no rows, and a merge that gives it rows needs a reason."}
-        cypher: {type: string, description: "Its text, if that is Cypher"}
-        gq: {type: string, description: "Its text, if that is a declaration of a .gq file, in edition 2"}
-        parameters: {type: object, additionalProperties: {}, description: "The defaults of parameters with a type, and the constant values of the others"}
-        types: {type: object, additionalProperties: {type: string}, description: "The parameters that a caller gives, with their types in the schema language. Absent: none."}
-        description: {type: string}
-        commit: {type: string, description: "The commit that saved it"}
-    GraphQueryPage:
-      description: "Queries at a commit, ordered by name. `next` is the position of the next page."
-      type: object
-      required: [graph, commit, queries]
-      properties:
-        graph: {type: string}
-        commit: {type: string}
-        queries: {type: array, items: {$ref: "#/components/schemas/GraphQuery"}}
-        next: {type: string}
     GraphRules:
       description: "The rules of a graph."
       type: object
       required: [merges, lifetimes, captions]
       properties:
-        merges: {type: object, additionalProperties: {$ref: "#/components/schemas/MergeRule"}, description: "By the name of the protected branch"}
-        lifetimes: {type: object, additionalProperties: {$ref: "#/components/schemas/Lifetime"}, description: "By a prefix of names, for branches that do not set it themselves. The longest one applies."}
+        merges: {type: object, additionalProperties: {$ref: "#/components/schemas/MergeRule"}, description: "The automatic merge rules, by the name of the protected branch"}
+        lifetimes: {type: object, additionalProperties: {$ref: "#/components/schemas/Lifetime"}, description: "The lifetimes, by a prefix of names, for branches that do not set it themselves. The longest one applies."}
         captions: {type: object, additionalProperties: {type: string}, description: "By label or relationship type, the property that gives its captions"}
     GraphStorage:
       description: "The retention of a graph, and its size on the server that answers. The sizes of a large graph can be some minutes old."
@@ -3657,11 +3664,11 @@ components:
       required: [graph, stateBytes, historyBytes, diskBytes]
       properties:
         graph: {type: string}
-        retentionDays: {type: integer, description: "How long a commit stays readable after the next one; absent for ever"}
+        retentionDays: {type: integer, description: "How long a commit stays readable after the next one; absent if history is kept forever"}
         readableSince: {type: string, format: date-time, description: "Every state from this time on is readable; absent if the whole history is"}
-        stateBytes: {type: integer, description: "Of the current rows, indexes and logs of all branches, before compression"}
-        historyBytes: {type: integer, description: "Of older versions and deleted rows, before compression"}
-        diskBytes: {type: integer, description: "Of both on disk, approximately. This counts against the tenant's quota. It is 0 while the graph is hibernated."}
+        stateBytes: {type: integer, description: "The size of the current rows, indexes and logs of all branches, before compression"}
+        historyBytes: {type: integer, description: "The size of older versions and deleted rows, before compression"}
+        diskBytes: {type: integer, description: "The approximate total size on disk, which counts against the tenant's quota; 0 while the graph is hibernated"}
     Group:
       description: "A Raft group."
       type: object
@@ -3690,15 +3697,15 @@ components:
       description: "A request for a proposal."
       type: object
       properties:
-        graph: {type: string, description: "A graph that gets the rows"}
-        files: {type: object, additionalProperties: {$ref: "#/components/schemas/FileChoice"}, description: "Decisions by the name of the file. Those for a ZIP archive say how its files are written"}
+        graph: {type: string, description: "An existing graph to import into"}
+        files: {type: object, additionalProperties: {$ref: "#/components/schemas/FileChoice"}, description: "Options by file name. Those of a ZIP archive apply to the files in it"}
         repeated: {type: string, enum: [FIRST, LAST], description: "Which of several rows with the same key counts. Without it, a new graph takes the last one, and an existing graph rejects rows that differ"}
         missing: {type: string, enum: [CREATE, SKIP], default: CREATE, description: "What happens to a reference without a node: it is created with its key, or the relationship is left out"}
         "on": {type: string, description: "The branch of `graph` that gets the rows; main by default"}
-        schema: {type: string, description: "A schema to use. For a new graph, what it lacks is left out. With `graph`, it takes the place of the graph's schema, and gets what is new in the files"}
+        schema: {type: string, description: "A schema to use. For a new graph, what it lacks is left out. With `graph`, it replaces the graph's schema, and gets what is new in the files"}
         sync: {type: boolean, default: false, description: "Whether the load deletes the rows that this dataset has created and that its files now lack, in the tables that are sent"}
         nulls: {type: array, items: {type: string}, description: "Words that mean null in every column, also in strings"}
-        decimalMark: {type: string, enum: [POINT, COMMA], description: "For numbers such as 1.605 that can be read both ways; by default, other values must show it"}
+        decimalMark: {type: string, enum: [POINT, COMMA], description: "The decimal separator for numbers such as 1.605 that can be read both ways; by default, other values must show it"}
         sent: {type: integer, description: "The number of files that the caller has sent. If the server has another number, as after a failover, the request fails with `not_found`"}
         by: {type: object, additionalProperties: {type: string}, description: "For an open graph, the property that identifies the nodes of a label, or parallel relationships of a type. The dataset remembers it"}
         dataset: {type: string, pattern: "^[A-Za-z0-9][A-Za-z0-9._-]{0,63}$", default: default, description: "Names the series of imports to which the files belong. It stores their mapping, and the values last read from them as the base of the next merge"}
@@ -3732,7 +3739,7 @@ components:
         graph: {$ref: "#/components/schemas/ProposedGraph", description: "In place of tables, for files that describe a graph"}
         captions: {type: object, additionalProperties: {type: string}, description: "By type, the caption properties that the load stores in the rules of the graph"}
     Instance:
-      description: "A running node."
+      description: "A running server."
       type: object
       required: [id, state, address, zone, tier, epoch, volumes]
       properties:
@@ -3753,7 +3760,7 @@ components:
       properties:
         instances: {type: array, items: {$ref: "#/components/schemas/Instance"}}
         next: {type: string, description: "The position of the next page, empty on the last one"}
-        silentCells: {type: array, items: {type: string}, description: "Did not answer, so their instances are missing"}
+        silentCells: {type: array, items: {type: string}, description: "The cells that did not answer, so their instances are missing"}
     JoinAnswer:
       description: "What a member gives to a new node."
       type: object
@@ -3775,7 +3782,7 @@ components:
         signature: {type: string, format: byte, description: "Of the other fields with the secret of the token, in Base64"}
       additionalProperties: false
     JoinToken:
-      description: "A token with which one node can join."
+      description: "A token with which one server can join."
       type: object
       required: [token, expiresAt]
       properties:
@@ -3793,11 +3800,11 @@ components:
       type: object
       required: [ids, ifFrom]
       properties:
-        ids: {type: array, items: {type: string}, minItems: 1, maxItems: 1000, description: "Of rows or groups"}
+        ids: {type: array, items: {type: string}, minItems: 1, maxItems: 1000, description: "The ids of the rows or groups to leave out"}
         ifFrom: {type: string, description: "The head of the merged branch that you have seen"}
-        ifDecisions: {type: string, description: "The `decisions` that you have seen. A merge without a digest is then bound to the rest of that effect, and no longer to that of the opening."}
-        reason: {type: string, maxLength: 2000, description: "For the author"}
-        withDependents: {type: boolean, default: false, description: "Whether other rows may go that depend on these"}
+        ifResolutions: {type: string, description: "The `resolutions` that you have seen. A merge without a digest is then bound to the rest of that effect, and no longer to that of the opening."}
+        reason: {type: string, maxLength: 2000, description: "An explanation for the author"}
+        withDependents: {type: boolean, default: false, description: "Whether to also leave out the rows that depend on these"}
         erase: {type: boolean, default: false, description: "Whether the facts are also erased from all commits and files. The ids must be those of at most 20 entries that are `erasable`."}
         splitMoves: {type: boolean, default: false, description: "Whether to proceed although this may leave out only half of a moved relationship. With `withDependents`, the moves that the review has paired still stay whole."}
       additionalProperties: false
@@ -3807,7 +3814,7 @@ components:
       required: [rows, dependents, changes, counterpartCount, counterparts, erasures]
       properties:
         commit: {type: string, description: "The `ifFrom` for the merge of the rest, which fails if the review has got later facts; absent if nothing was left out, because the request needs `withDependents` or `splitMoves`"}
-        rows: {type: integer, description: "With the dependents"}
+        rows: {type: integer, description: "The number of rows left out, including dependents"}
         dependents: {type: integer}
         changes: {type: array, items: {$ref: "#/components/schemas/ChangeOutline"}, description: "The first 100 dependents"}
         counterpartCount: {type: integer, description: "The number of relationships that stay in the review, although each may be the other half of a move that is left out"}
@@ -3817,8 +3824,8 @@ components:
       description: "When a branch is deleted."
       type: object
       properties:
-        ttlSeconds: {type: integer, minimum: 1, maximum: 315360000, description: "After its last commit, unless it is protected, or has an open review, a release or an operation"}
-        deleteOnMerge: {type: boolean, description: "By its merge, unless it has got another commit"}
+        ttlSeconds: {type: integer, minimum: 1, maximum: 315360000, description: "Delete the branch this many seconds after its last commit, unless it is protected, or has an open review, a release or an operation"}
+        deleteOnMerge: {type: boolean, description: "Delete the branch when it is merged, unless it has newer commits"}
       additionalProperties: false
     LoadForm:
       description: "The fields of a form for `LOAD`."
@@ -3828,14 +3835,14 @@ components:
         "on": {type: string}
         message: {type: string}
         mode: {type: string, enum: [merge, replace, insert, sync], default: merge}
-        preview: {type: boolean, description: "Previews the load. Nothing is written."}
+        dryRun: {type: boolean, description: "Report the changes without writing anything"}
         nulls: {type: string, description: "Words for null in CSV files, separated by commas. An empty field is always null."}
-        zone: {type: string, description: "Of the times without an offset, such as `Europe/Berlin` or `UTC`. Default: such times are refused."}
-        node: {type: array, items: {type: string}, description: "Such as `Airport=airports.csv`. A name that ends with `.parquet` is a Parquet file."}
-        edge: {type: array, items: {type: string}, description: "Such as `Route=flights.csv:from=origin,to=destination,flights=count`"}
+        timeZone: {type: string, description: "The time zone of the times without an offset, such as `Europe/Berlin` or `UTC`. Default: such times are rejected."}
+        node: {type: array, items: {type: string}, description: "A node type and its file, such as `Airport=airports.csv`. A name that ends with `.parquet` is a Parquet file."}
+        edge: {type: array, items: {type: string}, description: "A relationship type and its file, such as `Route=flights.csv:from=origin,to=destination,flights=count`"}
         rows: {type: array, items: {type: string}, description: "The names of JSONL files"}
         export: {type: array, items: {type: string}, description: "The directories of exports, whose files have names such as `DIRECTORY/manifest.json`"}
-        columns: {type: array, items: {type: string}, description: "The names of files whose lines are batches of up to 4,096 rows: {@code {\"type\": \"Item\", \"rows\": 2, \"columns\": {\"name\": [\"a\", null]}}}. A column is a list, or packed as in the result of a query. Edges have `edge` in place of `type`, and in `from` and `to` a list with a column for each part of the key."}
+        columns: {type: array, items: {type: string}, description: "The names of files whose lines are batches of up to 4,096 rows: {@code {\"type\": \"Item\", \"rows\": 2, \"columns\": {\"name\": [\"a\", null]}}}. A column is a list, or packed as in the result of a query. Relationships have `edge` in place of `type`, and in `from` and `to` a list with a column for each part of the key."}
         by: {type: array, items: {type: string}, description: "In an open graph, such as `Customer=mail`: the property that identifies the nodes of a label, or parallel relationships of a type. A label that is no word needs backticks."}
         file: {type: array, items: {type: string, contentMediaType: "application/octet-stream"}}
       additionalProperties: false
@@ -3848,10 +3855,10 @@ components:
         create: {type: boolean, default: false}
         message: {type: string, maxLength: 4096}
         "on": {type: string, description: "A branch that gets the rows directly. If the proposal was for it, its schema gets what that needs"}
-        preview: {type: boolean, default: false, description: "Whether the server only reports the changes, and keeps the files"}
+        dryRun: {type: boolean, default: false, description: "Whether the server only reports the changes, and keeps the files"}
         overwrite: {type: boolean, default: false, description: "Whether the files replace all manual edits of their rows, and the dataset takes ownership of these rows"}
         policy: {type: string, enum: [manual, ours, theirs], description: "Resolves the conflicts that `resolutions` does not name: `ours` keeps the graph's side, and `theirs` takes that of the files"}
-        resolutions: {type: array, items: {$ref: "#/components/schemas/Resolution"}, description: "For single conflicts, as in a merge"}
+        resolutions: {type: array, items: {$ref: "#/components/schemas/Resolution"}, description: "The resolutions for single conflicts, as in a merge"}
       additionalProperties: false
     LoadedImport:
       description: "The result of a load, with the id of the review that it opened."
@@ -3869,8 +3876,8 @@ components:
       required: [graph]
       properties:
         graph: {type: string}
-        held: {$ref: "#/components/schemas/LockClaim", description: "The present claim. It is absent when the lock is free."}
-        token: {type: string, description: "For the header `X-Materialization-Lock-Token`. Only the holder gets it."}
+        held: {$ref: "#/components/schemas/LockClaim", description: "The current claim. It is absent when the lock is free."}
+        token: {type: string, description: "The token for the header `X-Materialization-Lock-Token`. Only the holder gets it."}
     LockClaim:
       description: "A claim."
       type: object
@@ -3885,32 +3892,32 @@ components:
       type: object
       required: [seconds]
       properties:
-        seconds: {type: integer, minimum: 0, maximum: 2592000, description: "From now; 0 ends the maintenance"}
+        seconds: {type: integer, minimum: 0, maximum: 2592000, description: "The duration in seconds from now; 0 ends the maintenance"}
       additionalProperties: false
     Member:
       description: "A member."
       type: object
-      required: [node, address, role]
+      required: [id, address, role]
       properties:
-        node: {type: string, description: "The id of its instance"}
-        address: {type: string, description: "For other nodes, `HOST:PORT`"}
+        id: {type: string, description: "The id of its instance"}
+        address: {type: string, description: "The address at which other members reach it, as `HOST:PORT`"}
         role: {type: string, enum: [leader, voter, learner], description: "`leader`, `voter`, or `learner`, which has a copy of the data and does not vote"}
         silentMillis: {type: integer, description: "The time since its last answer to the leader"}
     MemberChecksum:
       description: "What a member stores."
       type: object
-      required: [node, at, rows, crc]
+      required: [member, at, rows, crc]
       properties:
-        node: {type: string}
+        member: {type: string}
         at: {type: string, description: "The timestamp at which the member was read"}
         rows: {type: integer, description: "Rows of all graphs, tables and registries"}
         crc: {type: string, description: "CRC-32C of all rows, in hexadecimal digits"}
     MemberKey:
       description: "The certificate of a member."
       type: object
-      required: [node, generation]
+      required: [member, generation]
       properties:
-        node: {type: string}
+        member: {type: string}
         generation: {type: integer, description: "How often its key was replaced"}
     Memory:
       description: "A memory as one caller uses it: `(:Fact {text, scope?, when?, pinned?, earlier?})-[:ABOUT]->(:Entity {name})`, and links between entities. The facts and links of a scope use its own `(:ScopedEntity {name, scope})`."
@@ -3918,7 +3925,7 @@ components:
       required: [graph, reviewed]
       properties:
         graph: {type: string}
-        branch: {type: string, description: "Which the caller writes; absent if it may only read"}
+        branch: {type: string, description: "The branch that the caller writes to; absent if it may only read"}
         reviewed: {type: boolean, description: "Whether that is a standing branch"}
     MemoryBrief:
       description: "The pinned facts of a scope, and then its 20 newest."
@@ -3928,7 +3935,7 @@ components:
         facts: {type: array, items: {$ref: "#/components/schemas/Fact"}}
         moreFacts: {type: integer, description: "The number of all others"}
         waitingFacts: {type: integer, description: "The facts that the caller has added, changed or forgotten, and that no review has merged yet"}
-        openReviews: {type: integer, description: "Of all agents, counted up to 100; for a token that is bound to a scope, only its own"}
+        openReviews: {type: integer, description: "The number of open reviews of all agents, counted up to 100; for a token that is bound to a scope, only its own"}
         notices: {type: array, items: {$ref: "#/components/schemas/ReviewEvent"}, description: "The unanswered feedback that concerns the scope"}
     MemoryLink:
       description: "A relationship between two entities, by their names."
@@ -3944,22 +3951,22 @@ components:
       type: object
       required: [notices]
       properties:
-        review: {type: string, description: "Absent if there is nothing to merge"}
-        state: {type: string, enum: [open, returned, merged, closed], description: "`merged` if a rule has accepted it"}
+        review: {type: string, description: "The id of the review; absent if there is nothing to merge"}
+        state: {type: string, enum: [open, changes_requested, merged, closed], description: "`merged` if a rule has accepted it"}
         notices: {type: array, items: {$ref: "#/components/schemas/ReviewEvent"}}
     MemoryWrite:
       description: "The result of remembering or forgetting. A request that is repeated with its idempotency key gets the same ids, also those that are known or deleted, but no hints at similar facts or entities."
       type: object
       required: [ids, known, similar, entities, similarEntities, deleted, deletedFacts, notices, warnings]
       properties:
-        ids: {type: array, items: {type: string}, description: "Of the given facts, in their order"}
+        ids: {type: array, items: {type: string}, description: "The ids of the given facts, in their order"}
         known: {type: array, items: {type: string}, description: "Those of these ids whose text was there before"}
         similar: {type: array, items: {$ref: "#/components/schemas/Fact"}, description: "Up to three other facts that may repeat or contradict a new text"}
         entities: {type: array, items: {type: string}, description: "The forgotten ones, with their other spellings and those joined to them"}
         similarEntities: {type: array, items: {type: string}, description: "Those that stay although their names resemble a forgotten one"}
         deleted: {type: array, items: {type: string}, description: "The element ids of the deleted nodes, at most 100, the entities first; an erasure takes them"}
         deletedFacts: {type: integer, description: "The number of all deleted facts"}
-        proposal: {$ref: "#/components/schemas/MemoryProposal", description: "If the request has opened a review"}
+        proposal: {$ref: "#/components/schemas/MemoryProposal", description: "The review, if the request has opened a review"}
         notices: {type: array, items: {$ref: "#/components/schemas/ReviewEvent"}}
         warnings: {type: array, items: {type: string}}
     Merge:
@@ -3968,11 +3975,11 @@ components:
       required: [from]
       properties:
         from: {type: string}
-        into: {type: string, description: "Default: `main`"}
+        into: {type: string, description: "The target branch; default: `main`"}
         resolutions: {type: array, items: {$ref: "#/components/schemas/Resolution"}}
-        policy: {type: string, enum: [manual, ours, theirs], description: "The default for conflicts without a resolution. `manual` refuses the merge."}
-        ifFrom: {type: string, description: "The merge is refused if `from` has another head, so that it has no commit that you did not see"}
-        ifHead: {type: string, description: "The merge is refused if `into` has another head"}
+        policy: {type: string, enum: [manual, ours, theirs], description: "The default for conflicts without a resolution. `manual` rejects the merge."}
+        ifFrom: {type: string, description: "The merge is rejected if `from` has another head, so that it has no commit that you did not see"}
+        ifHead: {type: string, description: "The merge is rejected if `into` has another head"}
         message: {type: string, maxLength: 4096}
         reason: {type: string, maxLength: 1000, description: "Why an administrator merges although the branch brings commits of another owner, or a check of its review fails"}
       additionalProperties: false
@@ -3984,7 +3991,7 @@ components:
         failedChecks: {type: array, items: {type: string}, description: "Those that have rows on the result, or cannot run on it"}
         checksNotRun: {type: object, additionalProperties: {type: string}, description: "Why some of them could not run, by name"}
     MergePreview:
-      description: "The preview of a merge. With violations, the merge would be refused."
+      description: "The preview of a merge. With violations, the merge would be rejected."
       type: object
       required: [graph, from, into, fromCommit, intoCommit, counts, recreated, changes, schema, conflicts, inConflict, violations, truncated]
       properties:
@@ -3999,17 +4006,17 @@ components:
         schema: {type: array, items: {type: string}, description: "What changes in the schema"}
         conflicts: {type: array, items: {$ref: "#/components/schemas/Conflict"}, description: "Ordered by id"}
         inConflict: {type: integer, description: "The number of all conflicts"}
-        violations: {type: array, items: {$ref: "#/components/schemas/Violation"}, description: "The constraints that the merged rows violate. The merge is refused."}
+        violations: {type: array, items: {$ref: "#/components/schemas/Violation"}, description: "The constraints that the merged rows violate. The merge is rejected."}
         truncated: {type: boolean, description: "Whether there are more changes or conflicts than the response lists"}
         next: {type: string, description: "The `after` of the next page of conflicts; absent on the last one"}
     MergeReview:
       description: "A request to merge the branch of a review."
       type: object
       properties:
-        ifFrom: {type: string, description: "The merge is refused if `from` has another head. Default: the commit of the review. Required once the review has been updated with other commits."}
-        ifInto: {type: string, description: "The merge is refused if `into` has another head"}
-        ifDecisions: {type: string, description: "The merge is refused if changes and decisions have another digest. Without it, the effect must be that from the opening of the review, and all decisions the caller's own."}
-        message: {type: string, maxLength: 2000, description: "Default: title and description of the review"}
+        ifFrom: {type: string, description: "The merge is rejected if `from` has another head. Default: the commit of the review. Required once the review has been updated with other commits."}
+        ifInto: {type: string, description: "The merge is rejected if `into` has another head"}
+        ifResolutions: {type: string, description: "The merge is rejected if changes and resolutions have another digest. Without it, the effect must be that from the opening of the review, and all resolutions the caller's own."}
+        message: {type: string, maxLength: 2000, description: "The commit message; default: title and description of the review"}
         reason: {type: string, maxLength: 1000, description: "Why an administrator merges although a check fails, approvals are missing, or the branch brings commits of another owner"}
       additionalProperties: false
     MergeRule:
@@ -4019,9 +4026,9 @@ components:
       properties:
         rows: {type: integer, minimum: 1, maximum: 10000, description: "The maximum number of changed rows in a review"}
         deletions: {type: integer, minimum: 0, maximum: 10000, description: "The maximum number of deleted rows in a review, with those that lose a label, a key or a unique value, or are deleted and created again. Default: 0."}
-        rowsPerHour: {type: integer, minimum: 1, maximum: 100000000, description: "Of all reviews that the rule merges. Default: 100 times `rows`."}
-        deletionsPerHour: {type: integer, minimum: 0, maximum: 100000000, description: "Default: 100 times `deletions`"}
-        labels: {type: array, items: {type: string}, minItems: 1, maxItems: 100, description: "All that a changed node may have before and after, and the relationship types. Default: any."}
+        rowsPerHour: {type: integer, minimum: 1, maximum: 100000000, description: "The hourly limit on the changed rows of all reviews that the rule merges. Default: 100 times `rows`."}
+        deletionsPerHour: {type: integer, minimum: 0, maximum: 100000000, description: "The hourly limit on deleted rows; default: 100 times `deletions`"}
+        labels: {type: array, items: {type: string}, minItems: 1, maxItems: 100, description: "The labels that a changed node may have before and after, and the relationship types. Default: any."}
         updates: {type: object, additionalProperties: {type: array, items: {type: string}}, description: "By label or relationship type, the properties of existing rows that may change. Default: none."}
         attach: {type: array, items: {type: string}, maxItems: 100, description: "The types of new relationships that may begin or end at an existing node. Default: none, but for the `ABOUT` of a new fact in a memory."}
       additionalProperties: false
@@ -4041,9 +4048,9 @@ components:
         graphs: {type: array, items: {type: string}, description: "The graph and its subgraphs"}
         from: {type: string}
         to: {type: string}
-        bytes: {type: integer, description: "On disk, approximately"}
+        bytes: {type: integer, description: "The approximate size on disk"}
     MoveRange:
-      description: "A request to give a table or a range to a group. It has exactly one of the two."
+      description: "A request to move either a table or a range to a Raft group."
       type: object
       required: [group]
       properties:
@@ -4059,7 +4066,7 @@ components:
       properties:
         "on": {type: string, description: "A branch. Default: `main`."}
         ops: {type: array, items: {$ref: "#/components/schemas/Row"}, minItems: 1, maxItems: 10000}
-        ifHead: {type: string, description: "The write is refused if the branch has another head"}
+        ifHead: {type: string, description: "The write is rejected if the branch has another head"}
         message: {type: string, maxLength: 4096}
         return: {type: string, enum: [diff]}
       additionalProperties: false
@@ -4082,7 +4089,7 @@ components:
       properties:
         owner: {type: string, description: "The node type or relationship type that gets it"}
         name: {type: string}
-        type: {type: string, description: "Of its values, in the schema language"}
+        type: {type: string, description: "The type of its values, in the schema language"}
       additionalProperties: false
     NewRelationship:
       description: "A relationship type between two node types, to add to the current schema of a typed graph."
@@ -4113,8 +4120,8 @@ components:
         key: {description: "In an open graph its element id"}
         id: {type: string}
         properties: {type: object, additionalProperties: {}}
-        labels: {type: array, items: {type: string}, description: "Only in an open graph"}
-        caption: {type: string, description: "Only in an open graph: the node for people"}
+        labels: {type: array, items: {type: string}, description: "The node's labels; only in an open graph"}
+        caption: {type: string, description: "The node's display name; only in an open graph"}
         name: {type: string, description: "With typed values: its caption as in a diff, unless only its key names it"}
         elementId: {type: string, description: "With typed values: the value of `elementId()`"}
         virtual: {type: boolean, description: "With typed values: true if a procedure has computed it, and no graph stores it"}
@@ -4169,18 +4176,18 @@ components:
         clientId: {type: string}
         publicUrl: {type: string}
         tokenEndpoint: {type: string}
-        deviceEndpoint: {type: string, description: "Of RFC 8628, if the provider has one"}
+        deviceEndpoint: {type: string, description: "The device authorization endpoint of RFC 8628, if the provider has one"}
     OidcProvider:
       description: "The OpenID Connect provider of a tenant."
       type: object
       required: [issuer, clientId, publicUrl]
       properties:
-        issuer: {type: string, description: "Its URL, exactly as in its tokens"}
-        clientId: {type: string, description: "Of a public client with PKCE and the device flow"}
-        publicUrl: {type: string, description: "At which browsers and agents reach Hedgerow"}
-        audience: {type: string, description: "Of access tokens for REST and Bolt; default: the public URL. That of MCP is the public URL and `/mcp`."}
-        nameClaim: {type: string, description: "Default: `preferred_username`"}
-        groupsClaim: {type: string, description: "Default: `groups`"}
+        issuer: {type: string, description: "The provider's URL, exactly as in its tokens"}
+        clientId: {type: string, description: "The id of a public client with PKCE and the device flow"}
+        publicUrl: {type: string, description: "The URL at which browsers and agents reach Hedgerow"}
+        audience: {type: string, description: "The audience of access tokens for REST and Bolt; default: the public URL. That of MCP is the public URL and `/mcp`."}
+        nameClaim: {type: string, description: "The claim that contains the user name; default: `preferred_username`"}
+        groupsClaim: {type: string, description: "The claim that contains the user's groups; default: `groups`"}
       additionalProperties: false
     OpenReview:
       description: "A request to open a review."
@@ -4189,7 +4196,7 @@ components:
       properties:
         from: {type: string, description: "The branch to merge"}
         into: {type: string, default: main}
-        title: {type: string, maxLength: 200, description: "Default: the first line of the message"}
+        title: {type: string, maxLength: 200, description: "The review's title; default: the first line of the message"}
         message: {type: string, maxLength: 2000, description: "The description; a comment if the review exists"}
       additionalProperties: false
     Operation:
@@ -4236,7 +4243,7 @@ components:
       properties:
         operations: {type: array, items: {$ref: "#/components/schemas/Operation"}}
         next: {type: string, description: "The position of the next page, empty on the last one"}
-        silentCells: {type: array, items: {type: string}, description: "Did not answer, so their operations are missing"}
+        silentCells: {type: array, items: {type: string}, description: "The cells that did not answer, so their operations are missing"}
     Passage:
       description: "The part of a property that matches best, or the beginning of an embedded text."
       type: object
@@ -4253,8 +4260,8 @@ components:
         commit: {type: string}
         "on": {type: string, description: "The branch that gets the new commit. Default: `main`."}
         resolutions: {type: array, items: {$ref: "#/components/schemas/Resolution"}}
-        policy: {type: string, enum: [manual, ours, theirs], description: "The default for conflicts without a resolution. `manual` refuses the request."}
-        ifHead: {type: string, description: "The request is refused if the branch has another head"}
+        policy: {type: string, enum: [manual, ours, theirs], description: "The default for conflicts without a resolution. `manual` rejects the request."}
+        ifHead: {type: string, description: "The request is rejected if the branch has another head"}
         message: {type: string, maxLength: 4096}
       additionalProperties: false
     PinnedRelease:
@@ -4282,7 +4289,7 @@ components:
         state: {type: string, enum: [reserved, active, moving, deleted]}
         destination: {type: string, description: "The cell to which it is moving"}
         epoch: {type: integer, description: "Grows with each attempt to move it"}
-        route: {type: array, items: {type: string}, description: "The URLs of the cell's nodes. Every other node forwards to them."}
+        route: {type: array, items: {type: string}, description: "The URLs of the cell's servers. Every other server forwards to them."}
     PlacementCandidate:
       description: "A cell that was considered."
       type: object
@@ -4292,13 +4299,13 @@ components:
         graphs: {type: integer}
         freeBytes: {type: integer}
         load: {type: number, description: "Its graphs with the new one, divided by the free GiB of its disk. The lowest wins."}
-        refusal: {type: string, description: "Absent if it can take the graph"}
+        refusal: {type: string, description: "Why the cell cannot take the graph; absent if it can"}
     PlacementExplanation:
       description: "Where a new graph would go."
       type: object
       required: [candidates]
       properties:
-        chosen: {type: string, description: "Absent if no cell can take it"}
+        chosen: {type: string, description: "The chosen cell; absent if no cell can take it"}
         candidates: {type: array, items: {$ref: "#/components/schemas/PlacementCandidate"}}
     PlacementPage:
       description: "A page of placements. `next` is the position of the next page, empty on the last one."
@@ -4314,28 +4321,6 @@ components:
       properties:
         step: {type: string}
         details: {type: string}
-    PreviewMerge:
-      description: "A request to preview a merge. `limit` and `after` select conflicts."
-      type: object
-      required: [from]
-      properties:
-        from: {type: string}
-        into: {type: string, description: "Default: `main`"}
-        ifFrom: {type: string, description: "The preview is refused if `from` has another head"}
-        ifHead: {type: string, description: "The preview is refused if `into` has another head"}
-        limit: {type: integer, minimum: 0, maximum: 1000, default: 1000, description: "The maximum number of listed conflicts"}
-        after: {type: string, description: "The `next` of the page of conflicts before"}
-      additionalProperties: false
-    PreviewPick:
-      description: "A request to preview a revert or a cherry-pick. `limit` and `after` select conflicts."
-      type: object
-      required: [commit]
-      properties:
-        commit: {type: string}
-        "on": {type: string, description: "Default: `main`"}
-        limit: {type: integer, minimum: 0, maximum: 1000, default: 1000, description: "The maximum number of listed conflicts"}
-        after: {type: string, description: "The `next` of the page of conflicts before"}
-      additionalProperties: false
     Problem:
       description: "An error, as a problem document (RFC 9457)."
       type: object
@@ -4344,9 +4329,9 @@ components:
         type: {type: string, examples: ["urn:hedgerow:problem:graph_not_found"]}
         title: {type: string}
         status: {type: integer}
-        detail: {type: string, description: "One sentence with the place and the fix"}
+        detail: {type: string, description: "A message for people. Its wording can change, so programs must use `code` and `context`."}
         code: {type: string, examples: [graph_not_found]}
-        context: {type: object, additionalProperties: {}, description: "The variables of the error"}
+        context: {type: object, additionalProperties: {}, description: "Structured details of the error"}
         violations: {type: array, items: {$ref: "#/components/schemas/Violation"}}
         conflicts: {type: array, items: {$ref: "#/components/schemas/Conflict"}}
     Progress:
@@ -4371,19 +4356,19 @@ components:
       description: "A request for a review."
       type: object
       properties:
-        message: {type: string, maxLength: 2000, description: "For the reviewer. It answers the feedback of the scope, and so resubmits a returned review."}
-        scope: {type: string, maxLength: 200, description: "Whose feedback the message answers"}
+        message: {type: string, maxLength: 2000, description: "A message for the reviewer. It answers the scope's feedback, and resubmits a review with requested changes."}
+        scope: {type: string, maxLength: 200, description: "The scope whose feedback the message answers"}
       additionalProperties: false
     ProposedGraph:
       description: "The open graph that some files describe."
       type: object
       required: [format, nodes, relationships, labels, types, notes]
       properties:
-        format: {type: string, description: "Such as \"an edge list\""}
+        format: {type: string, description: "The detected format, such as \"an edge list\""}
         nodes: {type: integer}
         relationships: {type: integer}
-        labels: {type: object, additionalProperties: {type: integer}, description: "The number of nodes that have each"}
-        types: {type: object, additionalProperties: {type: integer}, description: "The number of relationships that have each"}
+        labels: {type: object, additionalProperties: {type: integer}, description: "The number of nodes by label"}
+        types: {type: object, additionalProperties: {type: integer}, description: "The number of relationships by type"}
         notes: {type: array, items: {type: string}, description: "What the graph keeps differently from the files"}
     ProposedTable:
       description: "What becomes of the files of one table."
@@ -4447,9 +4432,9 @@ components:
       properties:
         kind: {type: string, enum: [replace-instance, create-volume, grow-volume, snapshot-volume, delete-snapshot]}
         target: {type: string, description: "An instance for the first two kinds, and otherwise a volume"}
-        spare: {type: string, description: "For a replacement; any in the zone by default"}
+        spare: {type: string, description: "The spare instance for a replacement; default: any in the same zone"}
         gibibytes: {type: integer, description: "The size of a new or grown volume"}
-        snapshot: {type: string, description: "Its name"}
+        snapshot: {type: string, description: "The name of the snapshot"}
       additionalProperties: false
     ProviderVolume:
       description: "A volume of the provider, with the whole store of a cell."
@@ -4472,15 +4457,15 @@ components:
       properties:
         to: {type: string, description: "A directory of the server or `s3://BUCKET/PREFIX`, within the setting `export-locations`"}
         everyMs: {type: integer, minimum: 5000, description: "Also sets a schedule with this interval"}
-        replace: {type: boolean, description: "Whether to start over in the place of the tenant's publication there"}
+        replace: {type: boolean, description: "Whether to overwrite the tenant's existing publication at that location"}
       additionalProperties: false
     PullGraph:
       description: "A request to pull."
       type: object
       properties:
-        reset: {type: boolean, description: "Whether to tag the present state and take a snapshot, whatever history the origin has"}
+        reset: {type: boolean, description: "Whether to tag the current state and take a snapshot, whatever history the origin has"}
         address: {type: string, description: "The new address of the origin"}
-        token: {type: string, description: "For the origin's server. If an administrator gives one to a replica, it replaces the stored one."}
+        token: {type: string, description: "An access token for the origin's server. If an administrator gives one to a replica, it replaces the stored one."}
       additionalProperties: false
     Pulled:
       description: "The result of a clone or pull."
@@ -4500,10 +4485,10 @@ components:
       required: [branch]
       properties:
         branch: {type: string}
-        message: {type: string, maxLength: 2000, description: "For the review. Default: those of the local commits"}
-        name: {type: string, description: "Of the branch in the origin. Default: the local one"}
+        message: {type: string, maxLength: 2000, description: "The message for the review. Default: those of the local commits"}
+        name: {type: string, description: "The name of the branch in the origin. Default: the local one"}
         replace: {type: boolean, description: "Whether to close the review, delete its branch with what others have committed there, and start over"}
-        token: {type: string, description: "For the origin's server; never stored"}
+        token: {type: string, description: "An access token for the origin's server; never stored"}
       additionalProperties: false
     Pushed:
       description: "The origin's review after a push."
@@ -4525,16 +4510,16 @@ components:
         branch: {type: string}
         everyMs: {type: integer, minimum: 1000}
         cron: {type: string, examples: ["0 3 * * *"], description: "Minute, hour, day, month and weekday, as in crontab"}
-        zone: {type: string, description: "Of `cron`; default: UTC"}
+        timeZone: {type: string, description: "The time zone of `cron`; default: UTC"}
       additionalProperties: false
     PutTier:
       description: "All limits of a tier."
       type: object
       properties:
-        slots: {type: integer, minimum: 1, maximum: 1000000, description: "Default: 100,000"}
+        slots: {type: integer, minimum: 1, maximum: 1000000, description: "The maximum number of graphs in one cell; default: 100,000"}
         graphBytes: {type: integer}
         queryBytes: {type: integer}
-        tenants: {type: array, items: {type: string}, description: "That may create graphs in it; default: all"}
+        tenants: {type: array, items: {type: string}, description: "The tenants that may create graphs in it; default: all"}
       additionalProperties: false
     PutWebhook:
       description: "A request to post events to a URL."
@@ -4542,9 +4527,9 @@ components:
       required: [url, events]
       properties:
         url: {type: string, maxLength: 2000}
-        events: {type: array, items: {type: string, enum: ["operation.failed", "source.failed", "instance.replaced", "cell.silent", "cell.recovered", "cell.unwritable", "cell.unstable", "replacement.blocked", "backup.overdue", "disk.low", "fleet.differs", "graph.stale", "graph.restored", "review.opened", "review.commented", "review.returned", "review.trimmed", "review.merged", "review.closed", "branch.committed"]}}
-        graph: {type: string, description: "Default: all graphs; `branch.committed` needs one"}
-        branch: {type: string, description: "For `branch.committed`; default: `main`"}
+        events: {type: array, items: {type: string, enum: ["operation.failed", "source.failed", "instance.replaced", "cell.silent", "cell.recovered", "cell.unwritable", "cell.unstable", "replacement.blocked", "backup.overdue", "disk.low", "fleet.differs", "graph.stale", "graph.restored", "review.opened", "review.commented", "review.changes_requested", "review.trimmed", "review.merged", "review.closed", "branch.committed"]}}
+        graph: {type: string, description: "The graph whose events are sent; default: all graphs; `branch.committed` needs one"}
+        branch: {type: string, description: "The branch for `branch.committed`; default: `main`"}
       additionalProperties: false
     Query:
       description: "A Cypher query. One that changes the graph makes one commit."
@@ -4553,23 +4538,23 @@ components:
       properties:
         cypher: {type: string, maxLength: 65536}
         parameters: {type: object, additionalProperties: {}}
-        at: {type: string, description: "A view, `main` when absent"}
+        at: {type: string, description: "A branch, tag, commit or time; default: `main`"}
         minCommit: {type: string, description: "The query fails with `behind` when its result cannot contain this commit, and with `commit_not_found` when the graph does not have it"}
         timeoutMs: {type: integer, minimum: 1, maximum: 300000}
         maxRows: {type: integer, minimum: 1, maximum: 1000000}
-        readOnly: {type: boolean, description: "Whether a query that changes the graph is refused"}
+        readOnly: {type: boolean, description: "Whether a query that changes the graph is rejected"}
         message: {type: string, maxLength: 4096, description: "The message of the commit, if the query changes the graph"}
         merge: {type: string, description: "A branch. The query sees the state of the branch `at` after a merge of this one, which is not stored."}
         id: {type: string, minLength: 1, maxLength: 64, description: "Names the query, so that it can be cancelled"}
         waitForVectors: {type: boolean, description: "Whether the query first waits, at most for its timeout, until the vectors of `@embed` are computed"}
-        stayOnBranch: {type: boolean, description: "Whether a query is refused that creates, merges, reverts or deletes branches, or changes tags, graphs or users"}
+        stayOnBranch: {type: boolean, description: "Whether a query is rejected that creates, merges, reverts or deletes branches, or changes tags, graphs or users"}
       additionalProperties: false
     QueryCheck:
       description: "What a query would return and need, found without running it."
       type: object
       required: [columns, parameters, writes, problems, statements]
       properties:
-        columns: {type: array, items: {type: string}, description: "Of the last statement; empty if it has problems"}
+        columns: {type: array, items: {type: string}, description: "The result columns of the last statement; empty if it has problems"}
         parameters: {type: array, items: {type: string}, description: "Their names without the dollar sign"}
         writes: {type: boolean, description: "Whether any statement changes the graph"}
         problems: {type: array, items: {$ref: "#/components/schemas/QueryProblem"}}
@@ -4666,7 +4651,7 @@ components:
         moreFacts: {type: integer, description: "How many others match. With a query, that is a lower bound."}
         about: {type: array, items: {type: string}, description: "The entities that the names in the request have matched"}
         entities: {type: array, items: {type: string}, description: "Those of the facts; without arguments, those with the most facts and links"}
-        links: {type: array, items: {$ref: "#/components/schemas/MemoryLink"}, description: "Of these entities, and those that match the query, the best first"}
+        links: {type: array, items: {$ref: "#/components/schemas/MemoryLink"}, description: "The links of these entities, and those that match the query, the best first"}
         moreLinks: {type: integer, description: "A lower bound of the number of others"}
         notices: {type: array, items: {$ref: "#/components/schemas/ReviewEvent"}}
         warnings: {type: array, items: {type: string}}
@@ -4674,14 +4659,14 @@ components:
       description: "A request to compare registry, cells and volumes."
       type: object
       properties:
-        apply: {type: boolean, description: "Whether to make the proposed repairs, which change only the registry"}
+        dryRun: {type: boolean, description: "Only list the repairs, without changing the registry"}
       additionalProperties: false
     RedactComment:
       description: "A request to remove the text of an event."
       type: object
       required: [comment]
       properties:
-        comment: {type: integer, description: "Its number in the timeline; 1 for the title and description"}
+        comment: {type: integer, description: "The comment's number in the timeline; 1 for the title and description"}
       additionalProperties: false
     Release:
       description: "The commit that readers of a branch see."
@@ -4718,22 +4703,31 @@ components:
     Replica:
       description: "The copy of a group on one member. Its numbers are empty if the member does not answer."
       type: object
-      required: [node, address, role]
+      required: [member, address, role]
       properties:
-        node: {type: string}
+        member: {type: string}
         address: {type: string}
-        role: {type: string, enum: [leader, voter, learner], description: "As in `Member`"}
+        role: {type: string, enum: [leader, voter, learner], description: "`leader`, `voter` or `learner`"}
         behind: {type: integer, description: "The committed log entries that it has not applied"}
         bytes: {type: integer, description: "The approximate size of the member's storage for all groups"}
         clockOffsetMillis: {type: integer, description: "How far the member's wall clock is ahead of the cluster's time"}
+    RequestChanges:
+      description: "A message for the author."
+      type: object
+      required: [message]
+      properties:
+        message: {type: string, maxLength: 2000, description: "What the author should change"}
+        ifFrom: {type: string, description: "The `fromCommit` that you have read, for `lastReview`"}
+        ifInto: {type: string, description: "The `intoCommit` that you have read"}
+      additionalProperties: false
     Requirements:
       description: "Where a new graph may be placed. All that are given must hold."
       type: object
       properties:
-        tier: {type: string, description: "Default: standard, unless a cell or a parent decides"}
-        zone: {type: string, description: "Of a member of the cell"}
+        tier: {type: string, description: "The required tier; default: standard, unless a cell or a parent decides"}
+        zone: {type: string, description: "An availability zone in which the cell must have a member"}
         cell: {type: string}
-        parent: {type: string, description: "A graph. The new one stays in its cell, and moves with it."}
+        parent: {type: string, description: "The parent graph. The new graph stays in the parent's cell and moves with it."}
       additionalProperties: false
     Resolution:
       description: "The resolution of one conflict."
@@ -4745,21 +4739,38 @@ components:
         take: {type: string, enum: [ours, theirs, base]}
         value: {description: "A value, instead of `take`"}
       additionalProperties: false
+    ResolveConflict:
+      description: "The resolution of a conflict; `take: none` withdraws it."
+      type: object
+      required: [conflict, digest]
+      properties:
+        conflict: {type: string, description: "The id of the conflict"}
+        digest: {type: string, description: "The conflict's `digest` when you read it"}
+        take: {type: string, enum: [ours, theirs, base, none], description: "The side to take; `none` withdraws the resolution"}
+        value: {description: "A value, instead of `take`"}
+      additionalProperties: false
+    ResolveReview:
+      description: "A request to resolve conflicts."
+      type: object
+      required: [resolutions]
+      properties:
+        resolutions: {type: array, items: {$ref: "#/components/schemas/ResolveConflict"}}
+      additionalProperties: false
     RestoreBackup:
       description: "A request to create a graph from a backup."
       type: object
       required: [graph, name]
       properties:
         graph: {type: string, description: "The name at the time of the backup"}
-        backup: {type: string, description: "Its id. Default: the newest, or the first after `at`."}
+        backup: {type: string, description: "The id of the backup. Default: the newest, or the first after `at`."}
         at: {type: string, description: "A time, as in a view. A last commit returns `main` to its state at that time."}
-        name: {type: string, pattern: "^[A-Za-z][A-Za-z0-9._/-]{0,99}$", description: "Of the new graph"}
+        name: {type: string, pattern: "^[A-Za-z][A-Za-z0-9._/-]{0,99}$", description: "The name of the new graph"}
       additionalProperties: false
     RestoreInPlace:
       description: "A request to replace a graph with one of its backups."
       type: object
       properties:
-        backup: {type: string, description: "Its id. Default: the newest, or the first after `at`."}
+        backup: {type: string, description: "The id of the backup. Default: the newest, or the first after `at`."}
         at: {type: string, description: "A time, as in a view. A last commit returns `main` to its state at that time."}
         formerName: {type: string, description: "The name of the graph at the time of the backup. Default: its current name."}
         allowErased: {type: boolean, description: "Whether to accept a backup that is older than an erasure, and thus brings the erased data back"}
@@ -4783,16 +4794,7 @@ components:
       description: "The new retention of a graph."
       type: object
       properties:
-        days: {type: integer, minimum: 1, maximum: 36500, description: "Absent to keep the whole history from now on"}
-      additionalProperties: false
-    ReturnReview:
-      description: "A message for the author."
-      type: object
-      required: [message]
-      properties:
-        message: {type: string, maxLength: 2000, description: "What the author should change"}
-        ifFrom: {type: string, description: "The `fromCommit` that you have read, for `lastReview`"}
-        ifInto: {type: string, description: "The `intoCommit` that you have read"}
+        days: {type: integer, minimum: 1, maximum: 36500, description: "How many days old commits stay readable; absent to keep the whole history from now on"}
       additionalProperties: false
     RevertTo:
       description: "A request to revert a branch to an earlier state."
@@ -4801,12 +4803,12 @@ components:
       properties:
         at: {type: string, examples: ["2026-01-31T12:00:00Z"], description: "A commit or tag in the history of the branch, or a time"}
         "on": {type: string, description: "The branch to revert. Default: `main`."}
-        ifHead: {type: string, description: "The revert is refused if the branch has another head"}
+        ifHead: {type: string, description: "The revert is rejected if the branch has another head"}
         message: {type: string, maxLength: 4096}
-        preview: {type: boolean, description: "Whether to write nothing and list the first 1,000 changes"}
+        dryRun: {type: boolean, description: "Whether to write nothing and list the first 1,000 changes"}
       additionalProperties: false
     Review:
-      description: "A request to merge a branch, which waits for a caller who may."
+      description: "A request to merge a branch, which waits for a reviewer."
       type: object
       required: [id, graph, from, into, title, description, author, createdAt, commit, state, standing]
       properties:
@@ -4819,36 +4821,36 @@ components:
         author: {type: string, description: "Who asked for the merge"}
         createdAt: {type: string, format: date-time}
         commit: {type: string, description: "The newest commit of `from` when the author asked"}
-        state: {type: string, enum: [open, returned, merged, closed], description: "`open`, `returned`, `merged` or `closed`"}
-        effect: {$ref: "#/components/schemas/ReviewEffect", description: "What the merge would do now, with the stored decisions. Absent if the review has ended, while the server is too busy, and in lists."}
+        state: {type: string, enum: [open, changes_requested, merged, closed], description: "`open`, `changes_requested`, `merged` or `closed`"}
+        effect: {$ref: "#/components/schemas/ReviewEffect", description: "What the merge would do now, with the stored resolutions. Absent if the review has ended, while the server is too busy, and in lists."}
         endedBy: {type: string, description: "Who merged or closed it"}
         endedAt: {type: string, format: date-time}
         merged: {type: string, description: "The commit of the merge"}
         timeline: {type: array, items: {$ref: "#/components/schemas/ReviewEvent"}, description: "All events, the oldest first; absent in lists"}
-        earlier: {$ref: "#/components/schemas/ReviewEvent", description: "How a reviewer has refused earlier work of a branch with this name, or of its parent"}
-        lastReview: {type: integer, description: "The id of the event in which the caller last approved, returned, trimmed or commented on this open review; send it as `since`"}
+        earlier: {$ref: "#/components/schemas/ReviewEvent", description: "How a reviewer has rejected earlier work of a branch with this name, or of its parent"}
+        lastReview: {type: integer, description: "The id of the event in which the caller last approved, trimmed, commented on or requested changes to this open review; send it as `since`"}
         newerFacts: {type: integer, description: "The number of facts that a standing branch has proposed since `commit`. They wait for an update or for the next review."}
         notAutomatic: {type: string, description: "Why the rule of `into` has not merged it"}
-        approvals: {$ref: "#/components/schemas/Approvals", description: "Absent if there are none and none are needed, and in lists"}
-        refusals: {$ref: "#/components/schemas/ReviewRefusals", description: "Absent in lists"}
+        approvals: {$ref: "#/components/schemas/Approvals", description: "Who has approved it; absent if there are none and none are needed, and in lists"}
+        refusals: {$ref: "#/components/schemas/ReviewRefusals", description: "The actions that the caller cannot take, with reasons; absent in lists"}
         standing: {type: boolean, description: "Whether `from` is the standing branch of an agent's memory. The review then covers it up to `commit`, whatever its head is, and a reviewer who closes it reverts its rows."}
     ReviewComment:
       description: "A comment on a review."
       type: object
       required: [message]
       properties:
-        message: {type: string, maxLength: 2000, description: "Plain text"}
+        message: {type: string, maxLength: 2000, description: "The comment, in plain text"}
         change: {type: string, description: "The id of the row or group that it refers to"}
         ifFrom: {type: string, description: "The `fromCommit` that you have read, for `lastReview`"}
         ifInto: {type: string, description: "The `intoCommit` that you have read"}
       additionalProperties: false
     ReviewConflict:
-      description: "A conflict, and the decision that applies to its present values."
+      description: "A conflict, and the resolution that applies to its current values."
       type: object
       required: [conflict]
       properties:
         conflict: {$ref: "#/components/schemas/Conflict"}
-        decision: {$ref: "#/components/schemas/Decision"}
+        resolution: {$ref: "#/components/schemas/ReviewResolution"}
     ReviewConflictPage:
       description: "A page of the conflicts of a review."
       type: object
@@ -4858,20 +4860,20 @@ components:
         fromCommit: {type: string}
         intoCommit: {type: string}
         conflicts: {type: array, items: {$ref: "#/components/schemas/ReviewConflict"}}
-        total: {type: integer, description: "The number of all conflicts, with and without a decision"}
+        total: {type: integer, description: "The number of all conflicts, with and without a resolution"}
         next: {type: string, description: "The position of the next page, empty on the last one"}
     ReviewEffect:
-      description: "What the merge of a review would do now, with its decisions."
+      description: "What the merge of a review would do now, with its resolutions."
       type: object
-      required: [fromCommit, intoCommit, decisions, counts, recreated, openConflicts, violations, failedChecks, checksNotRun, changedChecks, schema, datasets, brokenQueries, otherBranches, otherBranchCount]
+      required: [fromCommit, intoCommit, resolutions, counts, recreated, openConflicts, violations, failedChecks, checksNotRun, changedChecks, schema, datasets, brokenQueries, otherBranches, otherBranchCount]
       properties:
         fromCommit: {type: string, description: "The newest merged commit of `from`; send it as `ifFrom`"}
         intoCommit: {type: string, description: "The head of `into`; send it as `ifInto`"}
-        decisions: {type: string, description: "A digest of the changes and the stored decisions; send it as `ifDecisions`"}
+        resolutions: {type: string, description: "A digest of the changes and the stored resolutions; send it as `ifResolutions`"}
         counts: {type: object, additionalProperties: {$ref: "#/components/schemas/Counts"}, description: "The numbers of rows that queries read differently afterwards, by type"}
         recreated: {type: integer, description: "The number of nodes and relationships that were deleted and created again with the same element id and equal values. They are merged too, but are not in `counts`."}
-        openConflicts: {type: integer, description: "The number of conflicts without a decision that applies"}
-        violations: {type: array, items: {$ref: "#/components/schemas/Violation"}, description: "Why the merge would be refused otherwise"}
+        openConflicts: {type: integer, description: "The number of conflicts without a resolution that applies"}
+        violations: {type: array, items: {$ref: "#/components/schemas/Violation"}, description: "Why the merge would be rejected otherwise"}
         failedChecks: {type: array, items: {type: string}, description: "Checks of `into` that have rows on the result, or cannot run on it"}
         checksNotRun: {type: object, additionalProperties: {type: string}, description: "Why some of `failedChecks` could not run, by name"}
         changedChecks: {type: array, items: {type: string}, description: "Checks that the merge adds, alters or removes, or whose names or search indexes it changes"}
@@ -4888,8 +4890,8 @@ components:
       required: [kind, heading, before, about, pinned, notes, warnings, erasable]
       properties:
         kind: {type: string, enum: [fact, link, entity]}
-        heading: {type: string, description: "Under which it is listed: an entity, or why it comes first. Entries with one heading follow each other."}
-        text: {type: string, description: "After the change; absent if it is deleted"}
+        heading: {type: string, description: "The heading under which it is listed: an entity, or why it comes first. Entries with one heading follow each other."}
+        text: {type: string, description: "The text after the change; absent if it is deleted"}
         before: {type: array, items: {type: string}, description: "The texts that it replaces or deletes"}
         about: {type: array, items: {type: string}, description: "The entities of a fact, after the change or before its deletion"}
         scope: {type: string}
@@ -4908,11 +4910,11 @@ components:
         kind: {type: string, enum: [opened, commits-added, retitled, comment, changes-requested, resubmitted, left-out, conflict-resolved, approved, rejected, closed, merged, undone]}
         actor: {type: string}
         at: {type: string, format: date-time}
-        byReviewer: {type: boolean, description: "Whether its actor could decide the review. Only such texts reach agents."}
+        byReviewer: {type: boolean, description: "Whether its actor could merge or reject the review. Only such texts reach agents."}
         text: {type: string, description: "A comment or reason, as unescaped plain text; for `retitled`, the former title"}
         commit: {type: string, description: "The commit of the branch that its actor had read, or that of the merge"}
         change: {type: string, description: "The id of the row or group that a comment refers to"}
-        count: {type: integer, description: "Of the rows or conflicts that it concerns"}
+        count: {type: integer, description: "The number of the rows or conflicts that it concerns"}
         changes: {type: array, items: {type: string}, description: "The first of them, an escaped line each; none after an erasure in the graph"}
         quotes: {type: array, items: {$ref: "#/components/schemas/ChangeQuote"}, description: "The same changes as structured data"}
         related: {type: string, description: "The review that undoes this one; for `opened`, the one that this undoes"}
@@ -4938,13 +4940,22 @@ components:
       properties:
         merge: {type: string, description: "Absent if an administrator's reason would allow it. Without an `effect`, it covers only the rights."}
         approve: {type: string}
-        decide: {type: string, description: "Applies to returning the review, resolving its conflicts and adding newer facts"}
+        resolve: {type: string, description: "Applies to requesting changes, resolving conflicts and adding newer facts"}
         leaveOut: {type: string}
         close: {type: string}
         resubmit: {type: string}
         comment: {type: string}
         redact: {type: string}
         undo: {type: string}
+    ReviewResolution:
+      description: "The resolution of a conflict."
+      type: object
+      required: [take, actor, at]
+      properties:
+        take: {type: string, enum: [ours, theirs, base, value], description: "`ours`, `theirs`, `base` or `value`"}
+        value: {description: "The value instead of a side"}
+        actor: {type: string}
+        at: {type: string, format: date-time}
     RevokedKey:
       description: "A revoked key."
       type: object
@@ -4959,18 +4970,18 @@ components:
       properties:
         id: {type: string}
         name: {type: string}
-        unconfirmed: {type: array, items: {type: string}, description: "Servers that did not confirm the revocation. They refuse the token after `token-cache-grace` at the latest."}
+        unconfirmed: {type: array, items: {type: string}, description: "Servers that did not confirm the revocation. They reject the token after `token-cache-grace` at the latest."}
     Row:
-      description: "One row of a mutation. A node row has a `type`. An edge row has an `edge`, and the keys of its ends in `from` and `to`."
+      description: "One row of a mutation. A node row has a `type`. A relationship row has an `edge`, and the keys of its ends in `from` and `to`."
       type: object
       properties:
-        op: {type: string, enum: [insert, upsert, merge, update, delete], description: "Default: `merge` for types with a key, else `insert`. `upsert` replaces the whole row."}
+        op: {type: string, enum: [insert, upsert, merge, update, delete], description: "The operation; default: `merge` for types with a key, else `insert`. `upsert` replaces the whole row."}
         type: {type: string}
-        edge: {type: string, description: "The edge type; `Source:TYPE:Target` if it connects several pairs of node types"}
+        edge: {type: string, description: "The relationship type; `Source:TYPE:Target` if it connects several pairs of node types"}
         id: {type: string}
         from: {description: "The key of the source node. A composite key is an array."}
         to: {description: "The key of the target node. A composite key is an array."}
-        ifVersion: {type: string, description: "The write is refused if another commit changed the row since"}
+        ifVersion: {type: string, description: "The write is rejected if another commit changed the row since"}
         data: {type: object, additionalProperties: {}, description: "The properties. To delete a node, those of its key."}
         where: {type: object, additionalProperties: {}, description: "Only in a mutation, with `update` or `delete`: changes all rows of the type that have these values"}
       additionalProperties: false
@@ -4992,7 +5003,7 @@ components:
       required: [file]
       properties:
         file: {$ref: "#/components/schemas/GqFile"}
-        name: {type: string, description: "Of the query; optional if the file has only one"}
+        name: {type: string, description: "The name of the query; optional if the file has only one"}
         parameters: {type: object, additionalProperties: {}, description: "JSON values, which take the declared types. A string is accepted for every type."}
         at: {type: string, description: "The view to read, or the branch to change. Default: `main`."}
         minCommit: {type: string, description: "The query fails with `behind` when its result cannot contain this commit, and with `commit_not_found` when the graph does not have it"}
@@ -5002,7 +5013,7 @@ components:
         id: {type: string, minLength: 1, maxLength: 64, description: "Names the run, so that it can be cancelled"}
         waitForVectors: {type: boolean, description: "Whether it first waits, at most for its timeout, until the vectors of `@embed` are computed"}
       additionalProperties: false
-    RunGraphQuery:
+    RunStoredQuery:
       description: "A run of a stored query."
       type: object
       properties:
@@ -5028,7 +5039,7 @@ components:
       required: [id, cypher, since, actor, idleMs, locks, waitsFor]
       properties:
         id: {type: string}
-        graph: {type: string, description: "Absent when the graph was deleted"}
+        graph: {type: string, description: "The graph's name; absent when the graph was deleted"}
         cypher: {type: string, description: "The first 1,000 characters of its running statement; empty between two"}
         since: {type: string, format: date-time}
         changes: {type: string, description: "The branch that it changes; absent while it only reads"}
@@ -5036,7 +5047,7 @@ components:
         idleMs: {type: integer, description: "The time since its last statement; 0 during one"}
         locks: {type: integer}
         waitsFor: {type: array, items: {type: string}, description: "The ids of the transactions that hold the lock it waits for"}
-    SaveGraphQuery:
+    SaveStoredQuery:
       description: "A query of the graph. Each of its parameters needs a type, a value, or both."
       type: object
       required: [cypher]
@@ -5058,10 +5069,10 @@ components:
         branch: {type: string}
         everyMs: {type: integer}
         cron: {type: string}
-        zone: {type: string}
+        timeZone: {type: string}
         paused: {type: boolean}
-        nextAt: {type: string, format: date-time, description: "Absent while it is paused"}
-        failures: {type: integer, description: "Consecutive ones; ten pause it"}
+        nextAt: {type: string, format: date-time, description: "The time of the next run; absent while it is paused"}
+        failures: {type: integer, description: "The number of consecutive failures; ten pause the schedule"}
         actor: {type: string}
         lastOperation: {$ref: "#/components/schemas/Operation"}
     Schedules:
@@ -5079,13 +5090,13 @@ components:
         branch: {type: string}
         commit: {type: string}
         version: {type: integer}
-        text: {type: string, description: "In the schema language"}
+        text: {type: string, description: "The schema in the schema language"}
         open: {type: boolean, description: "Whether the graph takes any labels and properties. Then `nodes` and `edges` are what its entities look like, if `counts` was requested: each label, and each relationship type between two first labels."}
         searchable: {type: boolean, description: "Whether it has a full-text index or vectors, so a search needs no scan"}
         captions: {type: object, additionalProperties: {type: string}, description: "By label or relationship type, the property that gives its captions: the one in the rules of the graph, or else a conventional one such as `name`"}
         nodes: {type: array, items: {$ref: "#/components/schemas/NodeType"}}
         edges: {type: array, items: {$ref: "#/components/schemas/EdgeType"}}
-        counts: {type: object, additionalProperties: {type: integer}, description: "The number of nodes or edges by type"}
+        counts: {type: object, additionalProperties: {type: integer}, description: "The number of nodes or relationships by type"}
     SchemaChange:
       description: "One change of the schema."
       type: object
@@ -5119,28 +5130,28 @@ components:
         obstacles: {type: integer, description: "The number of problems that prevent it"}
         complete: {type: boolean, description: "False if there were too many rows to search all for obstacles"}
     SearchHit:
-      description: "A node or an edge, without its vectors."
+      description: "A node or a relationship, without its vectors."
       type: object
       required: [score]
       properties:
         node: {$ref: "#/components/schemas/NodeCell"}
         edge: {$ref: "#/components/schemas/EdgeCell"}
         score: {type: number, description: "The sum of weight / (60 + rank) over the rankings"}
-        textRank: {type: integer, description: "From 1; absent if it is not among the best matches of the words"}
-        vectorRank: {type: integer, description: "The same by meaning"}
+        textRank: {type: integer, description: "The full-text rank, from 1; absent if the hit is not among the best matches"}
+        vectorRank: {type: integer, description: "The vector rank, from 1; absent if the hit is not among the nearest neighbors"}
         passage: {$ref: "#/components/schemas/Passage"}
     SearchRequest:
       description: "A search by words and by meaning, in all full-text and vector indexes."
       type: object
       properties:
         text: {type: string, maxLength: 16000, description: "Plain words or a question; it has no syntax. Only a search with a vector can do without."}
-        at: {type: string, description: "A view. Default: `main`."}
-        types: {type: array, items: {type: string}, description: "Only nodes and edges of these types, interfaces or labels"}
+        at: {type: string, description: "A branch, tag, commit or time. Default: `main`."}
+        types: {type: array, items: {type: string}, description: "Only nodes and relationships of these types, interfaces or labels"}
         limit: {type: integer, minimum: 1, maximum: 200, default: 10}
-        vector: {type: array, items: {type: number}, description: "Is compared instead of the vector of the text"}
+        vector: {type: array, items: {type: number}, description: "A vector to use instead of the embedding of the text"}
         model: {type: string, description: "Embeds the text for vector indexes without `@embed`"}
-        textWeight: {type: number, minimum: 0, maximum: 1000, default: 1, description: "Of the ranking by words in the fusion; 0 leaves it out"}
-        vectorWeight: {type: number, minimum: 0, maximum: 1000, default: 1, description: "Of the ranking by meaning"}
+        textWeight: {type: number, minimum: 0, maximum: 1000, default: 1, description: "The weight of the full-text ranking in the fusion; 0 disables it"}
+        vectorWeight: {type: number, minimum: 0, maximum: 1000, default: 1, description: "The weight of the vector ranking in the fusion"}
         waitForVectors: {type: boolean, description: "Whether the search first waits, at most for its timeout, until no vector is missing"}
         timeoutMs: {type: integer, minimum: 1, maximum: 300000, default: 10000}
       additionalProperties: false
@@ -5169,7 +5180,7 @@ components:
         memoryOnly: {type: boolean}
         scope: {type: string, description: "The memory scope to which the token is bound"}
         user: {type: string, description: "Who has signed in, or owns the token"}
-        grants: {type: array, items: {$ref: "#/components/schemas/Grant"}, description: "Of that user"}
+        grants: {type: array, items: {$ref: "#/components/schemas/Grant"}, description: "The grants of that user"}
     Session:
       description: "A session of a browser."
       type: object
@@ -5218,18 +5229,18 @@ components:
       type: object
       required: [cypher, count, failures, p50Ms, p99Ms, totalMs, memoryBytes, lastAt, plan]
       properties:
-        graph: {type: string, description: "Absent when it was deleted"}
+        graph: {type: string, description: "The graph's name; absent when it was deleted"}
         cypher: {type: string, description: "The text, with `?` for each value"}
         count: {type: integer}
         failures: {type: integer, description: "How many ended without a result, for example at their deadline"}
-        p50Ms: {type: number, description: "The milliseconds that one half exceeds"}
-        p99Ms: {type: number, description: "The milliseconds that one of a hundred exceeds"}
+        p50Ms: {type: number, description: "The median duration in milliseconds"}
+        p99Ms: {type: number, description: "The 99th percentile of the duration in milliseconds"}
         totalMs: {type: number}
-        memoryBytes: {type: integer, description: "The most memory for rows that one kept"}
+        memoryBytes: {type: integer, description: "The peak memory that one execution used for rows"}
         lastAt: {type: string, format: date-time}
         plan: {type: array, items: {$ref: "#/components/schemas/PlanStep"}}
     Source:
-      description: "The database or directory to which some types of a graph's main are kept equal."
+      description: "A database or directory that some types on a graph's main branch are synchronized with."
       type: object
       required: [graph, address, mode, state, quietMs, limitMs, allowProtected, types, notes, skipped, history]
       properties:
@@ -5238,18 +5249,18 @@ components:
         mode: {type: string, enum: [follow, refresh, clone, replica], description: "`clone` and `replica` have another graph as their source, and a replica pulls by itself"}
         state: {type: string, enum: [fresh, stale, behind, paused], description: "Stale while a snapshot is pending; behind while the log is late or cannot be read"}
         behind: {$ref: "#/components/schemas/SourcePeriod", description: "Since when and why it is not fresh"}
-        tenant: {$ref: "#/components/schemas/SourceTenant"}
+        where: {$ref: "#/components/schemas/SourceFilter"}
         quietMs: {type: integer}
         limitMs: {type: integer}
         allowProtected: {type: boolean}
         log: {$ref: "#/components/schemas/SourceLog"}
-        failure: {$ref: "#/components/schemas/SourceFailure", description: "The last one, also if it is over"}
+        failure: {$ref: "#/components/schemas/SourceFailure", description: "The last failure, even if the source has recovered. The code `migration_required` asks for the action `migrate`."}
         operation: {type: string, description: "The id of the latest rebuild or promotion"}
-        types: {type: array, items: {type: string}, description: "Those that belong to it"}
+        types: {type: array, items: {type: string}, description: "The types that the source owns"}
         notes: {type: array, items: {type: string}}
         skipped: {type: array, items: {type: string}, description: "Rows that are left out, by table and key"}
         history: {type: array, items: {$ref: "#/components/schemas/SourcePeriod"}, description: "The last 100 times in which it was not fresh, oldest first"}
-        mapping: {type: array, items: {type: object, additionalProperties: {}}, description: "Only in a response about one source"}
+        mapping: {type: array, items: {type: object, additionalProperties: {}}, description: "The table mapping; only in a response about one source"}
     SourceFailure:
       description: "A failure of a source, with the rows that break a rule."
       type: object
@@ -5259,14 +5270,22 @@ components:
         code: {type: string}
         detail: {type: string}
         rows: {type: array, items: {$ref: "#/components/schemas/Violation"}}
+    SourceFilter:
+      description: "Restricts every table that has the column to the rows with this value."
+      type: object
+      required: [column, value]
+      properties:
+        column: {type: string}
+        value: {type: string}
+      additionalProperties: false
     SourceLog:
       description: "The change log of a followed source."
       type: object
       required: [slot, retainedBytes]
       properties:
-        slot: {type: string, description: "Shared by the sources with the same address; in PostgreSQL the name of the replication slot"}
+        slot: {type: string, description: "The log subscription, shared by the sources with the same address; in PostgreSQL the name of the replication slot"}
         position: {type: string, description: "Main has every transaction before it"}
-        retainedBytes: {type: integer, description: "Of its log that the database keeps for the slot"}
+        retainedBytes: {type: integer, description: "The size of the log that the database retains for the slot"}
     SourcePage:
       description: "Sources by the name of their graph. `next` is the position of the next page."
       type: object
@@ -5289,28 +5308,20 @@ components:
       properties:
         mode: {type: string}
         mapping: {type: array, items: {type: object, additionalProperties: {}}}
-        schema: {type: string, description: "Absent if there are problems"}
+        schema: {type: string, description: "The proposed schema; absent if there are problems"}
         notes: {type: array, items: {type: string}, description: "Guesses and omissions"}
         problems: {type: array, items: {$ref: "#/components/schemas/Violation"}}
-    SourceTenant:
-      description: "Restricts every table that has the column to the rows with this value."
-      type: object
-      required: [column, value]
-      properties:
-        column: {type: string}
-        value: {type: string}
-      additionalProperties: false
     SourceUpstream:
       description: "What a source reads."
       type: object
       required: [address]
       properties:
         address: {type: string, description: "`postgresql://USER@HOST/DATABASE`, `jdbc:DRIVER://USER@HOST:PORT/DATABASE`, `dynamodb://TABLE`, `s3://BUCKET/PREFIX`, or a directory of the server"}
-        password: {type: string, description: "Stored encrypted, and never returned"}
-        mode: {type: string, enum: [follow, refresh], description: "Default: `follow` for PostgreSQL and DynamoDB"}
+        password: {type: string, description: "The database password; stored encrypted, and never returned"}
+        mode: {type: string, enum: [follow, refresh], description: "Whether to follow the change log or refresh from snapshots; default: `follow` for PostgreSQL and DynamoDB"}
         tables: {type: array, items: {type: string}, description: "Names or patterns such as `public.*`. Default: all"}
-        mapping: {type: array, items: {type: object, additionalProperties: {}}, description: "In the place of `tables`: that of a plan, edited"}
-        tenant: {$ref: "#/components/schemas/SourceTenant"}
+        mapping: {type: array, items: {type: object, additionalProperties: {}}, description: "An edited mapping from a plan, instead of `tables`"}
+        where: {$ref: "#/components/schemas/SourceFilter"}
       additionalProperties: false
     Span:
       description: "A part of a word diff."
@@ -5325,7 +5336,7 @@ components:
       required: [to]
       properties:
         to: {type: string, description: "An empty directory of the server, or `s3://BUCKET/PREFIX`, that its operator has allowed"}
-        at: {type: string, description: "A view; main by default"}
+        at: {type: string, description: "A branch, tag, commit or time; default: `main`"}
         format: {type: string, description: "`parquet`, which is the default, or `csv`"}
       additionalProperties: false
     StartOperations:
@@ -5364,6 +5375,28 @@ components:
         startedAt: {type: string, format: date-time}
         endedAt: {type: string, format: date-time}
         ms: {type: integer}
+    StoredQuery:
+      description: "A stored query: one that belongs to a graph and is versioned with its branches. A token that is limited to queries sees neither texts nor constants."
+      type: object
+      required: [name, kind, parameters, commit]
+      properties:
+        name: {type: string}
+        kind: {type: string, enum: [saved, watched, check, mutation], description: "`saved`: people and programs run it. `mutation`: the same for a query that writes. `watched`: reviews show how its result changes. `check`: it must have no rows, and a merge that gives it rows needs a reason."}
+        cypher: {type: string, description: "Its text, if that is Cypher"}
+        gq: {type: string, description: "Its text, if that is a declaration of a .gq file, in edition 2"}
+        parameters: {type: object, additionalProperties: {}, description: "The defaults of parameters with a type, and the constant values of the others"}
+        types: {type: object, additionalProperties: {type: string}, description: "The parameters that a caller gives, with their types in the schema language. Absent: none."}
+        description: {type: string}
+        commit: {type: string, description: "The commit that saved it"}
+    StoredQueryPage:
+      description: "Queries at a commit, ordered by name. `next` is the position of the next page."
+      type: object
+      required: [graph, commit, queries]
+      properties:
+        graph: {type: string}
+        commit: {type: string}
+        queries: {type: array, items: {$ref: "#/components/schemas/StoredQuery"}}
+        next: {type: string}
     Tag:
       description: "A permanent name for a commit. It can be read wherever a branch can."
       type: object
@@ -5397,7 +5430,7 @@ components:
       type: object
       required: [action, graph]
       properties:
-        name: {type: string, description: "By which other tasks of the request refer to it; default: the action"}
+        name: {type: string, description: "The name by which other tasks of the request refer to it; default: the action"}
         action: {type: string, examples: [promote, warm, compact]}
         graph: {type: string}
         branch: {type: string}
@@ -5426,10 +5459,10 @@ components:
       required: [name, slots]
       properties:
         name: {type: string}
-        slots: {type: integer, description: "Graphs in one cell"}
-        graphBytes: {type: integer, description: "Of one graph on disk, with its history; absent for no limit"}
-        queryBytes: {type: integer, description: "The working memory of one token on one node; absent for the limit of the node"}
-        tenants: {type: array, items: {type: string}, description: "That may create graphs in it; absent for all. Only the operator sees them."}
+        slots: {type: integer, description: "The maximum number of graphs in one cell"}
+        graphBytes: {type: integer, description: "The maximum size of one graph on disk, with its history; absent for no limit"}
+        queryBytes: {type: integer, description: "The working memory of one token on one server; absent for the limit of the server"}
+        tenants: {type: array, items: {type: string}, description: "The tenants that may create graphs in it; absent for all. Only the operator sees them."}
     Tiers:
       description: "All tiers, by name."
       type: object
@@ -5470,7 +5503,7 @@ components:
         graphId: {type: string, description: "For the paths of its further requests, because the name can pass to another graph"}
         commit: {type: string, description: "Its commit; absent before that, and if it has changed nothing"}
     Transfer:
-      description: "So many graphs would move from one cell to another."
+      description: "The number of graphs that would move from one cell to another."
       type: object
       required: [source, destination, graphs]
       properties:
@@ -5493,7 +5526,7 @@ components:
       description: "A request to undelete a graph."
       type: object
       properties:
-        name: {type: string, pattern: "^[A-Za-z][A-Za-z0-9._/-]{0,99}$", description: "Default: the name that it had"}
+        name: {type: string, pattern: "^[A-Za-z][A-Za-z0-9._/-]{0,99}$", description: "The name of the restored graph; default: its former name"}
       additionalProperties: false
     Unify:
       description: "A request to unify the duplicates of a merge."
@@ -5501,7 +5534,7 @@ components:
       required: [from]
       properties:
         from: {type: string, description: "The merged branch, which gets the commit"}
-        into: {type: string, description: "Default: `main`"}
+        into: {type: string, description: "The target branch; default: `main`"}
         message: {type: string}
       additionalProperties: false
     Usage:
@@ -5509,7 +5542,7 @@ components:
       type: object
       required: [day, tenant, requests, executionMs, rowsWritten, storedBytes]
       properties:
-        day: {type: string, description: "In UTC, such as `2030-01-31`"}
+        day: {type: string, description: "The date in UTC, such as `2030-01-31`"}
         tenant: {type: string}
         graphId: {type: string, description: "Absent in the sum of a tenant"}
         graph: {type: string, description: "Its latest name; absent in the sum of a tenant"}
@@ -5531,11 +5564,11 @@ components:
       properties:
         id: {type: string}
         name: {type: string}
-        issuer: {type: string, description: "Of the identity provider; absent for a user with a password"}
-        groups: {type: array, items: {type: string}, description: "That the provider has named last"}
+        issuer: {type: string, description: "The URL of the identity provider; absent for a user with a password"}
+        groups: {type: array, items: {type: string}, description: "The groups that the provider reported last"}
         disabled: {type: boolean}
         createdAt: {type: string, format: date-time}
-        signedInAt: {type: string, format: date-time, description: "The last time, to a day"}
+        signedInAt: {type: string, format: date-time, description: "The time of the last sign-in, accurate to a day"}
     UserPage:
       description: "A page of users, ordered by name. `next` is the position of the next page."
       type: object
@@ -5549,7 +5582,7 @@ components:
       required: [kind, text, rows, rare]
       properties:
         kind: {type: string, enum: [text, value], description: "`text` for a string, which has no quotes"}
-        text: {type: string, description: "Ends in an ellipsis after 300 characters"}
+        text: {type: string, description: "The value, truncated with an ellipsis after 300 characters"}
         rows: {type: integer}
         rare: {type: boolean, description: "Whether it is at least ten times less frequent than the column's typical value"}
         change: {type: string, description: "The id of the first row with a rare value; absent if the review is too large to select rows"}
@@ -5559,7 +5592,7 @@ components:
       required: [kind, name]
       properties:
         kind: {type: string, enum: [entity, label, property], description: "`entity` stands for the creation or deletion of the node or relationship"}
-        name: {type: string, description: "Of the label or property; empty for the entity"}
+        name: {type: string, description: "The name of the label or property; empty for the entity"}
         text: {type: string, description: "The value of a property in short, safe to print"}
         author: {type: string, description: "The actor of the commit, or who entered the value to resolve a conflict"}
         commit: {type: string, description: "The commit that wrote the value. Its branch may have been deleted."}
@@ -5607,7 +5640,7 @@ components:
       properties:
         volumes: {type: array, items: {$ref: "#/components/schemas/Volume"}}
         next: {type: string, description: "The position of the next page, empty on the last one"}
-        silentCells: {type: array, items: {type: string}, description: "Did not answer, so their volumes are missing"}
+        silentCells: {type: array, items: {type: string}, description: "The cells that did not answer, so their volumes are missing"}
     VolumeSnapshot:
       description: "A copy of a volume at one moment. It can be used when its state is `completed`."
       type: object
@@ -5623,11 +5656,11 @@ components:
       required: [name, origin, events]
       properties:
         name: {type: string}
-        origin: {type: string, description: "Scheme, host and port of its URL, whose rest can be a credential"}
+        origin: {type: string, description: "The scheme, host and port of the URL. The rest is hidden because it can contain a credential."}
         events: {type: array, items: {type: string}}
         graph: {type: string}
         branch: {type: string}
-        secret: {type: string, description: "Verifies signatures; only the response that creates it has it"}
+        secret: {type: string, description: "The key that verifies signatures; returned only when the webhook is created"}
         lastOperation: {$ref: "#/components/schemas/Operation", description: "The newest delivery"}
     Webhooks:
       description: "The webhooks of a tenant."
@@ -5635,7 +5668,7 @@ components:
       required: [webhooks]
       properties:
         webhooks: {type: array, items: {$ref: "#/components/schemas/Webhook"}}
-        silentCells: {type: array, items: {type: string}, description: "Did not answer, so their webhooks are missing"}
+        silentCells: {type: array, items: {type: string}, description: "The cells that did not answer, so their webhooks are missing"}
     WriteResult:
       description: "The result of a write: its commit and the changed rows."
       type: object
@@ -5646,8 +5679,8 @@ components:
         commit: {type: string}
         counts: {type: object, additionalProperties: {$ref: "#/components/schemas/Counts"}, description: "The numbers of inserted, changed and deleted rows by type"}
         replayed: {type: boolean, description: "Whether this is the first response to a repeated request"}
-        preview: {type: boolean, description: "Whether this is a preview. `commit` is then the head."}
+        dryRun: {type: boolean, description: "Whether this is a dry run. `commit` is then the head."}
         diff: {type: array, items: {$ref: "#/components/schemas/Change"}, description: "The changed rows, if the request asked for them. After a commit it is absent, and never partial, if they are more than 100,000 or do not fit into memory: read the diff of `commit` then"}
         read: {type: integer, description: "For a load, the number of rows read, also rows without a change"}
-        schema: {type: array, items: {type: string}, description: "For a merge, a revert and its preview, what changes in the schema, including indexes and constraints"}
-        queries: {type: array, items: {type: string}, description: "For a revert to an earlier state and its preview, what changes in the checks and stored queries"}
+        schema: {type: array, items: {type: string}, description: "For a merge, a revert and its dry run, what changes in the schema, including indexes and constraints"}
+        queries: {type: array, items: {type: string}, description: "For a revert to an earlier state and its dry run, what changes in the checks and stored queries"}

@@ -176,10 +176,10 @@ class ForwarderTest {
         "/query, false, WRITE, 0",
         "/query, false, READ, 1",
         "/gq/run, false, READ, 1",
-        "/queries/{name}/run, false, WRITE, 0",
+        "/stored-queries/{name}/run, false, WRITE, 0",
         "/search, false, WRITE, 1",
         "/schema/plan, false, WRITE, 1",
-        "/merge/preview, false, WRITE, 1",
+        "/merge/dry-run, false, WRITE, 1",
         "/merge, false, WRITE, 0"
     })
     void onlyAReadWhoseAnswerIsLostGoesToTheNextMember(

@@ -151,7 +151,7 @@ public final class FedGraph {
 
     /** Of main, newest first. */
     public List<JsonNode> commits(String messagePrefix) {
-        return ok(server.get(path("/commits?limit=1000")))
+        return ok(server.get(path("/log?limit=1000")))
                 .get("commits")
                 .valueStream()
                 .filter(each -> each.get("message").asString().startsWith(messagePrefix))

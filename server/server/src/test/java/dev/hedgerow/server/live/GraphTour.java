@@ -52,7 +52,12 @@ public final class GraphTour {
         ok(server.post(SHOP + "/reviews/" + review + "/comments", Map.of("message", "Why?")));
         ok(server.post(SHOP + "/tags", Map.of("name", "v1")));
         ok(server.post(SHOP + "/release", Map.of("action", "promote", "branch", "other")));
-        ok(server.ask(server.token(), "PUT", SHOP + "/queries/one", Map.of("cypher", "RETURN 2")));
+        ok(
+                server.ask(
+                        server.token(),
+                        "PUT",
+                        SHOP + "/stored-queries/one",
+                        Map.of("cypher", "RETURN 2")));
     }
 
     public static Answer ok(Answer answer) {
@@ -129,13 +134,13 @@ public final class GraphTour {
     /** What a graph with this content shows, without its name. */
     public List<String> content(String graph) {
         return Stream.of(
-                        "/commits",
-                        "/commits?on=other",
+                        "/log",
+                        "/log?on=other",
                         "/branches",
                         "/tags",
                         "/reviews",
                         "/reviews/" + review,
-                        "/queries",
+                        "/stored-queries",
                         "/schema",
                         "/export",
                         "/export?at=other",

@@ -12,9 +12,9 @@ public final class ReadOnly {
             Set.of(
                     "/v1/graphs/{graph}/query",
                     "/v1/graphs/{graph}/query/check",
-                    "/v1/graphs/{graph}/queries/{name}/run",
+                    "/v1/graphs/{graph}/stored-queries/{name}/run",
                     "/v1/graphs/{graph}/gq/run",
-                    "/v1/queries/{id}",
+                    "/v1/running-queries/{id}",
                     "/v1/graphs/{graph}/transactions",
                     "/v1/graphs/{graph}/transactions/{transaction}",
                     "/v1/graphs/{graph}/transactions/{transaction}/statements",
@@ -23,14 +23,14 @@ public final class ReadOnly {
                     "/v1/graphs/{graph}/find",
                     "/v1/graphs/{graph}/search",
                     "/v1/graphs/{graph}/memory/recall",
-                    "/v1/graphs/{graph}/merge/preview",
-                    "/v1/graphs/{graph}/revert/preview",
-                    "/v1/graphs/{graph}/cherry-pick/preview",
+                    "/v1/graphs/{graph}/merge/dry-run",
+                    "/v1/graphs/{graph}/revert/dry-run",
+                    "/v1/graphs/{graph}/cherry-pick/dry-run",
                     "/v1/graphs/{graph}/compare",
                     "/v1/graphs/{graph}/schema/plan",
                     "/v1/schema/plan",
                     "/v1/sources/plan",
-                    "/v1/moves/plan",
+                    "/v1/moves/dry-run",
                     "/v1/graphs/{graph}/wake",
                     "/v1/cluster/join",
                     "/v1/session",
@@ -58,9 +58,9 @@ public final class ReadOnly {
                     "/v1/cluster/leader",
                     "/v1/cluster/retention",
                     "/v1/cluster/upgrade",
-                    "/v1/cluster/members/{node}/rotate",
+                    "/v1/cluster/members/{member}/rotate",
                     "/v1/ranges/move",
-                    "/v1/cluster/members/{node}");
+                    "/v1/cluster/members/{member}");
 
     private ReadOnly() {}
 }

@@ -11,7 +11,7 @@ public final class Requests {
             Map.of(
                     "token",
                     "none",
-                    "node",
+                    "member",
                     "in_00000000000000000000000000",
                     "address",
                     "127.0.0.1:1",
@@ -44,7 +44,7 @@ public final class Requests {
         bodies.put(graph + "/mutate", Map.of("on", "agent/one", "ops", List.of(town("Z"))));
         bodies.put(graph + "/load", "{\"type\": \"Town\", \"data\": {\"code\": \"Y\"}}\n");
         bodies.put(graph + "/merge", Map.of("from", "other", "into", "agent/one"));
-        bodies.put(graph + "/merge/preview", Map.of("from", "agent/one"));
+        bodies.put(graph + "/merge/dry-run", Map.of("from", "agent/one"));
         bodies.put(graph + "/merge/unify", Map.of("from", "agent/one"));
         bodies.put(graph + "/reviews", Map.of("from", "agent/one"));
         String review = graph + "/reviews/{review}";
@@ -53,15 +53,15 @@ public final class Requests {
         bodies.put(
                 "PUT /v1/graphs/{graph}/reviews/{review}/resolutions",
                 Map.of("resolutions", List.of()));
-        bodies.put("PUT /v1/graphs/{graph}/queries/{name}", Map.of("cypher", "RETURN 1"));
-        bodies.put(graph + "/queries/{name}/run", Map.of());
+        bodies.put("PUT /v1/graphs/{graph}/stored-queries/{name}", Map.of("cypher", "RETURN 1"));
+        bodies.put(graph + "/stored-queries/{name}/run", Map.of());
         bodies.put(graph + "/gq/run", Map.of("file", GQ));
         bodies.put(graph + "/gq/store", GQ);
         bodies.put(graph + "/compare", Map.of("to", "agent/one"));
         bodies.put(graph + "/revert-to", Map.of("at", "2100-01-01", "on", "agent/one"));
         bodies.put(graph + "/tags", Map.of("name", "agent/tagged"));
         for (String pick :
-                List.of("/revert", "/revert/preview", "/cherry-pick", "/cherry-pick/preview")) {
+                List.of("/revert", "/revert/dry-run", "/cherry-pick", "/cherry-pick/dry-run")) {
             bodies.put(graph + pick, Map.of("commit", "co_0000000000001", "on", "agent/one"));
         }
         bodies.put(graph + "/fork", Map.of("name", "forked"));
@@ -87,7 +87,7 @@ public final class Requests {
         bodies.put("PUT /v1/graphs/{graph}/retention", Map.of("days", 9));
         bodies.put(graph + "/lock", Map.of("holder", "test"));
         bodies.put(graph + "/release", Map.of("action", "promote", "branch", "agent/one"));
-        bodies.put("POST /v1/backup", Map.of("folder", "/nowhere/to/be/written"));
+        bodies.put("POST /v1/backups/local", Map.of("directory", "/nowhere/to/be/written"));
         bodies.put("POST /v1/tokens", Map.of("name", "made"));
         users(bodies);
         bodies.put("POST /v1/session", Map.of("token", "none"));
@@ -95,8 +95,8 @@ public final class Requests {
         String node = "in_00000000000000000000000000";
         bodies.put("POST /v1/cluster/tokens", "");
         bodies.put("POST /v1/cluster/upgrade", "");
-        bodies.put("POST /v1/cluster/members/{node}/rotate", "");
-        bodies.put("POST /v1/cluster/leader", Map.of("node", node));
+        bodies.put("POST /v1/cluster/members/{member}/rotate", "");
+        bodies.put("POST /v1/cluster/leader", Map.of("member", node));
         bodies.put("POST /v1/cluster/retention", Map.of("days", 9));
         bodies.put("POST /v1/ranges/move", Map.of("table", "any", "group", 1));
         bodies.put("POST /v1/cluster/join", JOIN);
@@ -160,20 +160,21 @@ public final class Requests {
         bodies.put("POST /v1/cells/{cell}/maintain", Map.of("seconds", 0));
         bodies.put("POST /v1/cells/{cell}/drain", "");
         bodies.put("POST /v1/fleet/rebalance", "");
-        bodies.put("POST /v1/fleet/reconcile", Map.of());
+        bodies.put("POST /v1/fleet/reconcile", Map.of("dryRun", true));
         bodies.put("PUT /v1/tiers/{tier}", Map.of());
         bodies.put("POST /v1/tenants", Map.of("name", "made"));
         bodies.put("POST /v1/tenants/{tenant}/tokens", "");
     }
 
     private static void transfers(Map<String, Object> bodies, String graph) {
-        List.of("/hibernate", "/wake", "/backup").forEach(action -> bodies.put(graph + action, ""));
+        List.of("/hibernate", "/wake", "/backups")
+                .forEach(action -> bodies.put(graph + action, ""));
         List.of("", "/plan")
                 .forEach(plan ->
                         bodies.put("POST /v1/moves" + plan, Map.of("graph", "open", "to", "none")));
         bodies.put("POST /v1/backups", "");
         bodies.put("POST /v1/backups/check", Map.of());
-        bodies.put(graph + "/backup/check", Map.of());
+        bodies.put(graph + "/backups/check", Map.of());
         bodies.put(graph + "/restore", Map.of("backup", "none"));
         bodies.put("POST /v1/restores", Map.of("graph", "none", "name", "made"));
     }
@@ -216,7 +217,7 @@ public final class Requests {
         bodies.put(review + "/redact", Map.of("comment", 2));
         bodies.put(review + "/approve", Map.of());
         bodies.put(review + "/merge", Map.of());
-        bodies.put(review + "/return", Map.of("message", "again"));
+        bodies.put(review + "/request-changes", Map.of("message", "again"));
     }
 
     public static Map<String, Object> table(String name) {

@@ -42,7 +42,7 @@ class ToolSetTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"list_queries, UNAVAILABLE", "run_query, OUTCOME_UNKNOWN"})
+    @CsvSource({"list_stored_queries, UNAVAILABLE", "run_stored_query, OUTCOME_UNKNOWN"})
     void onlyAToolThatWritesHasAnUnknownOutcome(String name, Failure expected) {
 
         var lost =

@@ -12,6 +12,7 @@ import dev.hedgerow.api.Problem;
 import dev.hedgerow.api.RequestFormat;
 import dev.hedgerow.api.RequestFormat.Location;
 import dev.hedgerow.api.RequestFormat.Part;
+import dev.hedgerow.api.schema.Preview;
 import dev.hedgerow.cluster.JoinAnswer;
 import dev.hedgerow.cluster.JoinRequest;
 import dev.hedgerow.uploads.ImportProposal;
@@ -21,6 +22,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ArrayNode;
 import tools.jackson.databind.node.ObjectNode;
@@ -67,6 +69,9 @@ final class OpenapiDocument {
                         ObjectNode operation = YAML.createObjectNode();
                         operation.putArray("tags").add(tag);
                         operation.put("operationId", camelCase(name));
+                        if (isPreview(group, name)) {
+                            operation.put("x-stability", "preview");
+                        }
                         describe(operation, endpoint, RecordComments.of(group, name).summary());
                         paths.computeIfAbsent(
                                         endpoint.path(),
@@ -304,5 +309,13 @@ final class OpenapiDocument {
                 text.matches("[$A-Za-z][\\w-]*")
                         && !text.matches("(?i)y|n|yes|no|on|off|true|false|null");
         return plain ? text : YAML.getNodeFactory().stringNode(text).toString();
+    }
+
+    private static boolean isPreview(Class<?> group, String constant) {
+        return group.isAnnotationPresent(Preview.class)
+                || Stream.of(group.getFields())
+                        .anyMatch(each ->
+                                each.getName().equals(constant)
+                                        && each.isAnnotationPresent(Preview.class));
     }
 }

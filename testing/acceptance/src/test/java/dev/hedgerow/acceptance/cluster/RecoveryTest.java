@@ -103,7 +103,7 @@ class RecoveryTest {
             var _ = client.call(ClusterEndpoints.REMOVE_MEMBER, new OfMember(founder));
             var _ =
                     client.call(
-                            StorageEndpoints.BACKUP,
+                            StorageEndpoints.BACK_UP_LOCALLY,
                             new ServerStatus.Backup.CreateBackup(backup.toString()));
             write(client, "C");
             cluster.nodes().get(1).kill();

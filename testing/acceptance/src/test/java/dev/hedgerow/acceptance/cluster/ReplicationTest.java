@@ -155,7 +155,7 @@ class ReplicationTest {
         assertThat(transferred.code()).as(transferred.err()).isZero();
         String address =
                 client(2).call(ClusterEndpoints.SHOW_CLUSTER).members().stream()
-                        .filter(member -> member.node().equals(cluster.id(1)))
+                        .filter(member -> member.id().equals(cluster.id(1)))
                         .findAny()
                         .orElseThrow()
                         .address();

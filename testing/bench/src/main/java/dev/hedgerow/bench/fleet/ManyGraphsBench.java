@@ -76,7 +76,7 @@ public record ManyGraphsBench(String only) implements Benchmark {
                         .watch(
                                 operator.call(
                                                 FleetEndpoints.RECONCILE_FLEET,
-                                                new Cell.Reconcile(Optional.of(false)))
+                                                new Cell.Reconcile(Optional.of(true)))
                                         .id(),
                                 _ -> {});
         report.line("reconcile %s in %.1f s", compared.state(), (System.nanoTime() - begin) / 1e9);

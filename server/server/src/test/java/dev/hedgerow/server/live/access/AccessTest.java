@@ -114,8 +114,7 @@ class AccessTest {
         assertThat(server.post(graph + "/mutate", town).code()).isEqualTo("invalid_request");
         assertThat(server.ask(server.token(), "POST", graph + "/load?on=", line).code())
                 .isEqualTo("invalid_request");
-        for (String path :
-                List.of("/export?at=", "/commits?on=", "/feed?on=", "/diff?from=main&to=")) {
+        for (String path : List.of("/export?at=", "/log?on=", "/feed?on=", "/diff?from=main&to=")) {
             assertThat(server.get(graph + path).code()).as(path).isEqualTo("invalid_request");
         }
     }
@@ -156,7 +155,7 @@ class AccessTest {
                         "/v1/graphs/towns/rename",
                         "/v1/graphs/towns/schema/apply",
                         "/v1/graphs/towns/warm",
-                        "/v1/backup",
+                        "/v1/backups/local",
                         "/v1/tokens",
                         "/v1/keys",
                         "/v1/tables/PutItem")) {
@@ -230,9 +229,9 @@ class AccessTest {
             var answer =
                     threads.submit(
                             () -> server.ask(writer, "POST", "/v1/graphs/towns/query", body));
-            String path = "/v1/queries/change";
+            String path = "/v1/running-queries/change";
             // the list shows that the query changes the graph only after it was planned
-            while (!server.get("/v1/queries").body().contains("\"changes\"")) {
+            while (!server.get("/v1/running-queries").body().contains("\"changes\"")) {
                 Thread.onSpinWait();
             }
 

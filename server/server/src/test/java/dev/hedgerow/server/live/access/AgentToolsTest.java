@@ -132,7 +132,7 @@ final class AgentToolsTest {
                                 .body())
                 .contains("forbidden");
         assertThat(tools(token("reader", "read")))
-                .contains("query", "search", "list_branches", "run_query", "release")
+                .contains("query", "search", "list_branches", "run_stored_query", "release")
                 .doesNotContain(
                         "create_graph",
                         "start_branch",
@@ -299,7 +299,7 @@ final class AgentToolsTest {
                         "notifications/cancelled",
                         "params",
                         Map.of("requestId", 2));
-        IntSupplier running = () -> server.get("/v1/queries").json().get("queries").size();
+        IntSupplier running = () -> server.get("/v1/running-queries").json().get("queries").size();
         var writes =
                 Stream.of("a", "b")
                         .map(session ->

@@ -221,14 +221,14 @@ final class AuditTest {
                         "r",
                         "x",
                         "CREATE (:Town {code: 'A'}), (:Town {code: 'B'})");
-        leaves("return a review", "POST %s/return".formatted(review), "{'message': 'again'}");
+        leaves(
+                "request changes",
+                "POST %s/request-changes".formatted(review),
+                "{'message': 'again'}");
         leaves("open a review", "POST /graphs/r/reviews", "{'from': 'x'}");
         leaves("comment on a review", "POST %s/comments".formatted(review), "{'message': 'so'}");
         leaves("redact a comment", "POST %s/redact".formatted(review), "{'comment': 2}");
-        leaves(
-                "decide about conflicts",
-                "PUT %s/resolutions".formatted(review),
-                "{'resolutions': []}");
+        leaves("resolve conflicts", "PUT %s/resolutions".formatted(review), "{'resolutions': []}");
         String row =
                 admin("GET %s/changes".formatted(review), "")
                         .json()
@@ -274,8 +274,8 @@ final class AuditTest {
     }
 
     private static String seen(String review) {
-        return "{'ifFrom': '%s', 'ifDecisions': '%s'}"
-                .formatted(effect(review, "fromCommit"), effect(review, "decisions"));
+        return "{'ifFrom': '%s', 'ifResolutions': '%s'}"
+                .formatted(effect(review, "fromCommit"), effect(review, "resolutions"));
     }
 
     private void ofGraphs() {
@@ -298,7 +298,7 @@ final class AuditTest {
         leaves("rename a graph", "POST /graphs/made/rename", "{'name': 'renamed'}");
         server.ended(leaves("delete a graph", "DELETE /graphs/renamed", "").text("id"));
         leaves("undelete a graph", "POST /graphs/renamed/undelete", "{}");
-        server.ended(server.post("/v1/graphs/r/backup", null).text("id"));
+        server.ended(server.post("/v1/graphs/r/backups", null).text("id"));
         leaves("restore a graph in place", "POST /graphs/r/restore", "{}");
         server.ended(
                 leaves("erase a node", "POST /graphs/g/erase", "{'type': 'Town', 'key': ['A']}")
@@ -387,7 +387,7 @@ final class AuditTest {
                 server.ask(
                         server.token(),
                         "PUT",
-                        "/v1/graphs/checked/queries/few",
+                        "/v1/graphs/checked/stored-queries/few",
                         Map.of("kind", "check", "cypher", "MATCH (t:Town {code: 'C'}) RETURN t")));
         admin("PUT /graphs/checked/branches/main", "{'protected': true}");
         String noor = user("noor");

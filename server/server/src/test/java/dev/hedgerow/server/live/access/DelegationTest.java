@@ -712,7 +712,7 @@ id
         server.policy("rules: []");
         server.towns("source");
         String dump = admin("GET /graphs/source/dump", "").body();
-        server.ended(admin("POST /graphs/source/backup", "").text("id"));
+        server.ended(admin("POST /graphs/source/backups", "").text("id"));
         admin("PUT /graphs/source/branches/main", "{'protected': true, 'approvals': 3}");
         String stricter = admin("GET /graphs/source/dump", "").body();
         server.addCell("east");

@@ -81,7 +81,7 @@ final class LateWorkTest {
     }
 
     private int commits() {
-        return server.get(G + "/commits").json().get("commits").size();
+        return server.get(G + "/log").json().get("commits").size();
     }
 
     @Test

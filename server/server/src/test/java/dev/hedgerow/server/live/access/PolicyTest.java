@@ -304,7 +304,7 @@ final class PolicyTest {
                         "DELETE /v1/tokens/{token}",
                         "POST /v1/password",
                         "GET /v1/policy/explanation",
-                        "POST /v1/graphs/{graph}/queries/{name}/run");
+                        "POST /v1/graphs/{graph}/stored-queries/{name}/run");
     }
 
     @Test
@@ -413,12 +413,12 @@ rules:
         server.ask(
                 server.token(),
                 "PUT",
-                "/v1/graphs/g/queries/add",
+                "/v1/graphs/g/stored-queries/add",
                 Map.of("cypher", "CREATE (:A)", "kind", "mutation"));
         String run =
                 "rules:\n- {id: run, user: mia, graphs: [g], actions: [run, write], queries: [add]}\n";
         server.policy(run + "- {id: other, user: mia, graphs: [h], actions: [write]}");
-        assertThat(post(mia, "/g/queries/add/run").status()).isEqualTo(200);
+        assertThat(post(mia, "/g/stored-queries/add/run").status()).isEqualTo(200);
         assertThat(server.cypher(mia, "g", "main", "MATCH (n) RETURN n").code())
                 .isEqualTo("forbidden");
         server.policy(
@@ -428,11 +428,11 @@ rules:
                         server.ask(
                                         mia,
                                         "PUT",
-                                        "/v1/graphs/g/queries/add?on=own",
+                                        "/v1/graphs/g/stored-queries/add?on=own",
                                         Map.of("cypher", "MATCH (n) DELETE n", "kind", "mutation"))
                                 .status())
                 .isLessThan(300);
-        assertThat(post(mia, "/g/queries/add/run", "definedAt", "own").code())
+        assertThat(post(mia, "/g/stored-queries/add/run", "definedAt", "own").code())
                 .isEqualTo("forbidden");
     }
 
@@ -497,7 +497,7 @@ rules:
                                         server.token(),
                                         "POST",
                                         "/v1/policy",
-                                        Map.of("text", "rules: []", "preview", true))
+                                        Map.of("text", "rules: []", "dryRun", true))
                                 .body())
                 .contains("removes the rule a");
         assertThat(server.get("/v1/policy").text("text")).isEqualTo(good);
@@ -595,14 +595,14 @@ rules:
                 "x",
                 "MATCH (t:Town {code: 'A'}) SET t.people = null CREATE (:Town {code: 'D'})");
         String hidden = "/g/reviews/" + post(mia, "/g/reviews", "from", "x").text("id");
-        String seen = server.get("/v1/graphs" + hidden).json().at("/effect/decisions").asString();
+        String seen = server.get("/v1/graphs" + hidden).json().at("/effect/resolutions").asString();
         List.of(fix, other, hidden).forEach(review -> post(noor, review + "/approve"));
 
         assertThat(post(noor, other + "/merge").status()).isEqualTo(200);
         assertThat(server.get("/v1/graphs" + hidden).json().at("/approvals/users")).hasSize(1);
         assertThat(post(noor, fix + "/merge").status()).isEqualTo(200);
         assertThat(asShown(noor, hidden, "merge").text("detail")).contains("has 0 of the 1");
-        assertThat(post(noor, hidden + "/approve", "ifDecisions", seen).code())
+        assertThat(post(noor, hidden + "/approve", "ifResolutions", seen).code())
                 .isEqualTo("precondition_failed");
         assertThat(post(noor, hidden + "/approve").code()).isEqualTo("precondition_failed");
         asShown(noor, hidden, "approve");
@@ -610,8 +610,9 @@ rules:
     }
 
     private LiveServer.Answer asShown(String token, String review, String action) {
-        String shown = server.get("/v1/graphs" + review).json().at("/effect/decisions").asString();
-        return post(token, review + "/" + action, "ifDecisions", shown);
+        String shown =
+                server.get("/v1/graphs" + review).json().at("/effect/resolutions").asString();
+        return post(token, review + "/" + action, "ifResolutions", shown);
     }
 
     @Test

@@ -81,7 +81,7 @@ class ProtectionTest {
                 ask(
                         token,
                         "PUT",
-                        "/queries/" + name + "?on=" + branch,
+                        "/stored-queries/" + name + "?on=" + branch,
                         Map.of("kind", kind, "cypher", cypher)));
     }
 
@@ -213,17 +213,17 @@ class ProtectionTest {
         price(admin, "main", 20);
         String review = open(author, BRANCH);
         ok(decide(admin, review, "ours"));
-        String seen = effect(review).path("decisions").asString();
+        String seen = effect(review).path("resolutions").asString();
         ok(decide(admin, review, "theirs"));
 
         assertThat(merge(reviewer, review, Map.of()).code()).isEqualTo("precondition_failed");
-        assertThat(merge(reviewer, review, Map.of("ifDecisions", seen)).code())
+        assertThat(merge(reviewer, review, Map.of("ifResolutions", seen)).code())
                 .isEqualTo("precondition_failed");
         ok(
                 merge(
                         reviewer,
                         review,
-                        Map.of("ifDecisions", effect(review).get("decisions").asString())));
+                        Map.of("ifResolutions", effect(review).get("resolutions").asString())));
         assertThat(price()).isEqualTo(5);
     }
 
@@ -420,7 +420,7 @@ class ProtectionTest {
         var body = Map.of("branch", BRANCH);
 
         assertThat(ask(admin, "POST", "/warm", body).code()).isEqualTo("invalid_request");
-        assertThat(ask(admin, "DELETE", "/queries/no-free", body).code())
+        assertThat(ask(admin, "DELETE", "/stored-queries/no-free", body).code())
                 .isEqualTo("invalid_request");
         ok(ask(admin, "POST", "/warm", Map.of()));
     }

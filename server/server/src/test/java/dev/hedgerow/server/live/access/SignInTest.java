@@ -493,9 +493,7 @@ final class SignInTest {
         rows(admin, "ALTER USER mia SET STATUS SUSPENDED");
         assertThat(self(session).status()).isEqualTo(401);
         assertThat(rows(admin, "SHOW USERS YIELD user, suspended")).isEqualTo("[[\"mia\", TRUE]]");
-        assertThat(
-                        Stream.of("/v1/audit", "/v1/queries/slow", "/v1/graphs/g/commits")
-                                .map(server::get))
+        assertThat(Stream.of("/v1/audit", "/v1/slow-queries", "/v1/graphs/g/log").map(server::get))
                 .allMatch(answer -> answer.status() == 200 && !answer.body().contains(PASSWORD));
     }
 

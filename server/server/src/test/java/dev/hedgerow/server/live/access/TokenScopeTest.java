@@ -86,7 +86,7 @@ class TokenScopeTest {
                         .replace("{import}", "one")
                         .replace("{token}", "to_00000000000000000000000000")
                         .replace("{key}", "AK00000000000000000000000000")
-                        .replace("{node}", "in_00000000000000000000000000")
+                        .replace("{member}", "in_00000000000000000000000000")
                         .replace("{action}", "DeleteTable");
         String query = path.matches(".*/(diff|merge/checks)") ? "?from=main" : "";
         String name = route.method() + " " + route.path();
@@ -156,8 +156,9 @@ class TokenScopeTest {
         }
         var made = Map.of("name", "more", "schema", LiveServer.TOWNS);
         assertThat(server.ask(agent, "POST", "/v1/graphs", made).code()).isEqualTo("forbidden");
-        var copy = Map.of("folder", folder.resolve("copy").toString());
-        assertThat(server.ask(agent, "POST", "/v1/backup", copy).code()).isEqualTo("forbidden");
+        var copy = Map.of("directory", folder.resolve("copy").toString());
+        assertThat(server.ask(agent, "POST", "/v1/backups/local", copy).code())
+                .isEqualTo("forbidden");
         var requested = Map.of("name", "wider", "right", "administer");
         assertThat(server.ask(agent, "POST", "/v1/tokens", requested).code())
                 .isEqualTo("forbidden");

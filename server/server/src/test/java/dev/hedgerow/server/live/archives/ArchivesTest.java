@@ -96,7 +96,7 @@ final class ArchivesTest {
                         .containsExactly("2", "2");
                 assertThat(isHibernated(server)).as("after a list").isTrue();
                 assertThat(tour.content("shop")).isEqualTo(content);
-                done(server, server.post(SHOP + "/backup", null));
+                done(server, server.post(SHOP + "/backups", null));
                 ok(restore(server, "copy"));
                 assertThat(tour.content("copy")).isEqualTo(content);
                 done(
@@ -178,7 +178,7 @@ final class ArchivesTest {
             assertThat(objects("hibernated")).isEmpty();
             assertThat(FileSearch.filesWith(folder, MARKER)).isEmpty();
 
-            done(server, server.post(SHOP + "/backup", null));
+            done(server, server.post(SHOP + "/backups", null));
             hibernate(server);
             Files.writeString(objects("hibernated").getFirst(), "damaged");
             assertThat(
@@ -239,9 +239,9 @@ final class ArchivesTest {
                             "UNWIND range(1, 5000) AS i CREATE (:Town {code: toString(i) + '%s'})"
                                     .formatted("x".repeat(700))));
             String first =
-                    done(server, server.post(SHOP + "/backup", null)).get("backup").asString();
+                    done(server, server.post(SHOP + "/backups", null)).get("backup").asString();
             ok(query(server, "shop", "CREATE (:Town {code: '0'})"));
-            JsonNode second = done(server, server.post(SHOP + "/backup", null));
+            JsonNode second = done(server, server.post(SHOP + "/backups", null));
             assertThat(second.get("uploadedBytes").asLong())
                     .isPositive()
                     .isLessThan(second.get("bytes").asLong() * 3 / 4);
@@ -258,14 +258,14 @@ final class ArchivesTest {
 
             done(server, server.delete(SHOP));
             server.towns("shop");
-            done(server, server.post(SHOP + "/backup", null));
+            done(server, server.post(SHOP + "/backups", null));
             for (Path chunk : objects("chunks")) {
                 Files.writeString(chunk, "damaged");
             }
             assertThat(restore(server, "copy").code()).isEqualTo("corrupt");
             assertThat(towns(server, "copy")).isEqualTo("graph_not_found");
             for (int i = 0; i < 16; i++) {
-                done(server, server.post(SHOP + "/backup", null));
+                done(server, server.post(SHOP + "/backups", null));
             }
             ok(restore(server, "copy"));
             String stranger = ok(server.post("/v1/tenants", Map.of("name", "acme"))).text("token");

@@ -106,7 +106,7 @@ final class BackupSafetyTest {
     @Test
     void backupAtATimeThatNoClockConfirmsThinsNothing() {
         var graph = core.graphs().open(new GraphId(server.towns("clock")));
-        done(server, server.post("/v1/graphs/clock/backup", null));
+        done(server, server.post("/v1/graphs/clock/backups", null));
 
         var _ =
                 new GraphBackup(core)
@@ -122,11 +122,11 @@ final class BackupSafetyTest {
     @Test
     void emptiedChunksAreReportedAndTheNextBackupReplacesThem() throws IOException {
         server.towns("emptied");
-        done(server, server.post("/v1/graphs/emptied/backup", null));
+        done(server, server.post("/v1/graphs/emptied/backups", null));
         change("graphs/default/emptied/chunks", _ -> new byte[0]);
         assertThat(problems()).contains("emptied/chunks");
 
-        done(server, server.post("/v1/graphs/emptied/backup", null));
+        done(server, server.post("/v1/graphs/emptied/backups", null));
 
         assertThat(problems()).doesNotContain("emptied");
         ok(restore("emptied", "refilled", Map.of()));
@@ -136,8 +136,8 @@ final class BackupSafetyTest {
     @Test
     void failedCheckIsAnAlertUntilABackupHasRepairedTheChunks() throws IOException {
         server.towns("shop");
-        assertThat(server.post(SHOP + "/backup/check", Map.of()).code()).isEqualTo("not_found");
-        for (String backup : List.of(SHOP + "/backup", "/v1/backups")) {
+        assertThat(server.post(SHOP + "/backups/check", Map.of()).code()).isEqualTo("not_found");
+        for (String backup : List.of(SHOP + "/backups", "/v1/backups")) {
             String id = done(server, server.post(backup, null)).get("backup").asString();
             JsonNode checked = done(server, server.post(backup + "/check", Map.of("backup", id)));
             assertThat(checked.get("chunks").asInt()).isPositive();
@@ -158,7 +158,7 @@ final class BackupSafetyTest {
     @Test
     void intactOlderBackupEndsNeitherAlertNorRepair() throws IOException {
         String id = server.towns("mixed");
-        String backup = "/v1/graphs/mixed/backup";
+        String backup = "/v1/graphs/mixed/backups";
         String chunks = "graphs/default/mixed/chunks";
         var older = Map.of("backup", done(server, server.post(backup, null)).get("backup"));
         ok(query(server, "mixed", "MATCH (t:Town {code: 'B'}) DETACH DELETE t"));
@@ -183,7 +183,7 @@ final class BackupSafetyTest {
     @Test
     void actionOfAScheduleFindsAChangedManifest() throws IOException {
         server.towns("planned");
-        done(server, server.post("/v1/graphs/planned/backup", null));
+        done(server, server.post("/v1/graphs/planned/backups", null));
         var tasks = Requests.task("check-backup", "planned");
         for (String code : List.of("corrupt", "")) {
             change(
@@ -221,7 +221,7 @@ final class BackupSafetyTest {
         ok(query(server, "open", "CREATE (:Town {code: 'A'}), (:Town {code: 'B'})"));
         for (String graph : List.of("typed", "open")) {
             Instant time = emptiedAfter(server, graph);
-            done(server, server.post("/v1/graphs/%s/backup".formatted(graph), null));
+            done(server, server.post("/v1/graphs/%s/backups".formatted(graph), null));
 
             Answer restored = ok(restore(graph, graph + "-then", Map.of("at", time.toString())));
 
@@ -260,7 +260,7 @@ final class BackupSafetyTest {
         try (var member = LiveServer.inCluster(folder.resolve("member"))) {
             member.towns("shop");
             Instant time = emptiedAfter(member, "shop");
-            done(member, member.post(SHOP + "/backup", null));
+            done(member, member.post(SHOP + "/backups", null));
 
             ok(
                     member.post(
@@ -275,7 +275,7 @@ final class BackupSafetyTest {
     void rowsOfAnInterruptedRestoreAreRemoved() {
         server.towns("killed");
         Instant time = emptiedAfter(server, "killed");
-        done(server, server.post("/v1/graphs/killed/backup", null));
+        done(server, server.post("/v1/graphs/killed/backups", null));
         byte[] dump =
                 ok(server.get("/v1/graphs/killed/dump")).body().getBytes(StandardCharsets.UTF_8);
         var revert =

@@ -70,7 +70,7 @@ final class EncryptedArchivesTest {
     private static void archive(LiveServer server) {
         server.towns("shop");
         ok(query(server, "shop", "CREATE (:Town {code: '%s'})".formatted(MARKER)));
-        done(server, server.post(SHOP + "/backup", null));
+        done(server, server.post(SHOP + "/backups", null));
         done(server, server.post(SHOP + "/hibernate", null));
         done(server, server.post("/v1/backups", null));
     }
@@ -160,7 +160,7 @@ final class EncryptedArchivesTest {
                 for (String write :
                         List.of(
                                 "/v1/backups",
-                                "/v1/graphs/awake/backup",
+                                "/v1/graphs/awake/backups",
                                 "/v1/graphs/awake/hibernate")) {
                     assertThat(server.ended(server.post(write, null).text("id")).toString())
                             .contains("has none of its keys", id(OLD));
@@ -192,7 +192,7 @@ final class EncryptedArchivesTest {
                     .contains("The hibernated graph", "index is damaged");
             Files.write(index, intact);
 
-            done(server, server.post(SHOP + "/backup", null));
+            done(server, server.post(SHOP + "/backups", null));
             List<Path> manifests = objects("shop/backups");
             Files.write(manifests.getLast(), Files.readAllBytes(manifests.getFirst()));
             assertThat(restore(server).code()).isEqualTo("corrupt");
@@ -217,7 +217,7 @@ final class EncryptedArchivesTest {
         migration.addAll(List.of("--archive-plaintext"));
         try (var server = LiveServer.withFlags(folder, migration)) {
             ok(restore(server));
-            done(server, server.post(SHOP + "/backup", null));
+            done(server, server.post(SHOP + "/backups", null));
             done(server, server.post(SHOP + "/hibernate", null));
             assertThat(server.get("/v1/archive").json().get("plaintext").asBoolean()).isTrue();
         }
@@ -229,7 +229,7 @@ final class EncryptedArchivesTest {
             await(
                     server,
                     () -> {
-                        done(server, server.post(SHOP + "/backup", null));
+                        done(server, server.post(SHOP + "/backups", null));
                         done(server, server.post("/v1/backups", null));
                         JsonNode status = server.get("/v1/archive").json();
                         return !status.get("neededKeys").toString().contains(id(OLD))

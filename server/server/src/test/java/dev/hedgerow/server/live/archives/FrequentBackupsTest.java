@@ -72,20 +72,20 @@ final class FrequentBackupsTest {
         try (var server = new LiveServer(folder)) {
             Instant beforeCreation = now(server);
             server.towns("shop");
-            done(server, server.post(SHOP + "/backup", null));
+            done(server, server.post(SHOP + "/backups", null));
             create(server, "C");
             Instant wanted = now(server);
             ok(query(server, "shop", "MATCH (t:Town) DETACH DELETE t"));
             create(server, "D");
             Instant unchanged = now(server);
-            done(server, server.post(SHOP + "/backup", null));
+            done(server, server.post(SHOP + "/backups", null));
             Instant tooLate = now(server);
             // only the first backup after the time still has C
             done(server, server.post(SHOP + "/erase", Map.of("type", "Town", "key", List.of("C"))));
 
             assertThat(restore(server, "late", tooLate).body())
                     .contains("not_found", "earlier time");
-            done(server, server.post(SHOP + "/backup", null));
+            done(server, server.post(SHOP + "/backups", null));
             ok(restore(server, "then", wanted));
             assertThat(towns(server, "then")).isEqualTo("A B C");
             ok(query(server, "then", "CREATE (:Town {code: 'E'})"));
@@ -104,11 +104,11 @@ final class FrequentBackupsTest {
         try (var server = new LiveServer(folder)) {
             server.towns("shop");
             server.towns("staging");
-            done(server, server.post(SHOP + "/backup", null));
+            done(server, server.post(SHOP + "/backups", null));
             Instant wanted = now(server);
             ok(server.post(SHOP + "/rename", Map.of("name", "old")));
             ok(server.post("/v1/graphs/staging/rename", Map.of("name", "shop")));
-            done(server, server.post(SHOP + "/backup", null));
+            done(server, server.post(SHOP + "/backups", null));
 
             assertThat(restore(server, "then", wanted).body()).contains("the name passed");
             assertThat(server.get("/v1/backups?graph=shop").json().findValuesAsString("id"))

@@ -25,7 +25,7 @@ final class IdleGraphTest {
     @TempDir Path folder;
 
     private static boolean uploads(LiveServer server) {
-        return done(server, server.post(SHOP + "/backup", null)).get("uploadedBytes").asLong() > 0;
+        return done(server, server.post(SHOP + "/backups", null)).get("uploadedBytes").asLong() > 0;
     }
 
     private static boolean isHibernated(LiveServer server) {
@@ -94,7 +94,7 @@ final class IdleGraphTest {
         try (var server = new LiveServer(folder)) {
             server.towns("shop");
             schedule(server, Duration.ofDays(1).toMillis());
-            done(server, server.post(SHOP + "/backup", null));
+            done(server, server.post(SHOP + "/backups", null));
             ok(query(server, "shop", "CREATE (:Town {code: 'C'})"));
             bytes = server.get(SHOP + "/storage").json().get("stateBytes").asLong();
             done(server, server.post(SHOP + "/hibernate", null));
@@ -136,7 +136,7 @@ final class IdleGraphTest {
             schedule(server, Duration.ofDays(1).toMillis());
             ok(server.post(SHOP + "/schedules/save/pause", null));
             String last =
-                    done(server, server.post(SHOP + "/backup", null)).get("backup").asString();
+                    done(server, server.post(SHOP + "/backups", null)).get("backup").asString();
             done(server, server.post(SHOP + "/hibernate", null));
             assertThat(server.get("/v1/backups?graph=shop").json().at("/backups/0/id").asString())
                     .isEqualTo(last);

@@ -56,7 +56,7 @@ final class RestoreInPlaceTest {
     }
 
     private String backUp() {
-        return done(server, server.post(SHOP + "/backup", null)).get("backup").asString();
+        return done(server, server.post(SHOP + "/backups", null)).get("backup").asString();
     }
 
     private Answer restore() {

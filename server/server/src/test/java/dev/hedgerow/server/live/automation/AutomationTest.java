@@ -118,7 +118,7 @@ final class AutomationTest {
 
     @Test
     void followerOfCommitsLearnsOfARestoreInPlace() throws Exception {
-        server.ended(ok(server.post(GRAPH + "/backup", null)).text("id"));
+        server.ended(ok(server.post(GRAPH + "/backups", null)).text("id"));
         subscribe("branch.committed");
         String lost = write("main", "lost");
         String replaced = next("branch.committed").get("graphId").asString();
@@ -148,7 +148,7 @@ final class AutomationTest {
     private void failCheck() {
         ok(
                 put(
-                        GRAPH + "/queries/none",
+                        GRAPH + "/stored-queries/none",
                         Map.of("kind", "check", "cypher", "MATCH (t:Town) RETURN t")));
     }
 

@@ -248,11 +248,7 @@ final class BoltTest {
                             .consume();
         }
 
-        assertThat(
-                        server.get(path + "/commits")
-                                .json()
-                                .get("commits")
-                                .findValuesAsString("message"))
+        assertThat(server.get(path + "/log").json().get("commits").findValuesAsString("message"))
                 .hasSize(3)
                 .startsWith("by hand", "CREATE (:A {secret: ?})");
     }
@@ -261,7 +257,7 @@ final class BoltTest {
     void databaseAndUserNamesAreAddresses() {
         rows(admin, "CREATE (:A)");
         String first =
-                server.get(path + "/commits").json().get("commits").get(0).get("commit").asString();
+                server.get(path + "/log").json().get("commits").get(0).get("commit").asString();
         rows(admin, "CREATE DATABASE `%s@agent/7`".formatted(graph));
         Driver agent =
                 drivers.connect(
@@ -521,7 +517,7 @@ final class BoltTest {
     @Test
     void commandsOfATransactionSeeEachOtherAndAreOneCommit() {
         rows(admin, "CREATE CONSTRAINT person FOR (p:Person) REQUIRE p.id IS UNIQUE");
-        int commits = server.get(path + "/commits").json().get("commits").size();
+        int commits = server.get(path + "/log").json().get("commits").size();
         String names = "SHOW INDEXES YIELD name, properties";
         String expected = "[[\"names\", [\"name\"]], [\"person\", [\"id\", \"land\"]]]";
         for (String isolation : List.of("serializable", "read committed")) {
@@ -546,7 +542,7 @@ final class BoltTest {
         }
 
         assertThat(rows(admin, names)).isEqualTo(expected);
-        assertThat(server.get(path + "/commits").json().get("commits")).hasSize(commits + 1);
+        assertThat(server.get(path + "/log").json().get("commits")).hasSize(commits + 1);
     }
 
     private static TransactionConfig isolated(String level) {

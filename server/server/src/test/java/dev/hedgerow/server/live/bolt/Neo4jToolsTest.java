@@ -94,7 +94,7 @@ final class Neo4jToolsTest {
     }
 
     private String log() {
-        return server.get("/v1/graphs/%s/commits".formatted(graph)).body();
+        return server.get("/v1/graphs/%s/log".formatted(graph)).body();
     }
 
     private Driver as(String user, String right) {
@@ -220,7 +220,11 @@ final class Neo4jToolsTest {
                     .isEqualTo(
                             "[[\"writer\", \"Running\", 1], [\"admin\", \"Blocked by: [%s]\", 0]]"
                                     .formatted(id));
-            assertThat(server.get("/v1/queries").json().at("/queries/1/waitsFor/0").asString())
+            assertThat(
+                            server.get("/v1/running-queries")
+                                    .json()
+                                    .at("/queries/1/waitsFor/0")
+                                    .asString())
                     .isEqualTo(id);
             assertThat(rows(stranger, others + "RETURN username")).isEqualTo("[]");
             assertThat(rows(stranger, "TERMINATE TRANSACTION '%s' YIELD message".formatted(id)))
@@ -318,7 +322,7 @@ final class Neo4jToolsTest {
 
     @Test
     void storedQueryDoesNotAdministerForWhoeverRunsIt() {
-        String path = "/v1/graphs/%s/queries/list".formatted(graph);
+        String path = "/v1/graphs/%s/stored-queries/list".formatted(graph);
         assertThat(
                         server.ask(
                                         server.token(),

@@ -94,10 +94,10 @@ final class ProjectionRightsTest {
                 server.ask(
                         server.token(),
                         "PUT",
-                        "/v1/graphs/stored/queries/names",
+                        "/v1/graphs/stored/stored-queries/names",
                         Map.of("cypher", NAMES)));
 
-        assertThat(server.post("/v1/graphs/stored/queries/names/run", Map.of()).body())
+        assertThat(server.post("/v1/graphs/stored/stored-queries/names/run", Map.of()).body())
                 .contains("cannot use graph projections");
     }
 

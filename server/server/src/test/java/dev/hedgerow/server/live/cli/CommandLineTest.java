@@ -197,7 +197,7 @@ final class CommandLineTest {
                 """
                 review show week %rv => hedgerow (?<choose>review resolve \\S+ \\S+) '(?<side>\\S+=theirs)'
                 %choose %side => Stored 1 decision
-                review show week %rv => (?<pin>\\w{12})  \\+ "The PIN.*"Daily." → "Slowly.*(?<seen>--if-from \\w+ --if-decisions \\w+)
+                review show week %rv => (?<pin>\\w{12})  \\+ "The PIN.*"Daily." → "Slowly.*(?<seen>--if-from \\w+ --if-resolutions \\w+)
                 review leave-out week %rv %pin %seen --erase => erases a fact.*--if-from (?<rest>\\w+)
                 review merge week %rv --if-from %rest
                 review show week %rv => admin merged it.*# Ben.*"In Rome."

@@ -315,14 +315,14 @@ final class EscapeSequencesTest {
                 List.of(
                         "describe_schema",
                         "query",
-                        "preview_merge",
+                        "dry_run_merge",
                         "diff",
                         "history",
                         "reviews")) {
             Map<String, ?> arguments =
                     switch (tool) {
                         case "query" -> Map.of("graph", "g", "cypher", value("CYPHER"));
-                        case "preview_merge", "diff" -> Map.of("graph", "g", "from", value("FROM"));
+                        case "dry_run_merge", "diff" -> Map.of("graph", "g", "from", value("FROM"));
                         case "reviews" -> Map.of("graph", "g", "review", value("REVIEW"));
                         case "history" -> Map.of("graph", "g", "type", "Note", "key", value("KEY"));
                         default -> Map.of("graph", "g");

@@ -71,11 +71,11 @@ final class PagesTest {
     private static final Map<String, List<String>> EXEMPT =
             Map.of(
                     "the caller sets a limit, or reads the pages itself",
-                    List.of("/commits", "/history", "/diff", "/changes", "/groups", "/conflicts"),
+                    List.of("/log", "/history", "/diff", "/changes", "/groups", "/conflicts"),
                     "it has no end, and the caller keeps the cursor",
                     List.of("/feed"),
                     "no command or method of the Java client reads it",
-                    List.of("/queries/slow", "/relationships/{type}/history"));
+                    List.of("/slow-queries", "/relationships/{type}/history"));
 
     @TempDir static Path folder;
     private static LiveServer server;
@@ -123,7 +123,7 @@ final class PagesTest {
                         "review list g",
                         () -> client.graph("g").reviews()),
                 new Kind(
-                        StoredQueryEndpoints.LIST_GRAPH_QUERIES,
+                        StoredQueryEndpoints.LIST_STORED_QUERIES,
                         "stored-query list g",
                         () -> client.graph("g").stored().list(none)),
                 new Kind(
@@ -185,9 +185,9 @@ final class PagesTest {
         server.ask(
                 server.token(),
                 "PUT",
-                "/v1/graphs/g/queries/" + name,
+                "/v1/graphs/g/stored-queries/" + name,
                 Map.of("cypher", "RETURN 1"));
-        created(name, StoredQueryEndpoints.LIST_GRAPH_QUERIES);
+        created(name, StoredQueryEndpoints.LIST_STORED_QUERIES);
         post("/graphs/m/memory/remember", Requests.fact(name), "ids");
         created(name, MemoryEndpoints.LIST_FACTS);
     }

@@ -69,7 +69,7 @@ final class ApplyTest {
     }
 
     private static JsonNode log(String graph) {
-        return ok(server.get("/v1/graphs/" + graph + "/commits")).json().get("commits");
+        return ok(server.get("/v1/graphs/" + graph + "/log")).json().get("commits");
     }
 
     private static String head(String graph) {
@@ -146,8 +146,9 @@ final class ApplyTest {
 
         assertThat(log(graph)).hasSize(before + 7);
         assertThat(counter(graph)).isEqualTo("[[3]]");
-        assertThat(post(graph + "/queries/above/run", Map.of()).body()).contains("[[\"a\"]]");
-        assertThat(server.get("/v1/graphs/" + graph + "/queries").body())
+        assertThat(post(graph + "/stored-queries/above/run", Map.of()).body())
+                .contains("[[\"a\"]]");
+        assertThat(server.get("/v1/graphs/" + graph + "/stored-queries").body())
                 .contains("\"check\"", "\"Large items\"");
         assertThat(
                         log(graph)
@@ -356,7 +357,8 @@ final class ApplyTest {
         create("slow", TYPED);
         files.put("20.cypher", ENDLESS);
         Answer running = begin(server.token(), "slow", "main");
-        Eventually.holds(() -> assertThat(server.get("/v1/queries").body()).contains("endless"));
+        Eventually.holds(
+                () -> assertThat(server.get("/v1/running-queries").body()).contains("endless"));
         Answer token = server.post("/v1/tokens", Map.of("name", "gone", "right", "write"));
         files.remove("20.cypher");
         files.put("20.pg", TYPED.replace("}", " more: I64? }"));
@@ -381,7 +383,7 @@ final class ApplyTest {
         apply("kept");
         assertThat(outcome(post("kept/erase", Map.of("type", "Item", "key", List.of("b")))))
                 .startsWith("succeeded");
-        assertThat(outcome(server.post("/v1/graphs/kept/backup", null))).startsWith("succeeded");
+        assertThat(outcome(server.post("/v1/graphs/kept/backups", null))).startsWith("succeeded");
         String dump = server.get("/v1/graphs/kept/dump").body();
         assertThat(outcome(server.post("/v1/graphs/kept/hibernate", null))).startsWith("succeeded");
         files.put("20.cypher", COUNT);
@@ -409,11 +411,14 @@ final class ApplyTest {
         rows("term-2", "MATCH (i:Item) DELETE i");
         files.put("10_count.cypher", "MATCH (:Item) " + ENDLESS);
         Answer begun = begin(server.token(), "term-*", "main");
-        GraphTour.await(server, () -> server.get("/v1/queries").body().contains("endless"));
+        GraphTour.await(server, () -> server.get("/v1/running-queries").body().contains("endless"));
         ok(
                 server.delete(
-                        "/v1/queries/"
-                                + server.get("/v1/queries").json().at("/queries/0/id").asString()));
+                        "/v1/running-queries/"
+                                + server.get("/v1/running-queries")
+                                        .json()
+                                        .at("/queries/0/id")
+                                        .asString()));
         assertThat(outcome(begun)).startsWith("failed 1/0/1").contains("terminated");
     }
 }

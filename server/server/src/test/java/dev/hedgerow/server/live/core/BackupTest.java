@@ -32,11 +32,11 @@ class BackupTest {
             server.warmed("towns");
             secret = server.post("/v1/tokens", Map.of("name", "agent")).text("token");
             head = server.get("/v1/graphs/towns").text("commit");
-            var made = server.post("/v1/backup", Map.of("folder", copy.toString()));
+            var made = server.post("/v1/backups/local", Map.of("directory", copy.toString()));
             assertThat(made.status()).as(made.body()).isEqualTo(201);
             var row = Map.of("type", "Town", "data", Map.of("code", "LATER"));
             server.post("/v1/graphs/towns/mutate", Map.of("ops", List.of(row)));
-            var again = server.post("/v1/backup", Map.of("folder", copy.toString()));
+            var again = server.post("/v1/backups/local", Map.of("directory", copy.toString()));
             assertThat(again.code()).isEqualTo("already_exists");
         }
 
@@ -70,7 +70,7 @@ class BackupTest {
         Path copy = folder.resolve("copy");
         try (var server = new LiveServer(folder.resolve("first"))) {
             server.towns("towns");
-            server.post("/v1/backup", Map.of("folder", copy.toString()));
+            server.post("/v1/backups/local", Map.of("directory", copy.toString()));
         }
         Path full = Files.createDirectories(folder.resolve("full"));
         Files.writeString(full.resolve("mine"), "x");
@@ -113,12 +113,15 @@ class BackupTest {
                             link.resolve("uploads/b"),
                             outside.resolve("b"),
                             neighbour.resolveSibling("uploads"))) {
-                var refused = server.post("/v1/backup", Map.of("folder", place.toString()));
+                var refused =
+                        server.post("/v1/backups/local", Map.of("directory", place.toString()));
                 assertThat(refused.status()).as("%s", place).isEqualTo(400);
                 assertThat(Path.of(place.toString())).doesNotExist();
             }
             assertThat(
-                            server.post("/v1/backup", Map.of("folder", server.data() + "-backup"))
+                            server.post(
+                                            "/v1/backups/local",
+                                            Map.of("directory", server.data() + "-backup"))
                                     .status())
                     .isEqualTo(201);
         }
@@ -147,7 +150,7 @@ class BackupTest {
             secret = server.post("/v1/tokens", Map.of("name", "leaked")).text("token");
             assertThat(server.post("/v1/keys", Map.of("name", "leaked")).status()).isEqualTo(201);
             kept = addTown(server, "KEPT");
-            server.post("/v1/backup", Map.of("folder", copy.toString()));
+            server.post("/v1/backups/local", Map.of("directory", copy.toString()));
             lost = addTown(server, "LOST");
         }
         var _ = RestoredDataFolder.restore(copy, folder.resolve("second/data"), true);

@@ -123,11 +123,12 @@ final class ChangeFeedTest {
         run("typed", "MATCH (n:Note) DETACH DELETE n");
         run("typed", "MATCH (i:Item {shop: 'b'}) DELETE i");
         var query = Map.of("cypher", "RETURN 7");
-        ok(server.ask(server.token(), "PUT", GRAPHS + "typed/queries/seven", query));
+        ok(server.ask(server.token(), "PUT", GRAPHS + "typed/stored-queries/seven", query));
 
         replicate("typed", "typed-replica");
 
-        assertThat(ok(server.get(GRAPHS + "typed-replica/queries")).body()).contains("RETURN 7");
+        assertThat(ok(server.get(GRAPHS + "typed-replica/stored-queries")).body())
+                .contains("RETURN 7");
     }
 
     @Test

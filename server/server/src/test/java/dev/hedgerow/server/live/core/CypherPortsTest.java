@@ -132,7 +132,7 @@ final class CypherPortsTest {
         /** Returns the actor and the message of the newest commit. */
         String head() {
             JsonNode commit =
-                    server.get("/v1/graphs/%s/commits".formatted(graph)).json().at("/commits/0");
+                    server.get("/v1/graphs/%s/log".formatted(graph)).json().at("/commits/0");
             return commit.get("actor").asString() + ": " + commit.get("message").asString();
         }
     }
@@ -184,7 +184,7 @@ final class CypherPortsTest {
                 };
 
         assertThat(answer)
-                .contains(server.get(path + "/commits").json().at("/commits/0/commit").asString());
+                .contains(server.get(path + "/log").json().at("/commits/0/commit").asString());
     }
 
     @ParameterizedTest

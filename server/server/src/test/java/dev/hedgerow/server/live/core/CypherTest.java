@@ -188,7 +188,7 @@ class CypherTest {
         JsonNode counts = answer.get("written").get("counts");
         assertThat(counts.get("A").get("inserted").asInt()).isEqualTo(1);
         assertThat(counts.get("R").get("inserted").asInt()).isEqualTo(1);
-        JsonNode commit = server.get("/v1/graphs/g/commits").json().get("commits").get(0);
+        JsonNode commit = server.get("/v1/graphs/g/log").json().get("commits").get(0);
         assertThat(commit.get("commit")).isEqualTo(answer.get("commit"));
         assertThat(commit.get("message").asString()).isEqualTo("by a query");
         assertThat(ask("MATCH (n:A {name: 'd'}) DETACH DELETE n").status()).isEqualTo(200);
@@ -282,15 +282,16 @@ class CypherTest {
         var body = Map.of("cypher", endless, "id", "endless", "timeoutMs", 300_000);
         try (var threads = Executors.newVirtualThreadPerTaskExecutor()) {
             var answer = threads.submit(() -> server.post("/v1/graphs/g/query", body));
-            while (!server.get("/v1/queries").body().contains("endless")) {
+            while (!server.get("/v1/running-queries").body().contains("endless")) {
                 Thread.onSpinWait();
             }
             assertThat(server.post("/v1/graphs/g/query", body).code()).isEqualTo("already_exists");
-            assertThat(server.delete("/v1/queries/endless").status()).isEqualTo(200);
+            assertThat(server.delete("/v1/running-queries/endless").status()).isEqualTo(200);
 
             assertThat(answer.get().code()).isEqualTo("cancelled");
         }
-        assertThat(server.delete("/v1/queries/endless").code()).isEqualTo("entity_not_found");
+        assertThat(server.delete("/v1/running-queries/endless").code())
+                .isEqualTo("entity_not_found");
     }
 
     @Test

@@ -94,7 +94,7 @@ class DeletedGraphTest {
             String released = server.get(graph).text("commit");
             server.post(graph + "/release", Map.of("action", "promote"));
             server.post(graph + "/query", Map.of("cypher", "MATCH (t:Town) DETACH DELETE t"));
-            String log = server.get(graph + "/commits").json().get("commits").toString();
+            String log = server.get(graph + "/log").json().get("commits").toString();
             String secret =
                     server.post("/v1/tokens", Map.of("name", "a", "graphs", List.of("shop")))
                             .text("token");
@@ -112,7 +112,7 @@ class DeletedGraphTest {
             assertThat(server.post(undelete, Map.of()).code()).isEqualTo("already_exists");
             assertThat(server.post(undelete, Map.of("name", "old")).text("id")).isEqualTo(id);
 
-            assertThat(server.get("/v1/graphs/old/commits").json().get("commits")).hasToString(log);
+            assertThat(server.get("/v1/graphs/old/log").json().get("commits")).hasToString(log);
             assertThat(
                             server.ask(
                                             secret,

@@ -194,7 +194,7 @@ final class EmbeddingsTest {
     void checkOfVectorsDoesNotPassBeforeTheyAreComputed() {
         var check =
                 Map.of("kind", "check", "cypher", "MATCH (n:Note) WHERE size(n.v) > 0 RETURN n.id");
-        ok(server.ask(server.token(), "PUT", G + "/queries/similar", check));
+        ok(server.ask(server.token(), "PUT", G + "/stored-queries/similar", check));
         ok(server.post(G + "/branches", Map.of("name", "dev")));
         provider.answer(_ -> new EmbeddingServer.Answer(503, "down"));
         query("dev", "CREATE (:Note {id: '1', body: 'a'})");

@@ -68,7 +68,7 @@ final class ErasureTest {
                 ok(server.post(GRAPH + "/reviews", Map.of("from", "open", "title", "About " + KEY)))
                         .text("id");
         JsonNode conflict =
-                ok(server.post(GRAPH + "/merge/preview", Map.of("from", "open")))
+                ok(server.post(GRAPH + "/merge/dry-run", Map.of("from", "open")))
                         .json()
                         .at("/conflicts/0");
         var decision =
@@ -134,7 +134,10 @@ final class ErasureTest {
             commit = fill(server);
             assertThat(everything(server, commit)).contains(KEY);
             assertThat(files(server, VALUE)).isNotEmpty();
-            ok(server.post("/v1/backup", Map.of("folder", folder.resolve("backup").toString())));
+            ok(
+                    server.post(
+                            "/v1/backups/local",
+                            Map.of("directory", folder.resolve("backup").toString())));
 
             JsonNode report = report(server, erase(server));
 
@@ -143,7 +146,7 @@ final class ErasureTest {
             assertThat(report.at("/removed/row versions").asInt()).isEqualTo(4);
             assertThat(report.at("/remaining/0/detail").asString())
                     .startsWith(folder.resolve("backup").toString());
-            assertThat(server.get(GRAPH + "/commits").json().at("/commits/0/message").asString())
+            assertThat(server.get(GRAPH + "/log").json().at("/commits/0/message").asString())
                     .isEqualTo("erased a node of Customer from all history");
             ok(server.post(GRAPH + "/release", Map.of("action", "promote", "commit", commit)));
         }

@@ -41,7 +41,7 @@ class FairnessTest {
     }
 
     private JsonNode running() {
-        return server.get("/v1/queries").json().get("queries");
+        return server.get("/v1/running-queries").json().get("queries");
     }
 
     @Test
@@ -71,9 +71,11 @@ class FairnessTest {
                     server.ask(
                             other,
                             "DELETE",
-                            "/v1/queries/" + running().get(0).get("id").asString(),
+                            "/v1/running-queries/" + running().get(0).get("id").asString(),
                             null);
-            running().forEach(query -> server.delete("/v1/queries/" + query.get("id").asString()));
+            running()
+                    .forEach(query ->
+                            server.delete("/v1/running-queries/" + query.get("id").asString()));
             assertThat(answer.status()).as(answer.body()).isEqualTo(200);
             assertThat(foreign.code())
                     .as("only its owner or an administrator sees and cancels a query")

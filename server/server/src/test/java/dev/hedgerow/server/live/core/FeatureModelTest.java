@@ -206,7 +206,7 @@ final class FeatureModelTest {
                 server.ask(
                         server.token(),
                         "PUT",
-                        SHOP + "/queries/positive",
+                        SHOP + "/stored-queries/positive",
                         Map.of("kind", "check", "cypher", "MATCH (p:P) WHERE p.v < 0 RETURN p")));
     }
 
@@ -749,7 +749,7 @@ final class FeatureModelTest {
     }
 
     private void restoreBackup() {
-        done(server, post("/backup", Map.of()));
+        done(server, post("/backups", Map.of()));
         ok(server.post("/v1/restores", Map.of("graph", "shop", "name", "copy")));
         check("/v1/graphs/copy");
         // As if a retention had ended. The original keeps the history in which erasures find names.
@@ -771,7 +771,7 @@ final class FeatureModelTest {
     }
 
     private String head(String graph) {
-        return ok(server.get(graph + "/commits?limit=1")).json().at("/commits/0/commit").asString();
+        return ok(server.get(graph + "/log?limit=1")).json().at("/commits/0/commit").asString();
     }
 
     private void check(String graph) {

@@ -136,7 +136,7 @@ final class FeedConsumer {
     }
 
     private String head() {
-        return ok(server.get(graph + "/commits?limit=1")).json().at("/commits/0/commit").asString();
+        return ok(server.get(graph + "/log?limit=1")).json().at("/commits/0/commit").asString();
     }
 
     private void apply(JsonNode part) {

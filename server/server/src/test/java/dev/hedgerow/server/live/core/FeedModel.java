@@ -152,7 +152,7 @@ final class FeedModel {
     }
 
     private String head() {
-        return ok(server.get(SHOP + "/commits?limit=1")).json().at("/commits/0/commit").asString();
+        return ok(server.get(SHOP + "/log?limit=1")).json().at("/commits/0/commit").asString();
     }
 
     /** Adds three linked nodes, and deletes one node with its relationships. */
@@ -231,7 +231,7 @@ final class FeedModel {
      * A consumer continues with a restored backup, which lacks the last commits that it has read.
      */
     void restore() {
-        done(server, post("/backup", Map.of()));
+        done(server, post("/backups", Map.of()));
         run("main", "CREATE (:P {k: 'lost', mail: 'lost', name: 'lost', v: 1})");
         consumer.catchUp();
         String lost = head();
@@ -252,7 +252,7 @@ final class FeedModel {
 
     /** The graph itself returns to a backup, and loses a commit that the consumer has read. */
     void restoreInPlace() {
-        done(server, post("/backup", Map.of()));
+        done(server, post("/backups", Map.of()));
         String lost = run("main", "CREATE (:P {k: 'lost', mail: 'lost', name: 'lost', v: 1})");
         consumer.catchUp();
 

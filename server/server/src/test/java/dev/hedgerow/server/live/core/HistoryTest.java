@@ -61,7 +61,7 @@ class HistoryTest {
                 List.of(
                         "/schema?at=v2",
                         "/export?at=v2",
-                        "/commits?on=v2",
+                        "/log?on=v2",
                         "/feed?on=v2",
                         "/diff?from=v2",
                         "/nodes/A/a/history?on=v2")) {

@@ -113,10 +113,10 @@ class IdempotencyTest {
 
         put(
                 writes,
-                "POST /v1/backup",
-                "/v1/backup",
-                Map.of("folder", folder.resolve("one").toString()),
-                Map.of("folder", folder.resolve("other").toString()));
+                "POST /v1/backups/local",
+                "/v1/backups/local",
+                Map.of("directory", folder.resolve("one").toString()),
+                Map.of("directory", folder.resolve("other").toString()));
         tokens(writes);
         automation(writes);
         sources(writes);
@@ -295,7 +295,7 @@ class IdempotencyTest {
         String one = towns + "/reviews/" + first;
         String other = towns + "/reviews/" + second;
         String review = graph + "/reviews/{review}";
-        for (String action : List.of("/return", "/comments")) {
+        for (String action : List.of("/request-changes", "/comments")) {
             put(
                     writes,
                     review + action,
@@ -327,16 +327,16 @@ class IdempotencyTest {
                 new Write(other + "/undo", "", towns + "/reviews/" + merged + "/undo", ""));
         putRules(writes, towns);
         writes.put(review + "/close", new Write(one + "/close", "", other + "/close", ""));
-        String query = towns + "/queries/q";
+        String query = towns + "/stored-queries/q";
         put(
                 writes,
-                "PUT /v1/graphs/{graph}/queries/{name}",
+                "PUT /v1/graphs/{graph}/stored-queries/{name}",
                 query,
                 Map.of("cypher", "RETURN 1"),
                 Map.of("cypher", "RETURN 2"));
         writes.put(
-                "DELETE /v1/graphs/{graph}/queries/{name}",
-                new Write(query, null, towns + "/queries/other", null));
+                "DELETE /v1/graphs/{graph}/stored-queries/{name}",
+                new Write(query, null, towns + "/stored-queries/other", null));
         var another =
                 Map.of("text", "query none() { delete Town where code = \"-\" }", "edition", 2);
         writes.put(
@@ -478,7 +478,7 @@ class IdempotencyTest {
     }
 
     private void restore(Map<String, Write> writes, String graph, String towns) {
-        String head = server.get(towns + "/commits").json().at("/commits/0/commit").asString();
+        String head = server.get(towns + "/log").json().at("/commits/0/commit").asString();
         put(
                 writes,
                 graph + "/revert-to",
@@ -702,15 +702,15 @@ class IdempotencyTest {
 
     private void transfers(Map<String, Write> writes, String graph) {
         server.towns("idle");
-        for (String backup : List.of("/v1/graphs/idle/backup", "/v1/backups")) {
+        for (String backup : List.of("/v1/graphs/idle/backups", "/v1/backups")) {
             server.ended(server.post(backup, null).text("id"));
         }
-        for (String action : List.of("/backup", "/hibernate")) {
+        for (String action : List.of("/backups", "/hibernate")) {
             writes.put(
                     graph + action,
                     new Write("/v1/graphs/idle" + action, "", "/v1/graphs/spare" + action, ""));
         }
-        writes.put("POST /v1/backups", new Write("/v1/backups", "", "/v1/graphs/idle/backup", ""));
+        writes.put("POST /v1/backups", new Write("/v1/backups", "", "/v1/graphs/idle/backups", ""));
         put(
                 writes,
                 "POST /v1/backups/check",
@@ -719,8 +719,8 @@ class IdempotencyTest {
                 Map.of("backup", "other"));
         put(
                 writes,
-                graph + "/backup/check",
-                "/v1/graphs/idle/backup/check",
+                graph + "/backups/check",
+                "/v1/graphs/idle/backups/check",
                 Map.of(),
                 Map.of("backup", "other"));
         put(
@@ -743,7 +743,7 @@ class IdempotencyTest {
                 "POST /v1/fleet/reconcile",
                 "/v1/fleet/reconcile",
                 Map.of(),
-                Map.of("apply", true));
+                Map.of("dryRun", false));
         put(
                 writes,
                 "POST /v1/moves",

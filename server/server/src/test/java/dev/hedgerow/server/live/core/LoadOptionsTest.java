@@ -50,7 +50,7 @@ class LoadOptionsTest {
     void syncIsPreviewedAndDeletesWhatTheRowsLack() {
         String row = "{\"type\":\"Town\",\"data\":{\"code\":\"A\",\"people\":7}}\n";
 
-        JsonNode preview = load("?mode=sync&preview=true", row).json();
+        JsonNode preview = load("?mode=sync&dryRun=true", row).json();
         assertThat(preview.at("/counts/Town/deleted").asInt()).isEqualTo(1);
         assertThat(preview.get("diff")).hasSize(3);
         assertThat(server.get("/v1/graphs/towns/nodes/Town/B").status()).isEqualTo(200);

@@ -156,7 +156,7 @@ final class OpenGraphTest {
             ok(server.post(GRAPH + "/merge", Map.of("from", "dev")));
             rows(server, "dev", "MATCH (p:P) DELETE p CREATE (:P {mail: 'a', at: 1})");
 
-            assertThat(server.post(GRAPH + "/merge/preview", Map.of("from", "dev")).body())
+            assertThat(server.post(GRAPH + "/merge/dry-run", Map.of("from", "dev")).body())
                     .contains("\"recreated\":1");
 
             rows(server, "main", "MATCH (p:P) SET p.secret = 1");
@@ -206,7 +206,7 @@ final class OpenGraphTest {
                                     server.ask(
                                             server.token(),
                                             "PUT",
-                                            GRAPH + "/queries/" + name,
+                                            GRAPH + "/stored-queries/" + name,
                                             Map.of(
                                                     "kind",
                                                     "check",
@@ -255,7 +255,7 @@ final class OpenGraphTest {
                     "UNWIND ['a', 'b'] AS m CREATE (:P:Dev {mail: m, born: date('2000-01-01'), score: 1.0})");
             rows(server, "dev", link.formatted("THEIRS"));
             String id =
-                    ok(server.post(GRAPH + "/merge/preview", Map.of("from", "dev")))
+                    ok(server.post(GRAPH + "/merge/dry-run", Map.of("from", "dev")))
                             .at("/conflicts/0/entity")
                             .asString();
             var chosen =

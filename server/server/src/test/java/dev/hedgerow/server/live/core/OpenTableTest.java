@@ -191,7 +191,7 @@ final class OpenTableTest {
         String[] sync = {"mode=sync", "node=P=id\n1\n2", "edge=R=from,to,v\n1,2,d\n1,2,b\n1,2,a"};
         String expected = "P +0 ~0 -1, R +1 ~0 -3, S +0 ~0 -1";
 
-        assertThat(counts(load("preview=true", sync[0], sync[1], sync[2]))).isEqualTo(expected);
+        assertThat(counts(load("dryRun=true", sync[0], sync[1], sync[2]))).isEqualTo(expected);
         assertThat(counts(load(sync))).isEqualTo(expected);
         assertThat(counts(load(sync))).isEmpty();
         assertThat(rows("MATCH ()-[r]->() RETURN r.v ORDER BY r.v"))

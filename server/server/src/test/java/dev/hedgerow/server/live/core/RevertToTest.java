@@ -38,7 +38,7 @@ class RevertToTest {
             String head = write(server, "a", 2);
 
             var preview =
-                    server.post("/v1/graphs/g/revert-to", Map.of("at", good, "preview", true))
+                    server.post("/v1/graphs/g/revert-to", Map.of("at", good, "dryRun", true))
                             .json();
             assertThat(preview.get("commit").asString()).isEqualTo(head);
             var change = preview.get("diff").get(0);
@@ -52,7 +52,7 @@ class RevertToTest {
             assertThat(reverted.status()).as(reverted.body()).isEqualTo(200);
             assertThat(reverted.json().get("counts").get("A").get("updated").asInt()).isEqualTo(1);
             assertThat(server.get("/v1/graphs/g/nodes/A/a").body()).contains("\"n\":1");
-            assertThat(server.get("/v1/graphs/g/commits").json().get("commits")).hasSize(4);
+            assertThat(server.get("/v1/graphs/g/log").json().get("commits")).hasSize(4);
 
             String unknown = "co_" + "0".repeat(12) + "1";
             assertThat(server.post("/v1/graphs/g/revert-to", Map.of("at", unknown)).text("code"))
@@ -69,7 +69,7 @@ class RevertToTest {
                 server.ask(
                         server.token(),
                         "PUT",
-                        "/v1/graphs/g/queries/" + name,
+                        "/v1/graphs/g/stored-queries/" + name,
                         Map.of("kind", kind, "cypher", cypher)));
     }
 
@@ -107,10 +107,10 @@ class RevertToTest {
             ok(query(server, "g", "UNWIND range(1, 1001) AS i CREATE (:A {k: toString(i)})"));
             save(server, "edited", "saved", "RETURN 2");
             save(server, "positive", "check", "MATCH (a:A) WHERE a.n < 0 RETURN a.k");
-            ok(server.delete("/v1/graphs/g/queries/gone"));
+            ok(server.delete("/v1/graphs/g/stored-queries/gone"));
             String path = "/v1/graphs/g/revert-to";
 
-            Answer preview = server.post(path, Map.of("at", good, "preview", true));
+            Answer preview = server.post(path, Map.of("at", good, "dryRun", true));
             Answer reverted = server.post(path, Map.of("at", good), "Idempotency-Key", "once");
             Answer retried = server.post(path, Map.of("at", good), "Idempotency-Key", "once");
 

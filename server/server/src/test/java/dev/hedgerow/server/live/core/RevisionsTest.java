@@ -73,7 +73,7 @@ final class RevisionsTest {
     /** Adds a node with a relationship, because a diff reads the captions of its ends. */
     private String write(String branch, String tea) {
         var _ = column(branch, "CREATE (t:Tea {name: '%s'})-[:LIKE]->(t)".formatted(tea));
-        return ok(server.get(graph + "/commits?on=" + branch))
+        return ok(server.get(graph + "/log?on=" + branch))
                 .json()
                 .at("/commits/0/commit")
                 .asString();
@@ -119,7 +119,7 @@ final class RevisionsTest {
                                         .formatted(at)))
                 .contains("Assam");
         assertThat(
-                        ok(server.get(graph + "/commits?on=" + at))
+                        ok(server.get(graph + "/log?on=" + at))
                                 .json()
                                 .at("/commits/0/commit")
                                 .asString())
@@ -203,11 +203,10 @@ final class RevisionsTest {
                         "dev@" + abbreviated)) {
             assertReadable(at, commit);
         }
-        assertThat(server.get(graph + "/commits?on=main~3").body())
+        assertThat(server.get(graph + "/log?on=main~3").body())
                 .contains("commit_not_found", "ends at main~2");
-        assertThat(server.get(graph + "/commits?on=main~x").code()).isEqualTo("invalid_request");
-        assertThat(server.get(graph + "/commits?on=co_zzzzzzzzz").code())
-                .isEqualTo("commit_not_found");
+        assertThat(server.get(graph + "/log?on=main~x").code()).isEqualTo("invalid_request");
+        assertThat(server.get(graph + "/log?on=co_zzzzzzzzz").code()).isEqualTo("commit_not_found");
         assertThat(server.post(graph + "/branches", Map.of("name", abbreviated)).code())
                 .isEqualTo("invalid_request");
 

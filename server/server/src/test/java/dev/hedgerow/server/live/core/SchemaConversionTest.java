@@ -124,8 +124,8 @@ class SchemaConversionTest {
                                                 "dev"))
                                 .body())
                 .contains("3.75");
-        String seen = server.get(review).json().at("/effect/decisions").asString();
-        var merged = server.post(review + "/merge", Map.of("ifDecisions", seen));
+        String seen = server.get(review).json().at("/effect/resolutions").asString();
+        var merged = server.post(review + "/merge", Map.of("ifResolutions", seen));
         assertThat(merged.status()).as(merged.body()).isEqualTo(200);
         assertThat(query("g", "main", "MATCH (a:A) RETURN sum(a.price)")).contains("3.75");
 
@@ -143,7 +143,7 @@ class SchemaConversionTest {
         apply("r", "main", SCHEMA.replace("note: String?", ""));
 
         assertThat(
-                        server.post("/v1/graphs/r/revert-to", Map.of("at", before, "preview", true))
+                        server.post("/v1/graphs/r/revert-to", Map.of("at", before, "dryRun", true))
                                 .json()
                                 .get("schema")
                                 .toString())

@@ -260,7 +260,7 @@ class OpenapiLiveTest {
             recorded("showNode", server.get("/v1/graphs/tour/nodes/Town/A"));
             var town = Map.of("type", "Town", "limit", 1);
             recorded("find", server.post("/v1/graphs/tour/find", town));
-            var restore = Map.of("at", written.text("commit"), "preview", true);
+            var restore = Map.of("at", written.text("commit"), "dryRun", true);
             recorded("revertTo", server.post("/v1/graphs/tour/revert-to", restore));
             history(written.text("commit"));
             recorded("find", server.post("/v1/graphs/tour/find", Map.of("type", "Road")));
@@ -269,7 +269,7 @@ class OpenapiLiveTest {
                     server.get("/v1/graphs/tour/relationships/Road/history?from=A&to=B"));
             recorded("find", server.post("/v1/graphs/tour/find", Map.of("type", "Raod")));
             search();
-            recorded("listCommits", server.get("/v1/graphs/tour/commits"));
+            recorded("showLog", server.get("/v1/graphs/tour/log"));
             recorded("feed", server.get("/v1/graphs/tour/feed"));
             recorded("diff", server.get("/v1/graphs/tour/diff?from=" + written.text("commit")));
             recorded("export", server.get("/v1/graphs/tour/export"));
@@ -325,9 +325,9 @@ class OpenapiLiveTest {
             recorded("listTags", server.get(graph + "/tags"));
             recorded("deleteTag", server.delete(graph + "/tags/v1"));
             var pick = Map.of("commit", commit);
-            recorded("previewRevert", server.post(graph + "/revert/preview", pick));
+            recorded("dryRunRevert", server.post(graph + "/revert/dry-run", pick));
             recorded("revert", server.post(graph + "/revert", pick));
-            recorded("previewCherryPick", server.post(graph + "/cherry-pick/preview", pick));
+            recorded("dryRunCherryPick", server.post(graph + "/cherry-pick/dry-run", pick));
             recorded("cherryPick", server.post(graph + "/cherry-pick", pick));
             recorded("forkGraph", server.post(graph + "/fork", Map.of("name", "forked")));
             var dump = server.get(graph + "/dump");
@@ -370,7 +370,7 @@ class OpenapiLiveTest {
             recorded("nodeHistory", server.get(graph + "/nodes/Town/D/history?on=try"));
             reviews(graph);
             var merge = Map.of("from", "try");
-            recorded("previewMerge", server.post(graph + "/merge/preview", merge));
+            recorded("dryRunMerge", server.post(graph + "/merge/dry-run", merge));
             recorded("merge", server.post(graph + "/merge", merge));
             var headers = Map.of("Accept", "text/event-stream");
             String merged =
@@ -387,13 +387,15 @@ class OpenapiLiveTest {
             queriesOfTheGraph(graph);
             String id = recorded("openReview", server.post(graph + "/reviews", request)).text("id");
             String review = graph + "/reviews/" + id;
-            recorded("returnReview", server.post(review + "/return", Map.of("message", "why?")));
+            recorded(
+                    "requestChanges",
+                    server.post(review + "/request-changes", Map.of("message", "why?")));
             recorded(
                     "commentOnReview",
                     ok(server.post(review + "/comments", Map.of("message", "so"))));
             recorded("redactComment", ok(server.post(review + "/redact", Map.of("comment", 3))));
             recorded("checkMerge", ok(server.get(graph + "/merge/checks?from=try")));
-            recorded("listReviews", server.get(graph + "/reviews?state=returned"));
+            recorded("listReviews", server.get(graph + "/reviews?state=changes_requested"));
             recorded("showReview", server.get(review));
             recorded("listReviewChanges", server.get(review + "/changes"));
             recorded("listReviewGroups", server.get(review + "/groups"));
@@ -412,7 +414,7 @@ class OpenapiLiveTest {
             var decision = Map.of("conflict", "Town[D].people", "digest", "x", "take", "ours");
             var decisions = Map.of("resolutions", List.of(decision));
             recorded(
-                    "decideReview",
+                    "resolveReview",
                     server.ask(server.token(), "PUT", review + "/resolutions", decisions));
             recorded("closeReview", server.post(review + "/close", ""));
             recorded("mergeReview", server.post(review + "/merge", Map.of()));
@@ -420,15 +422,15 @@ class OpenapiLiveTest {
         }
 
         private void queriesOfTheGraph(String graph) {
-            String path = graph + "/queries/towns";
+            String path = graph + "/stored-queries/towns";
             var query = Map.of("cypher", "MATCH (t:Town) RETURN t", "kind", "watched");
-            recorded("saveGraphQuery", server.ask(server.token(), "PUT", path, query));
-            recorded("runGraphQuery", server.post(path + "/run", Map.of()));
+            recorded("saveStoredQuery", server.ask(server.token(), "PUT", path, query));
+            recorded("runStoredQuery", server.post(path + "/run", Map.of()));
             recorded("runGq", server.post(graph + "/gq/run", Map.of("file", Requests.GQ)));
             recorded("storeGq", server.post(graph + "/gq/store", Requests.GQ));
-            recorded("listGraphQueries", server.get(graph + "/queries"));
+            recorded("listStoredQueries", server.get(graph + "/stored-queries"));
             recorded("compare", server.post(graph + "/compare", Map.of("to", "try")));
-            recorded("deleteGraphQuery", server.delete(path));
+            recorded("deleteStoredQuery", server.delete(path));
         }
 
         private void conflict(String graph) {
@@ -438,7 +440,7 @@ class OpenapiLiveTest {
                 server.post(graph + "/mutate", Map.of("on", branch, "ops", List.of(row)));
             }
             var merge = Map.of("from", "try");
-            recorded("previewMerge", server.post(graph + "/merge/preview", merge));
+            recorded("dryRunMerge", server.post(graph + "/merge/dry-run", merge));
             var refused = recorded("merge", server.post(graph + "/merge", merge));
             assertThat(refused.code()).isEqualTo("merge_conflict");
             server.post("/v1/graphs", Map.of("name", "open"));
@@ -467,7 +469,10 @@ class OpenapiLiveTest {
                     "updateReview",
                     ok(server.post(graph + "/reviews/" + review + "/update", null)));
             // the next answer has a notice
-            ok(server.post(graph + "/reviews/" + review + "/return", Map.of("message", "Which?")));
+            ok(
+                    server.post(
+                            graph + "/reviews/" + review + "/request-changes",
+                            Map.of("message", "Which?")));
             recorded("recall", post.apply("recall", Map.of("query", "tea")));
             recorded("showFeedback", ok(server.ask(agent, "GET", graph + "/feedback", null)));
             recorded("brief", ok(server.ask(agent, "GET", memory + "/brief", null)));
@@ -522,7 +527,7 @@ class OpenapiLiveTest {
                         "retryOperation",
                         server.post("/v1/operations/" + operation + "/retry", ""));
             }
-            recorded("slowQueries", server.get("/v1/queries/slow?sort=p99"));
+            recorded("listSlowQueries", server.get("/v1/slow-queries?sort=p99"));
             recorded("listOperations", server.get("/v1/operations?graph=tour&state=ended"));
             String cypher = "MATCH (a)-[r:Road]->(b) RETURN a, r, count(*) AS n";
             recorded("query", server.post(graph + "/query", Map.of("cypher", cypher)));
@@ -552,8 +557,8 @@ class OpenapiLiveTest {
             recorded("renewTransaction", server.post(transaction + "/renew", ""));
             recorded("commitTransaction", server.post(transaction + "/commit", ""));
             recorded("rollBackTransaction", server.delete(transaction));
-            recorded("listQueries", server.get("/v1/queries"));
-            recorded("cancelQuery", server.delete("/v1/queries/none"));
+            recorded("listRunningQueries", server.get("/v1/running-queries"));
+            recorded("cancelRunningQuery", server.delete("/v1/running-queries/none"));
             recorded("showGraph", server.get(graph));
         }
 
@@ -646,7 +651,7 @@ class OpenapiLiveTest {
         }
 
         private void fleet() {
-            recorded("explainPlacement", server.get("/v1/allocations/next?zone=mars"));
+            recorded("explainPlacement", server.get("/v1/placements/next/explanation?zone=mars"));
             recorded(
                     "putTier",
                     server.ask(
@@ -671,10 +676,10 @@ class OpenapiLiveTest {
             recorded("cordonCell", server.post("/v1/cells/control/cordon", null));
             recorded("uncordonCell", server.post("/v1/cells/control/uncordon", null));
             recorded("listCellGraphs", server.get("/v1/cells/control/graphs"));
-            recorded("planMoves", server.get("/v1/fleet/plan"));
+            recorded("dryRunMoves", server.get("/v1/fleet/dry-run"));
             recorded("drainCell", server.post("/v1/cells/control/drain", null));
             recorded("rebalanceFleet", server.post("/v1/fleet/rebalance", null));
-            recorded("reconcileFleet", server.post("/v1/fleet/reconcile", Map.of()));
+            recorded("reconcileFleet", server.post("/v1/fleet/reconcile", Map.of("dryRun", true)));
             recorded("removeCell", server.delete("/v1/cells/east"));
             recorded("createTenant", server.post("/v1/tenants", Map.of("name", "acme")));
             recorded("createTenantToken", server.post("/v1/tenants/acme/tokens", null));
@@ -684,14 +689,16 @@ class OpenapiLiveTest {
         private void node() {
             fleet();
             String folder = server.data().resolveSibling("copy").toString();
-            recorded("backup", server.post("/v1/backup", Map.of("folder", folder)));
-            recorded("backup", server.post("/v1/backup", Map.of("folder", "here")));
+            recorded(
+                    "backUpLocally", server.post("/v1/backups/local", Map.of("directory", folder)));
+            recorded(
+                    "backUpLocally", server.post("/v1/backups/local", Map.of("directory", "here")));
             recorded("listInstances", server.get("/v1/instances"));
             recorded("listVolumes", server.get("/v1/volumes"));
             recorded("showPlacement", server.get("/v1/placements/tour"));
             var cluster = recorded("showCluster", server.get("/v1/cluster"));
             assertThat(cluster.json().at("/members/0/role").asString()).isEqualTo("leader");
-            String node = cluster.json().at("/members/0/node").asString();
+            String node = cluster.json().at("/members/0/id").asString();
             recorded(
                     "checksumMember",
                     server.get("/v1/cluster/members/%s/checksum".formatted(node)));
@@ -706,7 +713,7 @@ class OpenapiLiveTest {
             recorded("createJoinToken", server.post("/v1/cluster/tokens", ""));
             recorded("joinCluster", server.post("/v1/cluster/join", Requests.JOIN));
             String nobody = "in_00000000000000000000000000";
-            recorded("changeLeader", server.post("/v1/cluster/leader", Map.of("node", nobody)));
+            recorded("changeLeader", server.post("/v1/cluster/leader", Map.of("member", nobody)));
             recorded("upgradeCluster", server.post("/v1/cluster/upgrade", ""));
             recorded("rotateMemberKey", server.post("/v1/cluster/members/" + node + "/rotate", ""));
             recorded("changeRetention", server.post("/v1/cluster/retention", Map.of("days", 9)));
@@ -744,10 +751,10 @@ class OpenapiLiveTest {
         private void transfers() {
             String graph = "/v1/graphs/idle";
             server.towns("idle");
-            server.ended(recorded("backUpGraph", server.post(graph + "/backup", null)).text("id"));
+            server.ended(recorded("backUpGraph", server.post(graph + "/backups", null)).text("id"));
             server.ended(recorded("backUpCell", server.post("/v1/backups", null)).text("id"));
             server.ended(
-                    recorded("checkGraphBackup", server.post(graph + "/backup/check", Map.of()))
+                    recorded("checkGraphBackup", server.post(graph + "/backups/check", Map.of()))
                             .text("id"));
             server.ended(
                     recorded("checkCellBackup", server.post("/v1/backups/check", Map.of()))
@@ -765,7 +772,7 @@ class OpenapiLiveTest {
                 control.towns("idle");
                 control.addCell("far");
                 var move = Map.of("graph", "idle", "to", "far");
-                recorded("planMove", control.post("/v1/moves/plan", move));
+                recorded("dryRunMove", control.post("/v1/moves/dry-run", move));
                 control.ended(recorded("moveGraph", control.post("/v1/moves", move)).text("id"));
             } catch (IOException e) {
                 throw new UncheckedIOException(e);

@@ -31,13 +31,13 @@ final class FeedbackTest extends MemoryFixture {
         Agent shop = robin.overHttp().in("shop");
         Agent billing = shop.in("billing");
         String fact = shop.remember("Deployed on Tuesdays.", "Shop");
-        ok(memory.read("1").act("return", Map.of("message", "It is Thursday")));
+        ok(memory.read("1").act("request-changes", Map.of("message", "It is Thursday")));
         billing.replace("Invoices are XML.", billing.remember("Invoices are PDF."));
         billing.propose();
         shop.remember("It sells tea.", "Shop");
         shop.rest("propose");
 
-        assertThat(state()).isEqualTo("returned");
+        assertThat(state()).isEqualTo("changes_requested");
         assertThat(notices(billing) + notices(robin) + notices(wren.in("shop"))).isEmpty();
         assertThat(List.of(notices(shop), notices(shop)))
                 .allMatch(each -> each.contains("Thursday"));

@@ -141,8 +141,8 @@ record LiveMemory(Supplier<LiveServer> server, String name) {
                     Map.of(
                             "ifFrom",
                             effect.get("fromCommit"),
-                            "ifDecisions",
-                            effect.get("decisions")));
+                            "ifResolutions",
+                            effect.get("resolutions")));
         }
 
         Answer leaveOut(JsonNode row, String reason) {

@@ -49,8 +49,8 @@ final class MemoryTokenTest {
                     MemoryEndpoints.PROPOSE,
                     MemoryEndpoints.BRIEF,
                     MemoryEndpoints.LIST_FACTS,
-                    QueryEndpoints.LIST_QUERIES,
-                    QueryEndpoints.CANCEL_QUERY);
+                    QueryEndpoints.LIST_RUNNING_QUERIES,
+                    QueryEndpoints.CANCEL_RUNNING_QUERY);
 
     private LiveFleet fleet;
     private LiveServer control;

@@ -313,11 +313,11 @@ final class ScopeTest extends MemoryFixture {
                                 ann.actor(),
                                 "RETURN 1")) {
             assertThat(
-                            server.ask(token, "GET", "/v1/queries", null)
+                            server.ask(token, "GET", "/v1/running-queries", null)
                                     .json()
                                     .findValuesAsString("id"))
                     .containsExactly("own");
-            assertThat(server.ask(token, "DELETE", "/v1/queries/bob", null).status())
+            assertThat(server.ask(token, "DELETE", "/v1/running-queries/bob", null).status())
                     .isEqualTo(404);
         }
     }

@@ -417,7 +417,7 @@ class CellsTest {
                 Map.of("slots", 1, "graphBytes", 20_000, "queryBytes", 2 << 20));
         fleet.add("tiny", "small");
 
-        var explained = west.get("/v1/allocations/zoned?zone=east");
+        var explained = west.get("/v1/placements/zoned/explanation?zone=east");
         assertThat(explained.body()).contains("its tier is small", "no server in the zone east");
         fleet.create("zoned", Map.of("zone", "east"));
         assertThat(fleet.cellOf("zoned")).isEqualTo(explained.text("chosen")).isEqualTo("east");
@@ -562,7 +562,7 @@ class CellsTest {
         }
         assertThat(loads()).containsExactly(2, 2, 2);
         assertThat(fleet.cellOf("part")).isEqualTo(fleet.cellOf("g0"));
-        assertThat(run("/v1/fleet/reconcile", Map.of()).get("findings")).isEmpty();
+        assertThat(run("/v1/fleet/reconcile", Map.of("dryRun", true)).get("findings")).isEmpty();
     }
 
     private List<Integer> loads() {
@@ -597,7 +597,7 @@ class CellsTest {
         List.of("renamed", "purged", "same").forEach(name -> fleet.create(name, "east"));
         fleet.create("moved", "west");
         control.post("/v1/cells/control/cordon", null);
-        control.post("/v1/backup", Map.of("folder", folder.resolve("backup").toString()));
+        control.post("/v1/backups/local", Map.of("directory", folder.resolve("backup").toString()));
         fleet.create("later", "east");
         control.post("/v1/graphs/renamed/rename", Map.of("name", "new"));
         control.ended(control.delete("/v1/graphs/purged?purge=true").text("id"));
@@ -607,16 +607,17 @@ class CellsTest {
         RestoredDataFolder.restore(folder.resolve("backup"), control.data(), false);
         fleet.startRestored("control");
 
-        JsonNode plan = run("/v1/fleet/reconcile", Map.of());
+        JsonNode plan = run("/v1/fleet/reconcile", Map.of("dryRun", true));
         assertThat(plan.get("findings")).hasSize(4).allMatch(each -> each.hasNonNull("repair"));
         assertThat(towns(west, "later")).isEqualTo("graph_not_found");
 
-        assertThat(run("/v1/fleet/reconcile", Map.of("apply", true)).get("open").asInt()).isZero();
+        assertThat(run("/v1/fleet/reconcile", Map.of("dryRun", false)).get("open").asInt())
+                .isZero();
         assertThat(pages(west, "/v1/graphs?limit=9", "graphs", "name"))
                 .containsExactly("later", "moved", "new", "same");
         assertThat(loads()).containsExactly(0, 4, 0);
         fleet.stop("east");
-        assertThat(run("/v1/fleet/reconcile", Map.of("apply", true)).get("findings"))
+        assertThat(run("/v1/fleet/reconcile", Map.of("dryRun", false)).get("findings"))
                 .singleElement()
                 .asString()
                 .contains("east does not answer");

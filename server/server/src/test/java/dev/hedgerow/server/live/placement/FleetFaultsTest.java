@@ -76,7 +76,7 @@ class FleetFaultsTest {
             west.ask(
                     west.token(),
                     "PUT",
-                    "/v1/graphs/%s/queries/one".formatted(cell),
+                    "/v1/graphs/%s/stored-queries/one".formatted(cell),
                     Map.of("cypher", "RETURN 1"));
         }
         String token = token("east", "west");

@@ -283,7 +283,9 @@ final class MovesTest {
         ok(control.ask(control.token(), "PUT", "/v1/tiers/tiny", Map.of("slots", 1)));
         fleet.add("small", "tiny");
         assertThat(
-                        ok(control.post("/v1/moves/plan", Map.of("graph", "shop", "to", "small")))
+                        ok(control.post(
+                                        "/v1/moves/dry-run",
+                                        Map.of("graph", "shop", "to", "small")))
                                 .text("from"))
                 .isEqualTo("east");
         fleet.create("first", "small");
@@ -432,7 +434,7 @@ final class MovesTest {
                                 "/v1/tokens",
                                 Map.of("name", "app", "right", "write", "graphs", List.of("shop"))))
                         .text("token");
-        done(control, control.post(SHOP + "/backup", null));
+        done(control, control.post(SHOP + "/backups", null));
         ok(control.cypher(token, "shop", "main", "CREATE (:Town {code: 'later'})"));
 
         ok(fleet.cell("west").post(SHOP + "/restore", Map.of(), "Idempotency-Key", "once"));
@@ -447,7 +449,9 @@ final class MovesTest {
                 control,
                 control.post(SHOP + "/erase", Map.of("type", "Town", "key", List.of("later"))));
         assertThat(control.get("/v1/deleted-graphs").body()).doesNotContain(replaced);
-        assertThat(done(control, control.post("/v1/fleet/reconcile", Map.of())).get("findings"))
+        assertThat(
+                        done(control, control.post("/v1/fleet/reconcile", Map.of("dryRun", true)))
+                                .get("findings"))
                 .isEmpty();
     }
 
@@ -506,7 +510,9 @@ final class MovesTest {
         fleet.create("shop", "east");
         ok(
                 fleet.cell("east")
-                        .post("/v1/backup", Map.of("folder", folder.resolve("backup").toString())));
+                        .post(
+                                "/v1/backups/local",
+                                Map.of("directory", folder.resolve("backup").toString())));
         move("shop", "west");
         assertThat(done(control, control.delete(SHOP + "?purge=true")).toString())
                 .contains("backups of the cell east");
@@ -514,7 +520,7 @@ final class MovesTest {
 
     private Path backUpEast(String name) {
         Path backup = folder.resolve(name);
-        ok(fleet.cell("east").post("/v1/backup", Map.of("folder", backup.toString())));
+        ok(fleet.cell("east").post("/v1/backups/local", Map.of("directory", backup.toString())));
         return backup;
     }
 
@@ -530,7 +536,8 @@ final class MovesTest {
     }
 
     private String repair() {
-        return done(control, control.post("/v1/fleet/reconcile", Map.of("apply", true))).toString();
+        return done(control, control.post("/v1/fleet/reconcile", Map.of("dryRun", false)))
+                .toString();
     }
 
     @Test

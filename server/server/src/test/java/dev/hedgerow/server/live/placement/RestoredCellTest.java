@@ -44,7 +44,10 @@ class RestoredCellTest {
 
     /** Restores a backup of now into the directory {@code second}. */
     private void restore(String cell) throws IOException {
-        fleet.cell(cell).post("/v1/backup", Map.of("folder", folder.resolve("backup").toString()));
+        fleet.cell(cell)
+                .post(
+                        "/v1/backups/local",
+                        Map.of("directory", folder.resolve("backup").toString()));
         RestoredDataFolder.restore(folder.resolve("backup"), folder.resolve("second/data"), false);
     }
 
@@ -116,7 +119,11 @@ class RestoredCellTest {
             assertThat(List.of("back", "moved"))
                     .allMatch(graph -> towns(east, graph).equals(graph));
             assertThat(
-                            control.ended(control.post("/v1/fleet/reconcile", Map.of()).text("id"))
+                            control.ended(
+                                            control.post(
+                                                            "/v1/fleet/reconcile",
+                                                            Map.of("dryRun", true))
+                                                    .text("id"))
                                     .at("/output/findings"))
                     .isEmpty();
         }
@@ -148,7 +155,8 @@ class RestoredCellTest {
     void erasureNamesTheBackupThatTheStoreCameFromAndTheLaterOnes() throws IOException {
         fleet.create("shop", "east");
         restore("east");
-        fleet.cell("east").post("/v1/backup", Map.of("folder", folder.resolve("later").toString()));
+        fleet.cell("east")
+                .post("/v1/backups/local", Map.of("directory", folder.resolve("later").toString()));
         fleet.stop("east");
 
         try (var east = start("second", "cell")) {

@@ -122,7 +122,7 @@ final class AuthorityTest {
                                 "redact",
                                 "approve",
                                 "leaveOut",
-                                "decide",
+                                "resolve",
                                 "resubmit",
                                 last,
                                 "undo")) {
@@ -139,8 +139,11 @@ final class AuthorityTest {
                                                 caller,
                                                 path + "/leave-out",
                                                 Map.of("ids", List.of(group), "ifFrom", seen));
-                                case "decide" ->
-                                        post(caller, path + "/return", Map.of("message", "No"));
+                                case "resolve" ->
+                                        post(
+                                                caller,
+                                                path + "/request-changes",
+                                                Map.of("message", "No"));
                                 case "resubmit" -> post(caller, "/reviews", Map.of("from", from));
                                 case "merge" ->
                                         post(caller, path + "/merge", Map.of("ifFrom", seen));
@@ -285,7 +288,7 @@ final class AuthorityTest {
         branch(robin, "agent/a", "agent/first", "CREATE (:Note)");
         ok(merge(admin, review(wren, "agent/first", "main"), Map.of()));
         JsonNode rest = review(robin, "agent/a", "main");
-        ok(merge(admin, rest, Map.of("ifDecisions", rest.at("/effect/decisions").asString())));
+        ok(merge(admin, rest, Map.of("ifResolutions", rest.at("/effect/resolutions").asString())));
 
         branch(robin, "agent/b", "main", "CREATE (:Note)");
         branch(wren, "agent/left", "main", "CREATE (:Fact)");
@@ -408,9 +411,9 @@ final class AuthorityTest {
     @Test
     void checksOfAnAgentRunOnlyForItAndAListComputesNothing() {
         Map<String, String> check = Map.of("kind", "check", "cypher", "MATCH (n:Note) RETURN n");
-        ok(server.ask(admin, "PUT", graph + "/queries/inherited", check));
+        ok(server.ask(admin, "PUT", graph + "/stored-queries/inherited", check));
         branch(robin, "agent/into", "main");
-        ok(server.ask(robin, "PUT", graph + "/queries/own?on=agent/into", check));
+        ok(server.ask(robin, "PUT", graph + "/stored-queries/own?on=agent/into", check));
         branch(admin, "from", "main", "CREATE (:Note)");
         JsonNode review = review(admin, "from", "agent/into");
 

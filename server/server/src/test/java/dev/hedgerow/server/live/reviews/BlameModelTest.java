@@ -172,7 +172,7 @@ final class BlameModelTest {
                 graph.post(
                         server.token(),
                         review + "/merge",
-                        Map.of("ifFrom", head(from), "ifDecisions", effect.get("decisions"))));
+                        Map.of("ifFrom", head(from), "ifResolutions", effect.get("resolutions"))));
         values(into).stream()
                 .filter(value -> !before.contains(value))
                 .forEach(value -> reviews.put(value, id));

@@ -68,7 +68,7 @@ final class GraphRulesTest {
                 server.ask(
                         server.token(),
                         "PUT",
-                        graph + "/queries/budget",
+                        graph + "/stored-queries/budget",
                         Map.of(
                                 "kind",
                                 "check",
@@ -131,7 +131,7 @@ final class GraphRulesTest {
         rules("merges", "main", Map.of("rows", 2, "rowsPerHour", 3, "labels", List.of("Fact")));
 
         assertThat(ask(branch("CREATE (:Fact), (:Fact)"))).isEqualTo("merged");
-        assertThat(ok(server.get(graph + "/commits?limit=1")).body())
+        assertThat(ok(server.get(graph + "/log?limit=1")).body())
                 .contains("\"actor\":\"rule of main\"", "the rule that admin has set");
         ok(server.post(graph + newestReview() + "/undo", Map.of()));
         ok(server.post(graph + newestReview() + "/merge", Map.of()));
@@ -185,7 +185,7 @@ final class GraphRulesTest {
         for (int i = 0; i < 2; i++) {
             assertThat(tool("merge", Map.of("from", "agent/a")).get("merged").asBoolean()).isTrue();
         }
-        assertThat(tool("preview_merge", Map.of("from", late)).toString())
+        assertThat(tool("dry_run_merge", Map.of("from", late)).toString())
                 .contains("vector(1536)")
                 .hasSizeLessThan(2_000);
         String review =
@@ -219,14 +219,14 @@ final class GraphRulesTest {
 
         assertThat(ask(branch)).isEqualTo("It changes nothing");
         String merge = ok(server.post(graph + newestReview() + "/merge", Map.of())).text("commit");
-        assertThat(ok(server.get(graph + "/commits?limit=1")).body()).contains(merge, "mergedFrom");
+        assertThat(ok(server.get(graph + "/log?limit=1")).body()).contains(merge, "mergedFrom");
     }
 
     @Test
     void branchCannotChangeWhatJudgesIt() {
         rules("merges", "main", Map.of("rows", 5, "deletions", 5));
         String branch = branch("CREATE (:Fact {v: 99})");
-        ok(server.ask(agent, "DELETE", graph + "/queries/budget?on=" + branch, null));
+        ok(server.ask(agent, "DELETE", graph + "/stored-queries/budget?on=" + branch, null));
 
         assertThat(ask(branch)).isEqualTo("It changes checks or stored queries");
         assertThat(asAgent("/rules", Map.of("merges", Map.of("main", Map.of("rows", 99)))).code())
@@ -237,7 +237,7 @@ final class GraphRulesTest {
     void branchThatAPersonHasReturnedNeedsAPersonAlsoInANewReview() {
         String branch = branch("CREATE (:Fact)");
         assertThat(ask(branch)).isEqualTo("open");
-        ok(server.post(graph + newestReview() + "/return", Map.of("message", "No")));
+        ok(server.post(graph + newestReview() + "/request-changes", Map.of("message", "No")));
         rules("merges", "main", Map.of("rows", 5));
         ok(asAgent(newestReview() + "/close", Map.of()));
 

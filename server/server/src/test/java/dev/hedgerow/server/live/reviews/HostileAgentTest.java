@@ -166,7 +166,7 @@ final class HostileAgentTest {
                     server.ask(
                             person,
                             "PUT",
-                            graph + "/queries/guard",
+                            graph + "/stored-queries/guard",
                             Map.of(
                                     "kind",
                                     "check",
@@ -469,8 +469,8 @@ final class HostileAgentTest {
         Supplier<List<Object>> others =
                 () ->
                         List.of(
-                                get("/commits?limit=1").get("commits"),
-                                get("/commits?limit=1&on=" + theirs).get("commits"),
+                                get("/log?limit=1").get("commits"),
+                                get("/log?limit=1&on=" + theirs).get("commits"),
                                 get("/reviews/" + review),
                                 get("/tags"),
                                 get("/rules"),
@@ -633,7 +633,7 @@ final class HostileAgentTest {
                 // Main has dropped a property that the node has by default, and a reviewer sees
                 // that.
                 Answer conflicts =
-                        ok(server.post(graph + "/merge/preview", Map.of("from", branch)));
+                        ok(server.post(graph + "/merge/dry-run", Map.of("from", branch)));
 
                 assertThat(conflicts.json().get("conflicts"))
                         .isNotEmpty()

@@ -67,7 +67,7 @@ class MergeTest {
             write(server, "main", "1");
             write(server, "dev", "2");
 
-            var preview = server.post("/v1/graphs/g/merge/preview", Map.of("from", "dev")).json();
+            var preview = server.post("/v1/graphs/g/merge/dry-run", Map.of("from", "dev")).json();
             assertThat(preview.get("schema"))
                     .singleElement()
                     .satisfies(step -> assertThat(step.asString()).isEqualTo("add A.b: I32?"));

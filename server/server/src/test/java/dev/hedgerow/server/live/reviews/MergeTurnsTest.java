@@ -47,7 +47,7 @@ final class MergeTurnsTest {
         ok(agents.post("/v1/graphs", Map.of("name", "g")));
         put(
                 agents,
-                "/queries/prices",
+                "/stored-queries/prices",
                 Map.of("kind", "check", "cypher", "MATCH (p:Product) WHERE p.price <= 0 RETURN p"));
         put(agents, "/branches/main", Map.of("protected", true));
         ok(

@@ -154,7 +154,7 @@ final class ReviewEffectTest {
         run("one", "MATCH (a) SET a.level = 2");
         run("two", "MATCH (a) SET a.level = 3");
 
-        JsonNode preview = ok(post("/merge/preview", Map.of("from", "one", "into", "two"))).json();
+        JsonNode preview = ok(post("/merge/dry-run", Map.of("from", "one", "into", "two"))).json();
 
         assertThat(preview.at("/conflicts/0/base/commit").asString()).isEqualTo(added);
     }
@@ -190,17 +190,17 @@ final class ReviewEffectTest {
         run("typo", "MATCH (a:Account), (n:Note) SET a.admin = true, n.text = 'the'");
         String fix = open("dev");
         String typo = open("typo");
-        String seen = get(typo).at("/effect/decisions").asString();
+        String seen = get(typo).at("/effect/resolutions").asString();
 
         run("main", "MATCH (a:Account) SET a.other = 1 CREATE (:Note)");
-        assertThat(get(typo).at("/effect/decisions").asString()).isEqualTo(seen);
+        assertThat(get(typo).at("/effect/resolutions").asString()).isEqualTo(seen);
         ok(post(fix + "/merge", Map.of()));
         var _ = open("typo");
 
         assertThat(
                         List.of(
                                 post(typo + "/merge", Map.of()),
-                                post(typo + "/merge", Map.of("ifDecisions", seen)),
+                                post(typo + "/merge", Map.of("ifResolutions", seen)),
                                 post("/merge", Map.of("from", "typo"))))
                 .extracting(Answer::code)
                 .containsOnly("precondition_failed");
@@ -208,11 +208,11 @@ final class ReviewEffectTest {
         ok(
                 post(
                         typo + "/merge",
-                        Map.of("ifDecisions", get(typo).at("/effect/decisions").asString())));
+                        Map.of("ifResolutions", get(typo).at("/effect/resolutions").asString())));
     }
 
     private String digest(String review) {
-        return get(review).at("/effect/decisions").asString();
+        return get(review).at("/effect/resolutions").asString();
     }
 
     @ParameterizedTest
@@ -252,12 +252,12 @@ final class ReviewEffectTest {
 
         assertThat(
                         List.of(
-                                post(review + "/merge", Map.of("ifDecisions", seen)),
+                                post(review + "/merge", Map.of("ifResolutions", seen)),
                                 post(review + "/merge", Map.of()),
                                 post("/merge", Map.of("from", "dev"))))
                 .extracting(Answer::code)
                 .containsOnly("precondition_failed");
-        ok(post(review + "/merge", Map.of("ifDecisions", digest(review))));
+        ok(post(review + "/merge", Map.of("ifResolutions", digest(review))));
     }
 
     @Test
@@ -272,7 +272,7 @@ final class ReviewEffectTest {
         run("main", "MATCH (p:Person) SET p.nick = 'Mallory'");
 
         assertThat(
-                        ok(post("/merge/preview", Map.of("from", "dev")))
+                        ok(post("/merge/dry-run", Map.of("from", "dev")))
                                 .json()
                                 .at("/changes/0/view/subject")
                                 .asString())
@@ -337,8 +337,8 @@ final class ReviewEffectTest {
                         ids,
                         "ifFrom",
                         effect.get("fromCommit").asString(),
-                        "ifDecisions",
-                        effect.get("decisions").asString()));
+                        "ifResolutions",
+                        effect.get("resolutions").asString()));
     }
 
     @Test
@@ -509,7 +509,7 @@ final class ReviewEffectTest {
                     server.ask(
                             server.token(),
                             "PUT",
-                            graph + "/queries/q" + i + "?on=dev",
+                            graph + "/stored-queries/q" + i + "?on=dev",
                             Map.of("kind", "check", "cypher", cypher)));
         }
 

@@ -417,8 +417,8 @@ final class ReviewGroupsTest {
         return Map.of(
                 "ifFrom",
                 effect.get("fromCommit").asString(),
-                "ifDecisions",
-                effect.get("decisions").asString());
+                "ifResolutions",
+                effect.get("resolutions").asString());
     }
 
     @Test
@@ -427,7 +427,7 @@ final class ReviewGroupsTest {
         run("agent/index", "MATCH (a {k: 'f1'}), (b {k: 'f2'}) SET a.x = 1.0, b:G");
         String review = open("agent/index");
 
-        JsonNode preview = post("/merge/preview", Map.of("from", "agent/index"));
+        JsonNode preview = post("/merge/dry-run", Map.of("from", "agent/index"));
         for (JsonNode each : List.of(preview, get(review).get("effect"))) {
             assertThat(each.get("recreated").asInt()).isEqualTo(7);
             assertThat(each.get("counts"))
@@ -456,8 +456,8 @@ final class ReviewGroupsTest {
         leaveOut(review, "/groups/0");
 
         assertThat(text(review)).isEqualTo("+ F \"new\"  as k");
-        assertThat(conditions(review).get("ifDecisions"))
-                .isNotEqualTo(withRecreated.get("ifDecisions"));
+        assertThat(conditions(review).get("ifResolutions"))
+                .isNotEqualTo(withRecreated.get("ifResolutions"));
         assertThat(post(review + "/merge", conditions(review)).get("counts"))
                 .hasToString("{\"Node\":{\"inserted\":1,\"updated\":0,\"deleted\":0}}");
     }
@@ -480,7 +480,7 @@ final class ReviewGroupsTest {
                         .text("token");
         var merge = Map.of("graph", graph.substring("/v1/graphs/".length()), "from", "agent/index");
 
-        assertThat(server.tool(robin, "preview_merge", merge).body())
+        assertThat(server.tool(robin, "dry_run_merge", merge).body())
                 .contains("9 rows deleted and created again with equal values");
         assertThat(server.tool(robin, "merge", merge).body()).contains("notAutomatic");
         JsonNode review = get("/reviews").at("/reviews/0");

@@ -61,7 +61,7 @@ class ReviewTest {
 
     private void save(String branch, String name, String cypher, String kind) {
         var body = Map.of("cypher", cypher, "kind", kind);
-        String path = TOWNS + "/queries/" + name + "?on=" + branch;
+        String path = TOWNS + "/stored-queries/" + name + "?on=" + branch;
         var answer = server.ask(server.token(), "PUT", path, body);
         assertThat(answer.status()).as(answer.body()).isEqualTo(200);
     }
@@ -110,7 +110,7 @@ class ReviewTest {
         assertThat(people("a")).isEqualTo(1);
         assertThat(server.post(review + "/merge", reason).status()).isEqualTo(200);
         assertThat(people("a")).isEqualTo(-5);
-        assertThat(server.get(TOWNS + "/commits").json().at("/commits/0/message").asString())
+        assertThat(server.get(TOWNS + "/log").json().at("/commits/0/message").asString())
                 .contains("New numbers", "Reason: the census is right");
         assertThat(server.get(review).text("state")).isEqualTo("merged");
     }
@@ -168,7 +168,7 @@ class ReviewTest {
         assertThat(
                         server.get(review + "/conflicts")
                                 .json()
-                                .at("/conflicts/1/decision/take")
+                                .at("/conflicts/1/resolution/take")
                                 .asString())
                 .isEqualTo("theirs");
 
@@ -365,15 +365,17 @@ class ReviewTest {
         write("agent/x", "c", 1);
         String review = open();
         var message = Map.of("message", "c does not exist");
-        assertThat(server.ask(agent, "POST", review + "/return", message).code())
+        assertThat(server.ask(agent, "POST", review + "/request-changes", message).code())
                 .isEqualTo("forbidden");
-        assertThat(server.post(review + "/return", message).text("state")).isEqualTo("returned");
+        assertThat(server.post(review + "/request-changes", message).text("state"))
+                .isEqualTo("changes_requested");
         JsonNode read = server.ask(agent, "GET", review, null).json();
         assertThat(read.at("/timeline/1/text").asString()).isEqualTo("c does not exist");
 
         assertThat(open()).isEqualTo(review);
         assertThat(server.get(TOWNS + "/reviews?state=open").json().get("reviews")).hasSize(1);
-        assertThat(server.get(TOWNS + "/reviews?state=returned").json().get("reviews")).isEmpty();
+        assertThat(server.get(TOWNS + "/reviews?state=changes_requested").json().get("reviews"))
+                .isEmpty();
     }
 
     @Test
@@ -411,20 +413,20 @@ class ReviewTest {
 
     @Test
     void queryOfTheGraphIsRestoredAndMergedLikeItsNodes() {
-        String before = server.get(TOWNS + "/commits").json().at("/commits/0/commit").asString();
+        String before = server.get(TOWNS + "/log").json().at("/commits/0/commit").asString();
         save("agent/x", "towns", "MATCH (t:Town) RETURN count(*)", "saved");
         var merge = Map.of("from", "agent/x");
         assertThat(server.post(TOWNS + "/merge", merge).status()).isEqualTo(200);
-        assertThat(server.get(TOWNS + "/queries").json().at("/queries/1/kind").asString())
+        assertThat(server.get(TOWNS + "/stored-queries").json().at("/queries/1/kind").asString())
                 .isEqualTo("saved");
         assertThat(server.post(TOWNS + "/revert-to", Map.of("at", before)).status()).isEqualTo(200);
-        assertThat(server.get(TOWNS + "/queries").json().at("/queries/1/cypher").asString())
+        assertThat(server.get(TOWNS + "/stored-queries").json().at("/queries/1/cypher").asString())
                 .isEqualTo(ALL);
 
         var change = Map.of("cypher", "MATCH (t:Town) DELETE t");
-        assertThat(server.ask(server.token(), "PUT", TOWNS + "/queries/x", change).code())
+        assertThat(server.ask(server.token(), "PUT", TOWNS + "/stored-queries/x", change).code())
                 .isEqualTo("invalid_request");
-        assertThat(server.delete(TOWNS + "/queries/x").code()).isEqualTo("not_found");
+        assertThat(server.delete(TOWNS + "/stored-queries/x").code()).isEqualTo("not_found");
         String all = "MATCH (n) RETURN count(*)";
         var count = server.post(TOWNS + "/query", Map.of("cypher", all)).json().get("rows");
         var towns = server.get(TOWNS).json().at("/counts/Town").asInt();

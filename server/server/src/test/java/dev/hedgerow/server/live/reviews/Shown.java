@@ -71,8 +71,8 @@ record Shown(
         return Map.of(
                 "ifFrom",
                 effect.get("fromCommit").asString(),
-                "ifDecisions",
-                effect.get("decisions").asString());
+                "ifResolutions",
+                effect.get("resolutions").asString());
     }
 
     /** The text names each property, and has its new value or says that some are not shown. */

@@ -74,7 +74,7 @@ class StoredQueryTest {
     }
 
     private Answer save(String query, Map<String, ?> body) {
-        return server.ask(server.token(), "PUT", graph + "/queries/" + query, body);
+        return server.ask(server.token(), "PUT", graph + "/stored-queries/" + query, body);
     }
 
     private void saved(String query, Map<String, ?> body) {
@@ -87,7 +87,7 @@ class StoredQueryTest {
     }
 
     private Answer run(String token, String query, Map<String, ?> body) {
-        return server.ask(token, "POST", graph + "/queries/" + query + "/run", body);
+        return server.ask(token, "POST", graph + "/stored-queries/" + query + "/run", body);
     }
 
     private String rows(String token, String query, Map<String, ?> body) {
@@ -141,12 +141,14 @@ class StoredQueryTest {
         String expected = "[[2026,10,\"1234567890123456789.25\",9007199254740994,[1.0,0.5],null]]";
 
         assertThat(
-                        server.post(graph + "/queries/echo/run", body.formatted("\"2026-01-31\""))
+                        server.post(
+                                        graph + "/stored-queries/echo/run",
+                                        body.formatted("\"2026-01-31\""))
                                 .body())
                 .contains(expected);
         assertThat(
                         server.post(
-                                        graph + "/queries/echo/run?values=typed",
+                                        graph + "/stored-queries/echo/run?values=typed",
                                         body.formatted("{\"$date\": \"2026-01-31\"}"))
                                 .body())
                 .contains("[[2026,10,");
@@ -218,12 +220,14 @@ class StoredQueryTest {
         var town = Map.of("parameters", Map.of("code", "C"));
         assertThat(run(reader, "add", town).code()).isEqualTo("forbidden");
 
-        JsonNode first = ok(server.post(graph + "/queries/add/run", town, "Idempotency-Key", name));
-        JsonNode again = ok(server.post(graph + "/queries/add/run", town, "Idempotency-Key", name));
+        JsonNode first =
+                ok(server.post(graph + "/stored-queries/add/run", town, "Idempotency-Key", name));
+        JsonNode again =
+                ok(server.post(graph + "/stored-queries/add/run", town, "Idempotency-Key", name));
 
         assertThat(again.get("commit")).isEqualTo(first.get("commit"));
         assertThat(rows(reader, "codes", Map.of())).isEqualTo("[['A'],['B'],['C']]");
-        assertThat(server.get(graph + "/commits").json().at("/commits/0/message").asString())
+        assertThat(server.get(graph + "/log").json().at("/commits/0/message").asString())
                 .isEqualTo("Run the query 'add'");
         assertThat(server.post(graph + "/compare", Map.of("to", "agent/one")).body()).isEmpty();
     }
@@ -241,14 +245,14 @@ class StoredQueryTest {
                         Map.of("b", "Blob")));
         ok(
                 server.post(
-                        graph + "/queries/blob/run",
+                        graph + "/stored-queries/blob/run",
                         Map.of("parameters", Map.of("b", "AAAA")),
                         "Idempotency-Key",
                         name));
 
         assertThat(
                         server.post(
-                                        graph + "/queries/blob/run",
+                                        graph + "/stored-queries/blob/run",
                                         Map.of("parameters", Map.of("b", "BBBB")),
                                         "Idempotency-Key",
                                         name)
@@ -322,7 +326,7 @@ class StoredQueryTest {
                 .isEqualTo("forbidden");
         assertThat(run(token, "add", Map.of("parameters", Map.of("code", "D"))).code())
                 .isEqualTo("forbidden");
-        ok(server.delete(graph + "/queries/codes"));
+        ok(server.delete(graph + "/stored-queries/codes"));
         assertThat(run(token, "codes", Map.of("at", old)).code()).isEqualTo("not_found");
         assertThat(run(token, "codes", Map.of("definedAt", old)).code()).isEqualTo("forbidden");
     }
@@ -340,24 +344,28 @@ class StoredQueryTest {
                         Map.of("pin", "x4711x")));
         String token = limited("read", "secret", "none");
 
-        JsonNode page = ok(server.ask(token, "GET", graph + "/queries", null));
+        JsonNode page = ok(server.ask(token, "GET", graph + "/stored-queries", null));
 
         assertThat(page.get("queries").findValuesAsString("name")).containsExactly("secret");
         assertThat(page.toString())
                 .contains("\"guess\":\"String\"")
                 .doesNotContain("x4711x", "RETURN");
         assertThat(run(token, "codes", Map.of()).code()).isEqualTo("forbidden");
-        assertThat(server.ask(token, "GET", graph + "/queries?at=agent/one", null).code())
+        assertThat(server.ask(token, "GET", graph + "/stored-queries?at=agent/one", null).code())
                 .isEqualTo("forbidden");
         assertThat(
-                        server.ask(token, "POST", "/v1/graphs/other/queries/secret/run", Map.of())
+                        server.ask(
+                                        token,
+                                        "POST",
+                                        "/v1/graphs/other/stored-queries/secret/run",
+                                        Map.of())
                                 .code())
                 .isEqualTo("graph_not_found");
         assertThat(
                         server.ask(
                                         token,
                                         "POST",
-                                        graph + "/queries/secret/run",
+                                        graph + "/stored-queries/secret/run",
                                         Map.of("parameters", Map.of("guess", "1")),
                                         Map.of("Accept", "application/x-ndjson"))
                                 .body())
@@ -370,8 +378,8 @@ class StoredQueryTest {
         Set<String> allowed =
                 Set.of(
                         "GET /v1/tokens/self",
-                        "GET /v1/graphs/{graph}/queries",
-                        "POST /v1/graphs/{graph}/queries/{name}/run");
+                        "GET /v1/graphs/{graph}/stored-queries",
+                        "POST /v1/graphs/{graph}/stored-queries/{name}/run");
         int refused = 0;
         for (HttpRoute route : server.routes()) {
             String key = route.method() + " " + route.path();

@@ -97,7 +97,7 @@ final class TimelineTest {
         JsonNode effect = get("/reviews/1").get("effect");
         seen.put("ifFrom", effect.get("fromCommit"));
         if (action.equals("leave-out")) {
-            seen.put("ifDecisions", effect.get("decisions"));
+            seen.put("ifResolutions", effect.get("resolutions"));
         }
         return ok(graph.post(admin, "/reviews/1/" + action, seen)).json();
     }
@@ -142,13 +142,13 @@ final class TimelineTest {
     void timelineKeepsAllRoundsAndSurvivesDumpsAndBackups() {
         open(true, price(1, 2));
         for (int round = 3; round <= 4; round++) {
-            act("return", Map.of("message", "Why " + round));
+            act("request-changes", Map.of("message", "Why " + round));
             ok(graph.run(agent, BRANCH, price(1, round)));
             assertThat(timeline().getLast()).isEqualTo("commits-added");
             submit("Done " + round);
         }
         act("merge", Map.of());
-        assertThat(get("/commits").at("/commits/0/message").asString())
+        assertThat(get("/log").at("/commits/0/message").asString())
                 .isEqualTo("Prices\n\nof spring");
         ok(graph.merge(admin, ok(graph.post(admin, "/reviews/1/undo", Map.of()))));
 
@@ -159,7 +159,7 @@ final class TimelineTest {
                         "PUT",
                         graph.path() + "-loaded/dump",
                         ok(server.get(graph.path() + "/dump")).body()));
-        done(server, server.post(graph.path() + "/backup", null));
+        done(server, server.post(graph.path() + "/backups", null));
         ok(server.post("/v1/restores", Map.of("graph", name, "name", name + "-restored")));
         for (String copy : List.of("", "-loaded", "-restored")) {
             graph = new LiveGraph(server, name + copy);
@@ -186,7 +186,7 @@ final class TimelineTest {
     void sinceShowsChangedAddedAndDroppedRowsButNotThoseOfMain(boolean isTyped) {
         open(isTyped, "MATCH (i:Item) WHERE i.id <= 30 SET i.price = 2");
         ok(graph.run(agent, BRANCH, "CREATE (:Item {id: 60, name: 'new', price: 6})"));
-        act("return", Map.of("message", "Again"));
+        act("request-changes", Map.of("message", "Again"));
         assertThat(since()).isEmpty();
         ok(graph.run(admin, "main", price(50, 5)));
         ok(graph.post(agent, "/merge", Map.of("from", "main", "into", BRANCH)));
@@ -216,7 +216,7 @@ final class TimelineTest {
     void sinceShowsRowsThatUndoMainOrALeaveOut(boolean isTyped) {
         open(isTyped, price(1, 2));
         ok(graph.run(admin, "main", price(7, 5)));
-        act("return", Map.of("message", "Again"));
+        act("request-changes", Map.of("message", "Again"));
         act(
                 "leave-out",
                 Map.of("ids", List.of(get("/reviews/1/changes").at("/changes/0/view/id"))));
@@ -266,13 +266,13 @@ final class TimelineTest {
                 server.ask(
                         admin,
                         "PUT",
-                        graph.path() + "/queries/positive",
+                        graph.path() + "/stored-queries/positive",
                         Map.of(
                                 "kind",
                                 "check",
                                 "cypher",
                                 "MATCH (i:Item) WHERE i.price < 0 RETURN i.id")));
-        for (String tool : List.of("preview_merge", "merge")) {
+        for (String tool : List.of("dry_run_merge", "merge")) {
             assertThat(tool(tool, Map.of("from", BRANCH)))
                     .contains("\"failedChecks\":[\"positive\"]");
         }
@@ -333,15 +333,15 @@ final class TimelineTest {
                                 .filter(status -> status == 200)
                                 .count())
                 .isEqualTo(499);
-        assertThat(act("return", Map.of("message", "No")).get("state").asString())
-                .isEqualTo("returned");
+        assertThat(act("request-changes", Map.of("message", "No")).get("state").asString())
+                .isEqualTo("changes_requested");
     }
 
     @ParameterizedTest
     @ValueSource(booleans = {true, false})
     void sinceShowsWhatARowOverwritesInMainAndWhatItDrops(boolean isTyped) {
         open(isTyped, "MATCH (i:Item {id: 1}) SET i.name = 'renamed'");
-        act("return", Map.of("message", "Again"));
+        act("request-changes", Map.of("message", "Again"));
         ok(graph.run(admin, "main", price(1, 5)));
         ok(graph.post(agent, "/merge", Map.of("from", "main", "into", BRANCH)));
         ok(graph.run(agent, BRANCH, price(1, 1) + ", i.name = 'item number 1.'"));
@@ -355,7 +355,10 @@ final class TimelineTest {
         open(true, price(1, 9));
         ok(graph.run(agent, BRANCH, price(1, 1)));
         assertThat(
-                        ok(graph.post(admin, "/reviews/1/return", Map.of("message", "Empty")))
+                        ok(graph.post(
+                                        admin,
+                                        "/reviews/1/request-changes",
+                                        Map.of("message", "Empty")))
                                 .json()
                                 .has("lastReview"))
                 .isFalse();
@@ -369,15 +372,15 @@ final class TimelineTest {
         JsonNode read = get("/reviews/1").get("effect");
         ok(graph.merge(admin, graph.review(agent, "agent/first")));
 
-        assertThat(act("return", Map.of("message", "Empty")).has("lastReview")).isFalse();
-        act("return", Map.of("message", "Empty", "ifInto", read.get("intoCommit")));
+        assertThat(act("request-changes", Map.of("message", "Empty")).has("lastReview")).isFalse();
+        act("request-changes", Map.of("message", "Empty", "ifInto", read.get("intoCommit")));
         assertThat(since()).containsExactly("1: 9 1");
     }
 
     @Test
     void commentOnAGroupOfALaterRoundQuotesItsTitle() {
         open(true, price(1, 2));
-        act("return", Map.of("message", "All"));
+        act("request-changes", Map.of("message", "All"));
         ok(graph.run(agent, BRANCH, "MATCH (i:Item) SET i.price = 3"));
         JsonNode group = get("/reviews/1/groups?since=2").at("/groups/0");
         assertThat(group.get("text").asString()).contains("! the old price is 2 in only 1 of 50");

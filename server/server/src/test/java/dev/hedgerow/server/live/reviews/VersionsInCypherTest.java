@@ -82,7 +82,7 @@ final class VersionsInCypherTest {
                         server.ask(
                                 server.token(),
                                 "PUT",
-                                graph + "/queries/" + check,
+                                graph + "/stored-queries/" + check,
                                 Map.of("kind", "check", "cypher", cypher))));
         ok(server.ask(server.token(), "PUT", graph + "/branches/main", Map.of("protected", true)));
     }
@@ -382,7 +382,7 @@ final class VersionsInCypherTest {
                         server.ask(
                                         server.token(),
                                         "PUT",
-                                        graph + "/queries/q",
+                                        graph + "/stored-queries/q",
                                         Map.of("kind", "mutation", "cypher", merge))
                                 .code())
                 .isEqualTo("invalid_request");
@@ -392,7 +392,7 @@ final class VersionsInCypherTest {
                 server.ask(
                         server.token(),
                         "PUT",
-                        graph + "/queries/q",
+                        graph + "/stored-queries/q",
                         Map.of("cypher", "CALL hedgerow.diff('main', '%s')".formatted(branch))));
         String limited =
                 ok(server.post(
@@ -408,11 +408,11 @@ final class VersionsInCypherTest {
                                         List.of("q"))))
                         .text("token");
         assertThat(
-                        ok(server.ask(reader, "POST", graph + "/queries/q/run", Map.of()))
+                        ok(server.ask(reader, "POST", graph + "/stored-queries/q/run", Map.of()))
                                 .json()
                                 .get("rows"))
                 .hasSize(1);
-        Answer refused = server.ask(limited, "POST", graph + "/queries/q/run", Map.of());
+        Answer refused = server.ask(limited, "POST", graph + "/stored-queries/q/run", Map.of());
         assertThat(refused.code()).isEqualTo("forbidden");
         assertThat(refused.body()).doesNotContain(branch);
     }
@@ -447,10 +447,10 @@ final class VersionsInCypherTest {
                                 "main",
                                 "CALL hedgerow.merge('%s') YIELD outcome".formatted(branch)))
                 .isEqualTo("[[review]]");
-        ok(server.post(review + "/return", Map.of("message", "name it")));
+        ok(server.post(review + "/request-changes", Map.of("message", "name it")));
         String states = "CALL hedgerow.reviews() YIELD state, reviewer, answer";
         assertThat(review(branch)).isEqualTo(review);
-        assertThat(rows(agent, "main", states)).isEqualTo("[[returned,admin,name it]]");
+        assertThat(rows(agent, "main", states)).isEqualTo("[[changes_requested,admin,name it]]");
         rows(agent, branch, "MATCH (f:Fact) SET f.name = 'x'");
         assertThat(review(branch)).isEqualTo(review);
         ok(server.post(review + "/merge", Map.of("ifFrom", ok(server.get(review)).text("commit"))));

@@ -116,7 +116,7 @@ class FailedAssertionTest {
     }
 
     private String commits() {
-        Answer answer = server.get("/v1/graphs/towns/commits");
+        Answer answer = server.get("/v1/graphs/towns/log");
         assertThat(answer.status()).as(answer.body()).isEqualTo(200);
         return answer.body();
     }

@@ -79,7 +79,7 @@ final class FileNamesTest {
             ok(server.post(graph + "/branches", Map.of("name", branch)));
             query(server, name, branch, "CREATE (:Town {name: 'more'})");
         }
-        done(server, server.post(graph + "/backup", null));
+        done(server, server.post(graph + "/backups", null));
         done(server, server.post(graph + "/export", Map.of("to", server.files() + "/" + number)));
     }
 

@@ -136,7 +136,7 @@ class OperateTest {
         assertThat(server.post("/v1/graphs/towns/query", endless).code())
                 .isEqualTo("deadline_exceeded");
 
-        var answer = server.get("/v1/queries/slow?sort=count");
+        var answer = server.get("/v1/slow-queries?sort=count");
         JsonNode most = answer.json().at("/queries/0");
         assertThat(answer.body()).doesNotContain("secret");
         assertThat(most.get("cypher").asString())
@@ -145,7 +145,7 @@ class OperateTest {
         assertThat(most.get("graph").asString()).isEqualTo("towns");
         assertThat(most.get("memoryBytes").asLong()).isPositive();
         assertThat(most.get("plan")).isNotEmpty();
-        JsonNode failed = server.get("/v1/queries/slow?sort=count&after=1").json().at("/queries/0");
+        JsonNode failed = server.get("/v1/slow-queries?sort=count&after=1").json().at("/queries/0");
         assertThat(failed.get("cypher").asString()).startsWith("UNWIND range(?");
         assertThat(failed.get("failures").asInt()).isEqualTo(1);
         assertThat(failed.get("p99Ms").asDouble()).isGreaterThanOrEqualTo(2_000);

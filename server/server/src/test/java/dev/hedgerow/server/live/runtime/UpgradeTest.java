@@ -139,7 +139,7 @@ class UpgradeTest {
             node.towns("towns");
             writeTableReleaseAndErasure(node);
             succeed(node, "/v1/graphs/towns/hibernate");
-            succeed(node, "/v1/graphs/notes/backup");
+            succeed(node, "/v1/graphs/notes/backups");
             succeed(node, "/v1/backups");
             // nothing receives the delivery, so the task waits for it
             ok(node.ask(node.token(), "PUT", "/v1/webhooks/hook", Requests.WEBHOOK));
@@ -207,7 +207,7 @@ class UpgradeTest {
                 .isEqualTo("B");
         ok(node.post("/v1/graphs/released/release", Map.of("action", "follow")));
         assertThat(LiveFleet.towns(node, "released")).isEqualTo("B C");
-        assertThat(node.get("/v1/graphs/released/commits").body()).contains("from all history");
+        assertThat(node.get("/v1/graphs/released/log").body()).contains("from all history");
     }
 
     /** The graph is only in the Raft log, as after a power loss. */
@@ -231,10 +231,7 @@ class UpgradeTest {
         }
         return all.put(
                 "commits",
-                ok(node.get("/v1/graphs/%s/commits".formatted(graph)))
-                        .json()
-                        .get("commits")
-                        .size());
+                ok(node.get("/v1/graphs/%s/log".formatted(graph))).json().get("commits").size());
     }
 
     @ParameterizedTest

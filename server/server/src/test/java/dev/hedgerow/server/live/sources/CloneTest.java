@@ -74,15 +74,15 @@ final class CloneTest {
                 origin.ask(
                         origin.token(),
                         "PUT",
-                        pair.path("/queries/seven"),
+                        pair.path("/stored-queries/seven"),
                         Map.of("cypher", "RETURN 7")));
         JsonNode pulled = pair.pulled();
         assertThat(pulled.get("commits").asInt()).isEqualTo(4);
         assertThat(pulled.get("snapshot").asBoolean()).isFalse();
-        assertThat(local.get(pair.path("/queries")).body()).contains("RETURN 7");
+        assertThat(local.get(pair.path("/stored-queries")).body()).contains("RETURN 7");
         assertThat(pair.rows(fourth, COUNT)).isEqualTo("[[4]]");
-        JsonNode theirs = origin.get(pair.path("/commits")).json().at("/commits/3");
-        JsonNode ours = local.get(pair.path("/commits")).json().at("/commits/3");
+        JsonNode theirs = origin.get(pair.path("/log")).json().at("/commits/3");
+        JsonNode ours = local.get(pair.path("/log")).json().at("/commits/3");
         assertThat(ours.get("origin").asString()).isEqualTo(fourth);
         assertThat(ours.get("at")).isEqualTo(theirs.get("at"));
         assertThat(ours.get("actor").asString())
@@ -205,7 +205,7 @@ final class CloneTest {
     @EnumSource
     void restoredOriginStopsItUntilAReset(Kind kind) {
         ClonePair pair = cloned(kind);
-        done(origin, origin.post(pair.path("/backup"), null));
+        done(origin, origin.post(pair.path("/backups"), null));
         pair.write("CREATE (:Item {k: 4})");
         pair.pulled();
         ok(origin.post(pair.path("/restore"), Map.of()));
@@ -261,7 +261,7 @@ final class CloneTest {
         JsonNode pulled = pair.pulled();
         assertThat(pulled.get("commits").asInt()).isEqualTo(1020);
         assertThat(pulled.get("snapshot").asBoolean()).isFalse();
-        assertThat(local.get(pair.path("/commits?limit=100")).json().get("commits"))
+        assertThat(local.get(pair.path("/log?limit=100")).json().get("commits"))
                 .hasSizeLessThan(30);
     }
 

@@ -423,7 +423,7 @@ class PostgresSourceTest {
     void rowMovesBetweenTheGraphsOfTenants() {
         sql(ITEMS);
         IntFunction<Map<String, Object>> tenant =
-                n -> upstream(Map.of("tenant", Map.of("column", "n", "value", "" + n)));
+                n -> upstream(Map.of("where", Map.of("column", "n", "value", "" + n)));
         assertThat(new FedGraph(server, "one").tryAdd(tenant.apply(1)).body())
                 .contains("REPLICA IDENTITY FULL");
         sql("ALTER TABLE items REPLICA IDENTITY FULL");
@@ -456,7 +456,7 @@ class PostgresSourceTest {
                         Map.of(
                                 "tables",
                                 List.of("items"),
-                                "tenant",
+                                "where",
                                 Map.of("column", "id", "value", "07")),
                         "as the database prints it",
                         Map.of("tables", List.of("none")),

@@ -111,8 +111,8 @@ final class PushTest {
                 Map.of(
                         "ifFrom",
                         seen.text("commit"),
-                        "ifDecisions",
-                        seen.json().at("/effect/decisions")));
+                        "ifResolutions",
+                        seen.json().at("/effect/resolutions")));
     }
 
     @ParameterizedTest
@@ -219,7 +219,7 @@ final class PushTest {
                         pair.path("/branches/main"),
                         Map.of("protected", true)));
         ok(origin.post(pair.path("/rules"), Map.of("merges", Map.of("main", Map.of("rows", 9)))));
-        ok(origin.post(pair.path("/reviews/1/return"), Map.of("message", "No")));
+        ok(origin.post(pair.path("/reviews/1/request-changes"), Map.of("message", "No")));
         pair.pulled();
         ok(local.post(pair.path("/merge"), Map.of("from", "main", "into", "mia/a")));
         assertThat(pair.push("mia/a", mia).body()).contains("--replace");

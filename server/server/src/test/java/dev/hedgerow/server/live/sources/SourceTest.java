@@ -143,7 +143,7 @@ class SourceTest {
     void failedCheckLeavesAReviewAndALaterSnapshotIsPromoted() {
         FedGraph graph = items("checked");
         graph.put(
-                "/queries/positive",
+                "/stored-queries/positive",
                 Map.of("kind", "check", "cypher", "MATCH (i:Item) WHERE i.n < 0 RETURN i"));
         graph.post("/release", Map.of("action", "promote"));
 
@@ -222,7 +222,7 @@ class SourceTest {
         FedGraph graph = items("written");
         graph.editSchema("node Item", "node Note {}\nnode Item");
         graph.put(
-                "/queries/slow",
+                "/stored-queries/slow",
                 Map.of(
                         "kind",
                         "check",

@@ -292,7 +292,7 @@ class TablesTest {
         assertThat(put.status()).as(put.body()).isEqualTo(200);
         TableKey key = key(List.of("kept"), List.of("read"));
         Path copy = folder.resolve("copy");
-        var made = server.post("/v1/backup", Map.of("folder", copy.toString()));
+        var made = server.post("/v1/backups/local", Map.of("directory", copy.toString()));
         assertThat(made.status()).as(made.body()).isEqualTo(201);
 
         Path second = folder.resolve("second");

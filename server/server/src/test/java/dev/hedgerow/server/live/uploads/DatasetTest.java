@@ -230,12 +230,7 @@ final class DatasetTest {
         String first = graph.head();
         sync(graph, "1,Ann,31 4,Di,60");
         for (String read :
-                List.of(
-                        "/feed",
-                        "/commits",
-                        "/export",
-                        "/diff?from=" + first,
-                        "/schema?counts=true")) {
+                List.of("/feed", "/log", "/export", "/diff?from=" + first, "/schema?counts=true")) {
             Answer answer = server.get(graph.path(read));
             ok(answer);
             assertThat(answer.body()).doesNotContain("_Baseline", "_Dataset");

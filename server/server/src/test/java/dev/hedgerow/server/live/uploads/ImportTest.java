@@ -127,9 +127,11 @@ class ImportTest {
                             () -> propose(server, "CREATE (:A); CALL apoc.util.sleep(600000);"));
             String id = "";
             while (id.isEmpty() && !slow.isDone()) {
-                id = server.get("/v1/queries").json().at("/queries/0/id").asString("");
+                id = server.get("/v1/running-queries").json().at("/queries/0/id").asString("");
             }
-            assertThat(server.ask(server.token(), "DELETE", "/v1/queries/" + id, "").status())
+            assertThat(
+                            server.ask(server.token(), "DELETE", "/v1/running-queries/" + id, "")
+                                    .status())
                     .isEqualTo(200);
             assertThat(slow.get().body()).containsIgnoringCase("cancelled");
         }

@@ -75,7 +75,7 @@ final class OpenImportTest {
         choices.put("graph", graph);
         choices.putIfAbsent("on", "main");
         var load = new HashMap<String, Object>(Map.of("graph", graph, "on", choices.get("on")));
-        List.of("preview", "policy")
+        List.of("dryRun", "policy")
                 .forEach(name -> load.compute(name, (_, _) -> choices.remove(name)));
         return run(choices, load, files);
     }
@@ -189,7 +189,7 @@ final class OpenImportTest {
         List<String> preview =
                 counts(
                         update(
-                                Map.of("sync", true, "policy", "theirs", "preview", true),
+                                Map.of("sync", true, "policy", "theirs", "dryRun", true),
                                 "a.cypher",
                                 script));
 
@@ -212,7 +212,7 @@ final class OpenImportTest {
     void previewNamesTheEndsThatDoNotChange() {
         create(Map.of(), "a.edgelist", "ada bob\n");
 
-        assertThat(update(Map.of("preview", true), "a.edgelist", "bob ada\n").body())
+        assertThat(update(Map.of("dryRun", true), "a.edgelist", "bob ada\n").body())
                 .contains("ada", "bob");
     }
 
@@ -429,7 +429,7 @@ final class OpenImportTest {
         String newer = "id,name,town\n1,Ada,Bonn\n";
         String head = head();
 
-        assertThat(counts(update(Map.of("preview", true), "people.csv", newer)))
+        assertThat(counts(update(Map.of("dryRun", true), "people.csv", newer)))
                 .containsExactly("Person +0 ~1 -0");
         assertThat(head()).isEqualTo(head);
         assertThat(query("CALL hedgerow.branches() YIELD name RETURN name"))
@@ -460,7 +460,7 @@ final class OpenImportTest {
 
         ok(server.post(rules, Map.of("captions", Collections.singletonMap("Brand", null))));
         ok(update(Map.of(), brands));
-        ok(update(Map.of("preview", true, "captions", owner.get("captions")), brands));
+        ok(update(Map.of("dryRun", true, "captions", owner.get("captions")), brands));
         token = server.post("/v1/tokens", Map.of("name", graph, "right", "write")).text("token");
         ok(update(Map.of(), "shops.csv", "shop_id,shop_name\n7,North\n8,South\n"));
         assertThat(update(owner, brands).status()).isEqualTo(403);

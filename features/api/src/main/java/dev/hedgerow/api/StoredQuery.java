@@ -21,7 +21,7 @@ import org.jspecify.annotations.Nullable;
  *     none.
  * @param commit the commit that saved it
  */
-public record GraphQuery(
+public record StoredQuery(
         String name,
         @Constraint(oneOf = {"saved", "watched", "check", "mutation"}) String kind,
         Optional<String> cypher,
@@ -31,9 +31,9 @@ public record GraphQuery(
         Optional<String> description,
         String commit) {
     /** Queries at a commit, ordered by name. {@code next} is the position of the next page. */
-    @SchemaName("GraphQueryPage")
-    public record GraphQueries(
-            String graph, String commit, List<GraphQuery> queries, Optional<String> next)
+    @SchemaName("StoredQueryPage")
+    public record Page(
+            String graph, String commit, List<StoredQuery> queries, Optional<String> next)
             implements Paged {}
 
     /**
@@ -48,7 +48,7 @@ public record GraphQuery(
      *     that writes. {@code watched}: reviews show how its result changes. {@code check}: it must
      *     have no rows, and a merge that gives it rows needs a reason.
      */
-    public record SaveGraphQuery(
+    public record SaveStoredQuery(
             @Constraint(max = 65_536) String cypher,
             Optional<Map<String, @Nullable Object>> parameters,
             Optional<Map<String, String>> types,
@@ -70,7 +70,7 @@ public record GraphQuery(
      * @param waitForVectors whether it first waits, at most for its timeout, until the vectors of
      *     {@code @embed} are computed
      */
-    public record RunGraphQuery(
+    public record RunStoredQuery(
             Optional<Map<String, @Nullable Object>> parameters,
             Optional<String> at,
             Optional<String> definedAt,
@@ -81,8 +81,8 @@ public record GraphQuery(
             @Constraint(min = 1, max = 64) Optional<String> id,
             Optional<Boolean> waitForVectors) {
         /** A run on a view, with the server's limits. */
-        public static RunGraphQuery of(Map<String, @Nullable Object> parameters, String at) {
-            return new RunGraphQuery(
+        public static RunStoredQuery of(Map<String, @Nullable Object> parameters, String at) {
+            return new RunStoredQuery(
                     Optional.of(parameters),
                     Optional.of(at),
                     Optional.empty(),
@@ -98,15 +98,15 @@ public record GraphQuery(
     /**
      * The text of a .gq file.
      *
-     * @param edition of the language. Only 2 is supported. There is no default, because the same
-     *     text can have another meaning in edition 3.
+     * @param edition the edition of the language. Only 2 is supported. There is no default, because
+     *     the same text can have another meaning in edition 3.
      */
     public record GqFile(@Constraint(max = 1_048_576) String text, int edition) {}
 
     /**
      * A run of one query of a .gq file, which is not stored.
      *
-     * @param name of the query; optional if the file has only one
+     * @param name the name of the query; optional if the file has only one
      * @param parameters JSON values, which take the declared types. A string is accepted for every
      *     type.
      * @param at the view to read, or the branch to change. Default: {@code main}.
