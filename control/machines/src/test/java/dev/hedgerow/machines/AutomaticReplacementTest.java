@@ -231,7 +231,7 @@ class AutomaticReplacementTest {
         cloud.pass(SILENT, 2, 3, 4);
         for (int replaced = 1; replaced <= 3; replaced++) {
             assertThat(round(SILENT)).isEmpty();
-            assertThat(end().fault().orElseThrow().toString()).contains("hangs");
+            assertThat(end().fault().orElseThrow().toString()).contains("is hung");
             assertThat(stopped()).isEqualTo(replaced);
         }
 

@@ -323,7 +323,7 @@ class TargetsTest {
             assertThatThrownBy(() ->
                             fixture.operations.attach(
                                     "load", "", List.of(TestRequest.target("~a")), Fixture.ALICE))
-                    .hasMessageContaining(remove + " (remove) excludes");
+                    .hasMessageContaining(remove + " (remove) blocks");
 
             load.succeed("");
 

@@ -260,7 +260,7 @@ final class DeletionMergeTest {
                 .extracting(MergeConflict::problem)
                 .hasSize(2)
                 .allMatch(problem -> problem.contains("created again under a new id"))
-                .anyMatch(problem -> problem.endsWith("the choice includes its 2 edges"));
+                .anyMatch(problem -> problem.endsWith("the choice includes its 2 relationships"));
         Resolution deletion =
                 route == Route.MERGE_INTO_DELETION
                         ? new Resolution.Ours()

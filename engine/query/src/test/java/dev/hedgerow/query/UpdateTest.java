@@ -227,14 +227,14 @@ final class UpdateTest {
             delimiter = '|',
             textBlock =
                     """
-                    ROWS_INVALID | CREATE (:Person {id: 1}) | Person[1]: exists already (use MERGE to find or create it)
+                    ROWS_INVALID | CREATE (:Person {id: 1}) | Person[1]: already exists (use MERGE to find or create it)
                     ROWS_INVALID | CREATE (:Person {name: 'x'}) | the key property id of Person is missing
                     ROWS_INVALID | CREATE (:Person {id: 5, age: 200}) | Person[5]: age: 200 is not in the range 0..150
                     ROWS_INVALID | CREATE (:Person {id: 5, age: 'old'}) | expected an integer
                     ROWS_INVALID | CREATE (:Person {id: 5, email: 'ada@x'}) | have the same `email`
                     ROWS_INVALID | CREATE (:Note) | `text` is missing; every Note needs a value (String)
                     ROWS_INVALID | MATCH (p:Person {id: 1}) SET p.name = date() | convert it with toString()
-                    ROWS_INVALID | MATCH (a {id: 1}), (b {id: 2}) CREATE (a)-[:Knows]->(b) | Knows[1]->[2]: exists already
+                    ROWS_INVALID | MATCH (a {id: 1}), (b {id: 2}) CREATE (a)-[:Knows]->(b) | Knows[1]->[2]: already exists
                     CYPHER_INVALID | CREATE ({id: 5}) | exactly one node type
                     CYPHER_INVALID | CREATE (:Person:Note {id: 5}) | exactly one node type
                     CYPHER_INVALID | CREATE (:Persn {id: 5}) | Person

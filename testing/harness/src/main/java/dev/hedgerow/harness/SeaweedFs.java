@@ -129,7 +129,7 @@ public final class SeaweedFs implements AutoCloseable {
         return endpoint;
     }
 
-    /** The flags with which a server uses this server. */
+    /** The flags with which a server uses this S3 endpoint. */
     public List<String> flags() {
         return List.of(
                 "--s3-endpoint",

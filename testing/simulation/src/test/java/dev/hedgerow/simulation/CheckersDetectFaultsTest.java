@@ -187,7 +187,7 @@ final class CheckersDetectFaultsTest {
     @Test
     void K7_statementsWhoseTokensAreForgottenAreNoticed() {
         assertThat(firstFailure(new UpdateScenario(false, BrokenStores::withoutTokens)))
-                .containsPattern("(its repetition has|commits without a statement|exists already)");
+                .containsPattern("(its repetition has|commits without a statement|already exists)");
     }
 
     @Test

@@ -117,7 +117,7 @@ final class EntityWriter implements GraphWriter {
         var key = new EntityKey.NodeKey(type.name(), id);
         if (graph.find(key) != GraphData.NONE) {
             throw PropertyChanges.refused(
-                    key.toString(), "exists already", "use MERGE to find or create it");
+                    key.toString(), "already exists", "use MERGE to find or create it");
         }
         return filled(true, graph.pending().createNode(key), values);
     }
@@ -185,7 +185,7 @@ final class EntityWriter implements GraphWriter {
         if (!generated && exists(key, source, target)) {
             throw PropertyChanges.refused(
                     key.toString(),
-                    "exists already",
+                    "already exists",
                     "use MERGE, or allow parallel relationships with @key or @multi in the schema");
         }
         return filled(false, graph.pending().createRelationship(key, source, target), values);

@@ -232,7 +232,7 @@ public final class OperationResource {
         Operation operation = operations.require(id);
         if (!canSee(principal, operation)) {
             throw HedgerowException.of(
-                    Failure.OPERATION_NOT_FOUND, "There is no operation %s".formatted(id));
+                    Failure.OPERATION_NOT_FOUND, "Unknown operation %s".formatted(id));
         }
         return operation;
     }

@@ -220,7 +220,9 @@ class BatchLoadModelTest {
                             each ->
                                     assertThat(each)
                                             .startsWith("e.csv:4:")
-                                            .contains("no N[9]", "1 more row"),
+                                            .contains(
+                                                    "the node N[9] ('to') does not exist",
+                                                    "1 more row"),
                             each ->
                                     assertThat(each)
                                             .startsWith("e.csv:6:")

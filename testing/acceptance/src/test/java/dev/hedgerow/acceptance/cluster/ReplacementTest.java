@@ -289,7 +289,7 @@ final class ReplacementTest {
         Files.move(folder.resolve("restored/store"), store);
         begin(node("spare", "--on-volume"), "spare");
         assertThat(ended(replace(refusingId)).failure().orElseThrow().detail())
-                .contains("lacks 1: [later]");
+                .contains("is missing 1 of its graphs: [later]");
         assertThat(alerts.take()).contains("\"failed\":\"1\"");
         assertServed();
         run("fleet", "volume", "snapshot", id, "monday", "--delete");

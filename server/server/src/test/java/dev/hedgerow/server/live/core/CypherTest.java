@@ -246,7 +246,7 @@ class CypherTest {
         var answer = ask("CREATE (:A {name: 'a'})");
 
         assertThat(answer.code()).isEqualTo("rows_invalid");
-        assertThat(answer.text("detail")).contains("A[a]: exists already");
+        assertThat(answer.text("detail")).contains("A[a]: already exists");
     }
 
     /** Pages of a thousand rows are sent one by one; the header names the types of the first. */

@@ -240,7 +240,7 @@ final class DatasetTest {
                                         graph.path("/load"),
                                         "{\"type\": \"_Dataset\", \"data\": {\"dataset\": \"a\", \"ofNodes\": true, \"table\": \"\"}}")
                                 .body())
-                .contains("no node type '_Dataset'");
+                .contains("unknown node type '_Dataset'");
     }
 
     @ParameterizedTest
