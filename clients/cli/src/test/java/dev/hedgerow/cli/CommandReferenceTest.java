@@ -4,7 +4,9 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.hedgerow.cli.session.HelpLayout;
+import dev.hedgerow.cli.session.HelpText;
 import dev.hedgerow.cli.session.Options;
+import dev.hedgerow.cli.session.Previews;
 import dev.hedgerow.cli.session.Session;
 import dev.hedgerow.cli.terminal.Terminal;
 import dev.hedgerow.harness.GeneratedFile;
@@ -12,12 +14,17 @@ import dev.hedgerow.kernel.Environment;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.io.PrintStream;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import picocli.CommandLine;
 import picocli.CommandLine.Help.Ansi;
+import picocli.CommandLine.Model.ArgSpec;
+import picocli.CommandLine.Model.CommandSpec;
 
 /** Checks the model of the commands, and generates their reference from it. */
 final class CommandReferenceTest {
@@ -61,6 +68,54 @@ final class CommandReferenceTest {
         page.append(
                 "\n<!-- Generated from the code. './hedgerow test cli CommandReferenceTest -Dgenerate' updates it. -->\n");
         GeneratedFile.assertCurrent("docs/reference/commands.md", page.toString());
+    }
+
+    @Test
+    void everyArgumentAndOptionIsDescribed() {
+        assertThat(commands(tree("help")).skip(1))
+                .allSatisfy(command -> {
+                    assertThat(HelpText.of(command).summary()).isNotBlank();
+                    for (ArgSpec argument : HelpLayout.arguments(command)) {
+                        assertThat(HelpText.describe(command, argument))
+                                .as("%s %s", command.qualifiedName(), HelpLayout.label(argument))
+                                .isNotBlank();
+                    }
+                });
+    }
+
+    @Test
+    void stableSurfaceIsCurrent() throws IOException {
+        GeneratedFile.assertCurrent(
+                "docs/reference/surface/cli.txt",
+                commands(tree("help"))
+                        .filter(each -> each.parent() == null || each.subcommands().isEmpty())
+                        .filter(each -> !Previews.contains(each))
+                        .sorted(Comparator.comparing(each -> each.qualifiedName()))
+                        .map(CommandReferenceTest::signature)
+                        .collect(Collectors.joining()));
+    }
+
+    private static Stream<CommandSpec> commands(CommandLine command) {
+        return Stream.concat(
+                Stream.of(command.getCommandSpec()),
+                command.getSubcommands().values().stream().flatMap(CommandReferenceTest::commands));
+    }
+
+    private static String signature(CommandSpec command) {
+        var line = new StringBuilder(command.qualifiedName());
+        for (ArgSpec argument : HelpLayout.arguments(command)) {
+            if (!Previews.contains(command, argument)) {
+                String label =
+                        HelpLayout.label(argument).replace(", ", "|").replace("|FILE.gq", "");
+                line.append(' ')
+                        .append(
+                                argument.isOption() && !argument.required()
+                                        ? "[" + label + "]"
+                                        : label);
+                line.append(argument.isOption() && argument.isMultiValue() ? "..." : "");
+            }
+        }
+        return line + "\n";
     }
 
     /** The help of a command and of all below it. */

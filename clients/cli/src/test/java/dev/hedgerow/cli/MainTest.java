@@ -19,8 +19,9 @@ class MainTest {
                     "Add", "Back", "Bring", "Cancel", "Check", "Choose", "Close", "Count", "Create",
                     "Delete", "Erase", "Manage", "Explain", "Export", "Find", "Follow", "Forget",
                     "Free", "Give", "Insert", "Keep", "Let", "Limit", "List", "Load", "Merge",
-                    "Migrate", "Move", "Open", "Pin", "Print", "Read", "Rename", "Return", "Revoke",
-                    "Run", "Serve", "Set", "Show", "Sign", "Start", "Undo", "Wake", "Write");
+                    "Migrate", "Move", "Open", "Pin", "Print", "Read", "Rename", "Resolve",
+                    "Return", "Revoke", "Run", "Serve", "Set", "Show", "Sign", "Start", "Undo",
+                    "Wake", "Write");
 
     private final AnsweringServer node = new AnsweringServer();
 
@@ -76,6 +77,25 @@ class MainTest {
         assertThat(out())
                 .contains("  query ", "  merge ", "help --all")
                 .doesNotContain("  fleet ", "Servers:");
+    }
+
+    @Test
+    void helpMarksPreviews() {
+        assertThat(run("help", "--all")).isZero();
+        assertThat(out()).containsSubsequence("  tenant ", "Previews", "  clone ", "  fleet ");
+        assertThat(run("graph", "--help")).isZero();
+        assertThat(out()).contains("another cell (preview)").containsOnlyOnce("(preview)");
+    }
+
+    @Test
+    void reconcileRepairsOnlyWhenConfirmed() {
+        node.status(403);
+        node.answers("{\"code\": \"forbidden\", \"detail\": \"no\"}");
+        Map.of("", true, " --dry-run", true, " --dry-run --yes", true, " --yes", false)
+                .forEach((options, dryRun) -> {
+                    assertThat(run(("fleet reconcile" + options).split(" "))).isNotZero();
+                    assertThat(node.asked().getLast()).contains("\"dryRun\":" + dryRun);
+                });
     }
 
     @Test

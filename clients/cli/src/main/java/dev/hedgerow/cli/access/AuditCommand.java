@@ -29,34 +29,13 @@ public final class AuditCommand {
         this.session = session;
     }
 
-    @Command(
-            name = "audit",
-            description =
-                    "Print the audit log of all cells, oldest first; with -o json as JSON lines")
+    @Command(name = "audit")
     int audit(
-            @Option(
-                            names = "--since",
-                            paramLabel = "TIME",
-                            description = "Such as 12h, 30d or 2030-01-31; default: all")
-                    Optional<String> since,
-            @Option(
-                            names = "--user",
-                            paramLabel = "NAME",
-                            description = "Only this user or token; for a deleted user, its id")
-                    Optional<String> user,
-            @Option(
-                            names = "--graph",
-                            paramLabel = "NAME",
-                            description =
-                                    "Only the graph that had this name, or a pattern such as 'cust/*'")
-                    Optional<String> graph,
-            @Option(
-                            names = "--after",
-                            paramLabel = "CURSOR",
-                            description =
-                                    "Continue after the cursor that JSON lines have after each page")
-                    Optional<String> after,
-            @Option(names = "--follow", description = "Wait for further entries") boolean follow)
+            @Option(names = "--since", paramLabel = "TIME") Optional<String> since,
+            @Option(names = "--user", paramLabel = "NAME") Optional<String> user,
+            @Option(names = "--graph", paramLabel = "NAME") Optional<String> graph,
+            @Option(names = "--after", paramLabel = "CURSOR") Optional<String> after,
+            @Option(names = "--follow") boolean follow)
             throws IOException {
         Clock clock = session.environment().clock();
         Optional<String> from =

@@ -34,7 +34,7 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
 /** The commands {@code login} and {@code logout}. */
-@Command(name = "auth", description = "Sign in, and manage users and their permissions")
+@Command(name = "auth")
 public final class LoginCommands {
     private static final Duration SLOWER = Duration.ofSeconds(5);
 
@@ -44,20 +44,11 @@ public final class LoginCommands {
         this.session = session;
     }
 
-    @Command(
-            name = "login",
-            description = "Sign in as a user, for all further commands and for Python")
+    @Command(name = "login")
     int login(
-            @Parameters(paramLabel = "URL", description = "The address of the server")
-                    String address,
-            @Option(
-                            names = "--user",
-                            paramLabel = "NAME",
-                            description =
-                                    "Sign in with a password, from the terminal or standard input; default: at the identity provider")
-                    Optional<String> user,
-            @Option(names = "--tenant", paramLabel = "NAME", description = "Default: default")
-                    Optional<String> tenant)
+            @Parameters(paramLabel = "URL") String address,
+            @Option(names = "--user", paramLabel = "NAME") Optional<String> user,
+            @Option(names = "--tenant", paramLabel = "NAME") Optional<String> tenant)
             throws IOException {
         String url = Address.url(address).toString();
         HedgerowClient node = session.connect(url, Optional.empty());
@@ -160,7 +151,7 @@ public final class LoginCommands {
                 "The identity provider has refused the sign-in: " + TextFormat.plain(error));
     }
 
-    @Command(name = "logout", description = "Forget the sign-in, and end its session")
+    @Command(name = "logout")
     int logout() throws IOException {
         Optional<SavedLogin> login = SavedLogin.read(SavedLogin.file(session));
         Files.deleteIfExists(SavedLogin.file(session));

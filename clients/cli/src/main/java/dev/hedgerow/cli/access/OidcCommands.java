@@ -7,19 +7,14 @@ import java.util.List;
 import picocli.CommandLine.Command;
 
 /** The commands of {@code oidc}. */
-@Command(name = "oidc", description = "Set the identity provider of a tenant")
+@Command(name = "oidc")
 public final class OidcCommands implements PlainCommand.Group {
     @Override
     public List<PlainCommand> plainCommands() {
         return List.of(
-                PlainCommand.of(
-                                "set",
-                                UserEndpoints.SET_OIDC,
-                                "Let the users of a tenant, such as default, sign in with OpenID Connect")
-                        .showing(OidcCommands::describe),
-                PlainCommand.of("show", UserEndpoints.SHOW_OIDC, "Show the identity provider")
-                        .showing(OidcCommands::describe),
-                PlainCommand.of("delete", UserEndpoints.DELETE_OIDC, "Remove the identity provider")
+                PlainCommand.of("set", UserEndpoints.SET_OIDC).showing(OidcCommands::describe),
+                PlainCommand.of("show", UserEndpoints.SHOW_OIDC).showing(OidcCommands::describe),
+                PlainCommand.of("delete", UserEndpoints.DELETE_OIDC)
                         .saying(old -> "Removed " + old.issuer()));
     }
 

@@ -16,7 +16,7 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
 /** The commands of {@code policy}. */
-@Command(name = "policy", description = "Show, apply and explain the rules for users")
+@Command(name = "policy")
 public final class PolicyCommands implements PlainCommand.Group {
     private final Session session;
 
@@ -27,7 +27,7 @@ public final class PolicyCommands implements PlainCommand.Group {
     @Override
     public List<PlainCommand> plainCommands() {
         return List.of(
-                PlainCommand.of("show", UserEndpoints.SHOW_POLICY, "Print the policy")
+                PlainCommand.of("show", UserEndpoints.SHOW_POLICY)
                         .printing(policy ->
                                 session.lines(
                                         "# version %d%n%s"
@@ -39,16 +39,11 @@ public final class PolicyCommands implements PlainCommand.Group {
                                                                 .stripTrailing()))));
     }
 
-    @Command(name = "apply", description = "Replace the policy by a YAML file")
+    @Command(name = "apply")
     int apply(
             @Parameters(paramLabel = "FILE") Path file,
-            @Option(names = "--dry-run", description = "Only check it, and list the changes")
-                    boolean preview,
-            @Option(
-                            names = "--if-version",
-                            paramLabel = "N",
-                            description = "Fail unless the present policy has this version")
-                    Optional<Long> version) {
+            @Option(names = "--dry-run") boolean preview,
+            @Option(names = "--if-version", paramLabel = "N") Optional<Long> version) {
         String text;
         try {
             text = Files.readString(file);
@@ -75,16 +70,10 @@ public final class PolicyCommands implements PlainCommand.Group {
                 });
     }
 
-    @Command(
-            name = "explain",
-            description = "Name the rule that allows a user an action, or exit with 1")
+    @Command(name = "explain")
     int explain(
             @Parameters(paramLabel = "USER") String user,
-            @Parameters(
-                            paramLabel = "ACTION",
-                            description =
-                                    "run, read, write, schema, release, approve, create or administer")
-                    String action,
+            @Parameters(paramLabel = "ACTION") String action,
             @Parameters(paramLabel = "GRAPH[@BRANCH]") String address) {
         String[] parts = address.split("@", 2);
         var found =

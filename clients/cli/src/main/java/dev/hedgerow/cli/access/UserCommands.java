@@ -15,7 +15,7 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Parameters;
 
 /** The commands of {@code user}. */
-@Command(name = "user", description = "Create, list, disable and delete users")
+@Command(name = "user")
 public final class UserCommands implements PlainCommand.Group {
     private final Session session;
 
@@ -26,17 +26,9 @@ public final class UserCommands implements PlainCommand.Group {
     @Override
     public List<PlainCommand> plainCommands() {
         return List.of(
-                PlainCommand.of(
-                                "list",
-                                UserEndpoints.LIST_USERS,
-                                "List the users",
-                                "The last sign-in is updated once a day.")
+                PlainCommand.of("list", UserEndpoints.LIST_USERS)
                         .listing(User.Page::users, UserCommands::table, "There are no users."),
-                PlainCommand.of(
-                                "delete",
-                                UserEndpoints.DELETE_USER,
-                                "Delete a user; the name is never used again")
-                        .then(this::deleted));
+                PlainCommand.of("delete", UserEndpoints.DELETE_USER).then(this::deleted));
     }
 
     private int deleted(User.Changed user) {
@@ -61,9 +53,7 @@ public final class UserCommands implements PlainCommand.Group {
         return table;
     }
 
-    @Command(
-            name = "create",
-            description = "Create a user with a password, from the terminal or standard input")
+    @Command(name = "create")
     int create(@Parameters(paramLabel = "NAME") String name) throws IOException {
         User.Changed user =
                 session.node()
@@ -78,9 +68,7 @@ public final class UserCommands implements PlainCommand.Group {
                                         .formatted(name)));
     }
 
-    @Command(
-            name = "password",
-            description = "Set the password of a user, or without a name change your own")
+    @Command(name = "password")
     int password(@Parameters(paramLabel = "NAME", arity = "0..1") Optional<String> name)
             throws IOException {
         var prompt = new PasswordPrompt();
@@ -96,14 +84,12 @@ public final class UserCommands implements PlainCommand.Group {
                                                 prompt.readNew())));
     }
 
-    @Command(
-            name = "disable",
-            description = "End all sessions and tokens of a user, and refuse further sign-ins")
+    @Command(name = "disable")
     int disable(@Parameters(paramLabel = "NAME") String name) {
         return changed("Disabled", change(name, Optional.empty(), Optional.of(true)));
     }
 
-    @Command(name = "enable", description = "Let a disabled user sign in again")
+    @Command(name = "enable")
     int enable(@Parameters(paramLabel = "NAME") String name) {
         return changed("Enabled", change(name, Optional.empty(), Optional.of(false)));
     }

@@ -21,12 +21,7 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
 /** The commands {@code backup create|check|restore|list|fetch}. */
-@Command(
-        name = "backup",
-        description = {
-            "Back up a server, its cell or one graph, and restore it",
-            "To undo changes of one graph, use 'hedgerow revert --to' instead."
-        })
+@Command(name = "backup")
 public final class BackupCommands {
     private final Session session;
 
@@ -34,27 +29,11 @@ public final class BackupCommands {
         this.session = session;
     }
 
-    @Command(
-            name = "create",
-            description =
-                    "Back up a running server into a directory, or a graph or cell to the archive")
+    @Command(name = "create")
     int create(
-            @Parameters(
-                            arity = "0..1",
-                            paramLabel = "BACKUP",
-                            description =
-                                    "A new or empty directory on the server's machine, outside the data directory")
-                    Optional<Path> directory,
-            @Option(
-                            names = "--graph",
-                            paramLabel = "GRAPH",
-                            description =
-                                    "Back up this graph to the archive location, incrementally")
-                    Optional<GraphAddress> graph,
-            @Option(
-                            names = "--cell",
-                            description = "Back up the server's cell to the archive location")
-                    boolean cell) {
+            @Parameters(arity = "0..1", paramLabel = "BACKUP") Optional<Path> directory,
+            @Option(names = "--graph", paramLabel = "GRAPH") Optional<GraphAddress> graph,
+            @Option(names = "--cell") boolean cell) {
         if (Collections.frequency(List.of(directory.isPresent(), graph.isPresent(), cell), true)
                 != 1) {
             throw UsageErrors.of("Give exactly one of a directory, --graph and --cell");
@@ -80,26 +59,11 @@ public final class BackupCommands {
                                                 b.directory())));
     }
 
-    @Command(
-            name = "check",
-            description = {
-                "Read a backup completely, and verify its checksums",
-                "With --graph or --cell, a running server reads it from the archive."
-            })
+    @Command(name = "check")
     int check(
-            @Parameters(
-                            arity = "0..1",
-                            paramLabel = "BACKUP",
-                            description =
-                                    "Its directory. With --graph or --cell, its id; default: the newest")
-                    Optional<String> backup,
-            @Option(
-                            names = "--graph",
-                            paramLabel = "GRAPH",
-                            description = "Check an archived backup of this graph")
-                    Optional<GraphAddress> graph,
-            @Option(names = "--cell", description = "Check an archived backup of the server's cell")
-                    boolean cell) {
+            @Parameters(arity = "0..1", paramLabel = "BACKUP") Optional<String> backup,
+            @Option(names = "--graph", paramLabel = "GRAPH") Optional<GraphAddress> graph,
+            @Option(names = "--cell") boolean cell) {
         if (graph.isPresent() ? cell : !cell && backup.isEmpty()) {
             throw UsageErrors.of("Give exactly one of a directory, --graph and --cell");
         }
@@ -111,24 +75,10 @@ public final class BackupCommands {
                 session.node().graphs().checkBackup(graph.map(GraphAddress::graph), backup).id());
     }
 
-    @Command(
-            name = "restore",
-            description = {
-                "Create a data directory from a backup, or a graph from the archive",
-                "--data DIR names a new or empty directory. Then run 'hedgerow up --data DIR'.",
-                "With --graph, a running server creates the graph, or replaces it with --in-place."
-            })
+    @Command(name = "restore")
     int restore(
-            @Parameters(
-                            arity = "0..1",
-                            paramLabel = "BACKUP",
-                            description =
-                                    "Its directory. With --graph, its id; default: the newest")
-                    Optional<String> backup,
-            @Option(
-                            names = "--revoke-tokens",
-                            description = "End all tokens and access keys of the backup")
-                    boolean revokesTokens,
+            @Parameters(arity = "0..1", paramLabel = "BACKUP") Optional<String> backup,
+            @Option(names = "--revoke-tokens") boolean revokesTokens,
             @Mixin GraphRestore options) {
         if (options.graph.isEmpty()) {
             if (options.at.isPresent()
@@ -172,42 +122,23 @@ public final class BackupCommands {
 
     /** The options of {@code backup restore --graph}. */
     static final class GraphRestore {
-        @Option(
-                names = "--graph",
-                paramLabel = "NAME",
-                description = "Restore only the graph that had this name")
+        @Option(names = "--graph", paramLabel = "NAME")
         Optional<String> graph = Optional.empty();
 
-        @Option(
-                names = "--as",
-                paramLabel = "NAME",
-                description =
-                        "Another name for the new graph. With --in-place: the current name of a renamed graph")
+        @Option(names = "--as", paramLabel = "NAME")
         Optional<String> name = Optional.empty();
 
-        @Option(
-                names = "--at",
-                paramLabel = "TIME",
-                description =
-                        "With --graph: return main to its state at this time, from the first backup after it")
+        @Option(names = "--at", paramLabel = "TIME")
         Optional<String> at = Optional.empty();
 
-        @Option(
-                names = "--in-place",
-                description =
-                        "Replace the existing graph, and keep its tokens, protections, schedules and webhooks")
+        @Option(names = "--in-place")
         boolean inPlace;
 
-        @Option(
-                names = "--allow-erased",
-                description =
-                        "With --in-place: accept a backup that has data which was erased later")
+        @Option(names = "--allow-erased")
         boolean allowsErased;
     }
 
-    @Command(
-            name = "list",
-            description = "List the archived backups of a graph, or of the server's cell")
+    @Command(name = "list")
     int list(@Parameters(arity = "0..1", paramLabel = "GRAPH") Optional<String> graph) {
         Graph.ArchivedBackups all = session.node().graphs().backups(graph);
         Table table = Table.of("BACKUP", "TIME");
@@ -215,20 +146,10 @@ public final class BackupCommands {
         return session.answer(all, _ -> session.table(table, "There are no backups."));
     }
 
-    @Command(
-            name = "fetch",
-            description = {
-                "Download an archived backup of a cell, for 'backup restore'",
-                "It needs no server, and takes the archive and s3 settings as 'hedgerow up' does."
-            })
+    @Command(name = "fetch")
     int fetch(
-            @Parameters(
-                            paramLabel = "CELL[/ID]",
-                            description =
-                                    "The cell's name, 'control' without a fleet. Default ID: the newest")
-                    String backup,
-            @Parameters(paramLabel = "BACKUP", description = "A new or empty directory")
-                    Path directory) {
+            @Parameters(paramLabel = "CELL[/ID]") String backup,
+            @Parameters(paramLabel = "BACKUP") Path directory) {
         return LauncherCommands.needsLauncher("backup fetch " + backup + " " + directory);
     }
 }

@@ -19,7 +19,7 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
 /** The commands {@code cell …}. */
-@Command(name = "cell", description = "Add, list, drain and remove the cells of a fleet")
+@Command(name = "cell")
 public final class CellCommands implements PlainCommand.Group {
     private final Session session;
 
@@ -30,17 +30,10 @@ public final class CellCommands implements PlainCommand.Group {
     @Override
     public List<PlainCommand> plainCommands() {
         return List.of(
-                PlainCommand.of(
-                                "create",
-                                FleetEndpoints.CREATE_CELL,
-                                "Add a cell, and print the token for its first node")
-                        .printing(this::printToken),
-                PlainCommand.of("list", FleetEndpoints.LIST_CELLS, "List the cells with their load")
+                PlainCommand.of("create", FleetEndpoints.CREATE_CELL).printing(this::printToken),
+                PlainCommand.of("list", FleetEndpoints.LIST_CELLS)
                         .listing(Cell.Cells::cells, CellCommands::table, "There are no cells."),
-                PlainCommand.of(
-                                "graphs",
-                                FleetEndpoints.LIST_CELL_GRAPHS,
-                                "List the graphs of all tenants in a cell")
+                PlainCommand.of("graphs", FleetEndpoints.LIST_CELL_GRAPHS)
                         .listing(
                                 Cell.PlacementPage::placements,
                                 Table.with(
@@ -49,18 +42,10 @@ public final class CellCommands implements PlainCommand.Group {
                                         column("STATE", Cell.Placement::state),
                                         column("ID", Cell.Placement::graph)),
                                 "The cell has no graphs."),
-                PlainCommand.of("cordon", FleetEndpoints.CORDON_CELL, "Give a cell no new graphs")
+                PlainCommand.of("cordon", FleetEndpoints.CORDON_CELL).saying(CellCommands::state),
+                PlainCommand.of("uncordon", FleetEndpoints.UNCORDON_CELL)
                         .saying(CellCommands::state),
-                PlainCommand.of(
-                                "uncordon",
-                                FleetEndpoints.UNCORDON_CELL,
-                                "Give a cell new graphs again")
-                        .saying(CellCommands::state),
-                PlainCommand.of(
-                                "remove",
-                                FleetEndpoints.REMOVE_CELL,
-                                "Remove a cell without graphs permanently")
-                        .saying(CellCommands::state));
+                PlainCommand.of("remove", FleetEndpoints.REMOVE_CELL).saying(CellCommands::state));
     }
 
     private void printToken(Cell cell) {
@@ -116,12 +101,10 @@ public final class CellCommands implements PlainCommand.Group {
         return table;
     }
 
-    @Command(
-            name = "drain",
-            description = "Cordon a cell, and move its graphs to the others of its tier")
+    @Command(name = "drain")
     int drain(
             @Parameters(paramLabel = "CELL") String name,
-            @Option(names = "--dry-run", description = FleetCommands.DRY_RUN) boolean dryRun) {
+            @Option(names = "--dry-run") boolean dryRun) {
         return dryRun
                 ? FleetCommands.plan(session, Optional.of(name))
                 : OperationCommands.watch(
@@ -129,17 +112,10 @@ public final class CellCommands implements PlainCommand.Group {
                         session.node().call(FleetEndpoints.DRAIN_CELL, new OfCell(name)).id());
     }
 
-    @Command(
-            name = "maintain",
-            description = "Keep the instance of a cell from being replaced automatically")
+    @Command(name = "maintain")
     int maintain(
             @Parameters(paramLabel = "CELL") String name,
-            @Option(
-                            names = "--for",
-                            paramLabel = "DURATION",
-                            defaultValue = "1h",
-                            description = "At most 30d; 0s ends it; default: 1h")
-                    String time) {
+            @Option(names = "--for", paramLabel = "DURATION", defaultValue = "1h") String time) {
         var body =
                 new Cell.Maintenance(
                         Math.clamp(

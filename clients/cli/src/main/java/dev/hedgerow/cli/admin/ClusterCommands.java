@@ -24,7 +24,7 @@ import picocli.CommandLine.Parameters;
  * The commands {@code cluster
  * init|recover|status|nodes|token|verify|ranges|move|retention|transfer|remove|upgrade|rotate}.
  */
-@Command(name = "cluster", description = "Create a cluster, and show and change its members")
+@Command(name = "cluster")
 public final class ClusterCommands implements PlainCommand.Group {
     private final Session session;
 
@@ -35,28 +35,14 @@ public final class ClusterCommands implements PlainCommand.Group {
     @Override
     public List<PlainCommand> plainCommands() {
         return List.of(
-                PlainCommand.of(
-                                "status",
-                                ClusterEndpoints.SHOW_CLUSTER,
-                                "Show whether the cluster can write, and its leader")
+                PlainCommand.of("status", ClusterEndpoints.SHOW_CLUSTER)
                         .printing(this::printStatus),
-                PlainCommand.of("members", ClusterEndpoints.SHOW_CLUSTER, "List the members")
+                PlainCommand.of("members", ClusterEndpoints.SHOW_CLUSTER)
                         .printing(shown -> session.table(table(shown), "")),
-                PlainCommand.of(
-                                "token",
-                                ClusterEndpoints.CREATE_JOIN_TOKEN,
-                                "Create a token with which one server can join, and print the command")
+                PlainCommand.of("token", ClusterEndpoints.CREATE_JOIN_TOKEN)
                         .printing(this::printToken),
-                PlainCommand.of(
-                                "ranges",
-                                ClusterEndpoints.LIST_RANGES,
-                                "List the Raft groups, and the keys that each one owns")
-                        .printing(this::printRanges),
-                PlainCommand.of(
-                                "upgrade",
-                                ClusterEndpoints.UPGRADE_CLUSTER,
-                                "Make the members write the format of their new release",
-                                "Run it when all have that release. They cannot go back afterwards.")
+                PlainCommand.of("ranges", ClusterEndpoints.LIST_RANGES).printing(this::printRanges),
+                PlainCommand.of("upgrade", ClusterEndpoints.UPGRADE_CLUSTER)
                         .saying(shown -> "The cluster writes format " + shown.format()));
     }
 
@@ -98,51 +84,24 @@ public final class ClusterCommands implements PlainCommand.Group {
         return table;
     }
 
-    @Command(
-            name = "init",
-            description = {
-                "Make a stopped server the first member of a new cluster",
-                "--data DIR names its data directory, whose data becomes that of the cluster."
-            })
+    @Command(name = "init")
     int init(
-            @Option(
-                            names = "--cluster-address",
-                            paramLabel = "HOST:PORT",
-                            description = "Where other members reach it; default: 127.0.0.1:7421")
+            @Option(names = "--cluster-address", paramLabel = "HOST:PORT")
                     Optional<String> address) {
         return LauncherCommands.needsLauncher(
                 "cluster init" + address.map(" --cluster-address "::concat).orElse(""));
     }
 
-    @Command(
-            name = "recover",
-            description = {
-                "Rescue the data of one stopped member after the loss of the majority",
-                "--data DIR names a new or empty directory, which becomes that of a single server.",
-                "Commits that only the lost members had are missing. Never start those members again."
-            })
+    @Command(name = "recover")
     int recover(
-            @Parameters(
-                            paramLabel = "MEMBER_DIR",
-                            description = "Its data directory, which does not change")
-                    Path member,
-            @Option(
-                            names = "--revoke-tokens",
-                            description = "End all earlier tokens and access keys")
-                    boolean revokesTokens) {
+            @Parameters(paramLabel = "MEMBER_DIR") Path member,
+            @Option(names = "--revoke-tokens") boolean revokesTokens) {
         return LauncherCommands.needsLauncher(
                 "cluster recover " + member + (revokesTokens ? " --revoke-tokens" : ""));
     }
 
-    @Command(
-            name = "retention",
-            description = {
-                "Show or set how long old versions of tables are kept",
-                "A shorter retention deletes them within minutes. Graphs have 'graph retention'."
-            })
-    int retention(
-            @Parameters(paramLabel = "DURATION", arity = "0..1", description = "1 to 3650")
-                    Optional<String> days) {
+    @Command(name = "retention")
+    int retention(@Parameters(paramLabel = "DURATION", arity = "0..1") Optional<String> days) {
         return session.answer(
                 days.isPresent()
                         ? session.node()
@@ -167,12 +126,7 @@ public final class ClusterCommands implements PlainCommand.Group {
                                 .formatted(TextFormat.moment(Optional.of(token.expiresAt()))));
     }
 
-    @Command(
-            name = "verify",
-            description = {
-                "Check that all members have the same data",
-                "Each of them reads everything that it stores."
-            })
+    @Command(name = "verify")
     int verify() {
         var checksums = new ArrayList<Cluster.Checksum>();
 
@@ -202,31 +156,12 @@ public final class ClusterCommands implements PlainCommand.Group {
                         : "The members do not have the same data. Remove the one that differs, and let a new node join.");
     }
 
-    @Command(
-            name = "move",
-            description = {
-                "Split a table from its range, and give it to a Raft group",
-                "Reads and writes continue. Group 0 owns everything at first."
-            })
+    @Command(name = "move")
     int move(
-            @Option(
-                            names = "--group",
-                            required = true,
-                            paramLabel = "N",
-                            description = "An existing group, or the next number for a new one")
-                    int group,
-            @Option(names = "--table", paramLabel = "TABLE", description = "Move this table")
-                    Optional<String> table,
-            @Option(
-                            names = "--segment",
-                            paramLabel = "I/N",
-                            description = "Only a part of the table's items: 0/2 is the first half")
-                    Optional<String> segment,
-            @Option(
-                            names = "--range",
-                            paramLabel = "KEY",
-                            description = "Move the range with this first key")
-                    Optional<String> range) {
+            @Option(names = "--group", required = true, paramLabel = "N") int group,
+            @Option(names = "--table", paramLabel = "TABLE") Optional<String> table,
+            @Option(names = "--segment", paramLabel = "I/N") Optional<String> segment,
+            @Option(names = "--range", paramLabel = "KEY") Optional<String> range) {
         return session.answer(
                 session.node()
                         .call(
@@ -269,15 +204,10 @@ public final class ClusterCommands implements PlainCommand.Group {
                 "Group 0 owns all keys. 'hedgerow cluster move' gives some to another group.");
     }
 
-    @Command(name = "transfer", description = "Make another member the leader")
+    @Command(name = "transfer")
     int transfer(
-            @Parameters(paramLabel = "MEMBER", description = "Its id or address") String node,
-            @Option(
-                            names = "--group",
-                            paramLabel = "N",
-                            defaultValue = "0",
-                            description = "Of this Raft group; 0 by default")
-                    int group) {
+            @Parameters(paramLabel = "MEMBER") String node,
+            @Option(names = "--group", paramLabel = "N", defaultValue = "0") int group) {
         return session.answer(
                 session.node()
                         .call(
@@ -286,25 +216,15 @@ public final class ClusterCommands implements PlainCommand.Group {
                 shown -> session.table(table(shown), ""));
     }
 
-    @Command(
-            name = "remove",
-            description = {
-                "Remove a member permanently",
-                "Its data directory cannot be used again. The others keep all data."
-            })
-    int remove(@Parameters(paramLabel = "MEMBER", description = "Its id or address") String node) {
+    @Command(name = "remove")
+    int remove(@Parameters(paramLabel = "MEMBER") String node) {
         return session.answer(
                 session.node().call(ClusterEndpoints.REMOVE_MEMBER, new OfMember(id(node))),
                 shown -> session.table(table(shown), ""));
     }
 
-    @Command(
-            name = "rotate",
-            description = {
-                "Replace the key and the certificate of a member",
-                "Each member does this by itself every 30 days."
-            })
-    int rotate(@Parameters(paramLabel = "MEMBER", description = "Its id or address") String node) {
+    @Command(name = "rotate")
+    int rotate(@Parameters(paramLabel = "MEMBER") String node) {
         return session.answer(
                 session.node().call(ClusterEndpoints.ROTATE_MEMBER_KEY, new OfMember(id(node))),
                 key ->

@@ -14,18 +14,15 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
 /** The commands {@code fleet rebalance|reconcile}. */
-@Command(
-        name = "fleet",
-        description = "Manage the cells of a fleet, with their instances, volumes and tiers")
+@Command(name = "fleet")
 public final class FleetCommands {
-    static final String DRY_RUN = "Show the plan, and move nothing";
     private final Session session;
 
     public FleetCommands(Session session) {
         this.session = session;
     }
 
-    @Command(name = "reconcile", description = "Compare the registry with the cells, and repair it")
+    @Command(name = "reconcile")
     int reconcile(@Option(names = "--dry-run") boolean dryRun, @Option(names = "--yes") boolean yes)
             throws IOException {
         if (dryRun || yes) {
@@ -44,10 +41,8 @@ public final class FleetCommands {
                 session, session.node().call(FleetEndpoints.RECONCILE_FLEET, request).id());
     }
 
-    @Command(
-            name = "rebalance",
-            description = "Move graphs until the cells of each tier have a similar load")
-    int rebalance(@Option(names = "--dry-run", description = DRY_RUN) boolean dryRun) {
+    @Command(name = "rebalance")
+    int rebalance(@Option(names = "--dry-run") boolean dryRun) {
         return dryRun
                 ? plan(session, Optional.empty())
                 : OperationCommands.watch(

@@ -14,7 +14,7 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
 /** The commands for the nodes of the fleet. */
-@Command(name = "instance", description = "List and replace the running servers")
+@Command(name = "instance")
 public final class InstanceCommands {
     private final Session session;
 
@@ -22,13 +22,8 @@ public final class InstanceCommands {
         this.session = session;
     }
 
-    @Command(name = "list", description = "List the instances with their states and volumes")
-    int list(
-            @Option(
-                            names = "--provider",
-                            description =
-                                    "Ask the provider, which also knows spares and stopped instances")
-                    boolean ofProvider) {
+    @Command(name = "list")
+    int list(@Option(names = "--provider") boolean ofProvider) {
         if (ofProvider) {
             return session.answer(session.node().call(FleetEndpoints.SHOW_PROVIDER), this::print);
         }
@@ -84,19 +79,10 @@ public final class InstanceCommands {
         provider.problems().forEach(session::print);
     }
 
-    @Command(
-            name = "replace",
-            description = {
-                "Stop an instance, and give its volume to a spare",
-                "Its graphs do not answer until the spare has started."
-            })
+    @Command(name = "replace")
     int replace(
-            @Parameters(paramLabel = "INSTANCE", description = "Its id") String instance,
-            @Option(
-                            names = "--with",
-                            paramLabel = "INSTANCE",
-                            description = "The spare; default: any in the zone")
-                    Optional<String> spare) {
+            @Parameters(paramLabel = "INSTANCE") String instance,
+            @Option(names = "--with", paramLabel = "INSTANCE") Optional<String> spare) {
         return OperationCommands.watch(
                 session,
                 session.node()

@@ -16,23 +16,12 @@ public final class LauncherCommands {
         throw UsageErrors.of("'%s' must be run by bin/hedgerow".formatted(command));
     }
 
-    @Command(
-            name = "up",
-            description = {
-                "Run a server; its data is in ./hedgerow-data or the directory of --data",
-                "'hedgerow up --help' lists its settings."
-            })
+    @Command(name = "up")
     int up() {
         return needsLauncher("up");
     }
 
-    @Command(
-            name = "config",
-            description = {
-                "Show the settings of a server and where they come from",
-                "'config show' takes the flags of 'hedgerow up', and reads the same file and"
-                        + " environment. 'config reference' explains all settings."
-            })
+    @Command(name = "config")
     int config(@Parameters(paramLabel = "show|reference") String action) {
         return needsLauncher("config " + action);
     }

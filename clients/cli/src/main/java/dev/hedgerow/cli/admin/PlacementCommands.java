@@ -11,7 +11,7 @@ import java.util.Optional;
 import picocli.CommandLine.Command;
 
 /** The commands {@code fleet placement show|explain}. */
-@Command(name = "placement", description = "Show where a graph is stored, or would be")
+@Command(name = "placement")
 public final class PlacementCommands implements PlainCommand.Group {
     private final Session session;
 
@@ -22,12 +22,8 @@ public final class PlacementCommands implements PlainCommand.Group {
     @Override
     public List<PlainCommand> plainCommands() {
         return List.of(
-                PlainCommand.of("show", FleetEndpoints.SHOW_PLACEMENT, "Show the cell of a graph")
-                        .printing(this::print),
-                PlainCommand.of(
-                                "explain",
-                                FleetEndpoints.EXPLAIN_PLACEMENT,
-                                "Show which cell would get a new graph, and why the others would not")
+                PlainCommand.of("show", FleetEndpoints.SHOW_PLACEMENT).printing(this::print),
+                PlainCommand.of("explain", FleetEndpoints.EXPLAIN_PLACEMENT)
                         .printing(this::explain));
     }
 

@@ -6,25 +6,16 @@ import picocli.CommandLine.Option;
 
 /** Where a new graph may be placed. */
 public final class PlacementOptions {
-    @Option(
-            names = "--tier",
-            paramLabel = "TIER",
-            description = "In a cell of this tier; default: standard")
+    @Option(names = "--tier", paramLabel = "TIER")
     Optional<String> tier = Optional.empty();
 
-    @Option(
-            names = "--zone",
-            paramLabel = "ZONE",
-            description = "In a cell with a server in this zone")
+    @Option(names = "--zone", paramLabel = "ZONE")
     Optional<String> zone = Optional.empty();
 
-    @Option(names = "--cell", paramLabel = "CELL", description = "In this cell")
+    @Option(names = "--cell", paramLabel = "CELL")
     Optional<String> cell = Optional.empty();
 
-    @Option(
-            names = "--parent",
-            paramLabel = "NAME",
-            description = "As a subgraph, always in the cell of this graph")
+    @Option(names = "--parent", paramLabel = "NAME")
     Optional<String> parent = Optional.empty();
 
     /** Empty if no option is given. */

@@ -10,7 +10,7 @@ import java.util.List;
 import picocli.CommandLine.Command;
 
 /** The commands {@code tenant create|token|list}. */
-@Command(name = "tenant", description = "Create and list separate namespaces of graphs and tokens")
+@Command(name = "tenant")
 public final class TenantCommands implements PlainCommand.Group {
     private final Session session;
 
@@ -21,17 +21,9 @@ public final class TenantCommands implements PlainCommand.Group {
     @Override
     public List<PlainCommand> plainCommands() {
         return List.of(
-                PlainCommand.of(
-                                "create",
-                                AccessEndpoints.CREATE_TENANT,
-                                "Create a tenant, and print the token of its administrator")
-                        .printing(this::print),
-                PlainCommand.of(
-                                "token",
-                                AccessEndpoints.CREATE_TENANT_TOKEN,
-                                "Print the token of a further administrator of a tenant")
-                        .printing(this::print),
-                PlainCommand.of("list", AccessEndpoints.LIST_TENANTS, "List the tenants")
+                PlainCommand.of("create", AccessEndpoints.CREATE_TENANT).printing(this::print),
+                PlainCommand.of("token", AccessEndpoints.CREATE_TENANT_TOKEN).printing(this::print),
+                PlainCommand.of("list", AccessEndpoints.LIST_TENANTS)
                         .joining(Token.TenantPage::tenants, Token.TenantPage::new, this::printAll));
     }
 

@@ -16,7 +16,7 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
 /** The commands {@code fleet tier set|list}. */
-@Command(name = "tier", description = "Limit the size and memory of the graphs in a class of cells")
+@Command(name = "tier")
 public final class TierCommands implements PlainCommand.Group {
     private final Session session;
 
@@ -27,34 +27,17 @@ public final class TierCommands implements PlainCommand.Group {
     @Override
     public List<PlainCommand> plainCommands() {
         return List.of(
-                PlainCommand.of("list", FleetEndpoints.LIST_TIERS, "List the tiers")
+                PlainCommand.of("list", FleetEndpoints.LIST_TIERS)
                         .printing(all -> print(all.tiers())));
     }
 
-    @Command(name = "set", description = "Create a tier, or replace all its limits")
+    @Command(name = "set")
     int set(
             @Parameters(paramLabel = "NAME") String name,
-            @Option(
-                            names = "--slots",
-                            paramLabel = "N",
-                            description = "Graphs in one cell; default: 100000")
-                    Optional<Integer> slots,
-            @Option(
-                            names = "--graph-size",
-                            paramLabel = "SIZE",
-                            description = "Of one graph with its history; default: unlimited")
-                    Optional<String> size,
-            @Option(
-                            names = "--query-memory",
-                            paramLabel = "SIZE",
-                            description =
-                                    "Working memory of one token on one server; default: the server's limit")
-                    Optional<String> memory,
-            @Option(
-                            names = "--tenants",
-                            paramLabel = "TENANT",
-                            split = ",",
-                            description = "Who may create graphs in it; default: all")
+            @Option(names = "--slots", paramLabel = "N") Optional<Integer> slots,
+            @Option(names = "--graph-size", paramLabel = "SIZE") Optional<String> size,
+            @Option(names = "--query-memory", paramLabel = "SIZE") Optional<String> memory,
+            @Option(names = "--tenants", paramLabel = "TENANT", split = ",")
                     @Nullable List<String> tenants) {
         Cell.Tier tier =
                 session.node()

@@ -14,7 +14,7 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
 /** The commands for the disks that store graphs. */
-@Command(name = "volume", description = "List, create and grow the disks that store graphs")
+@Command(name = "volume")
 public final class VolumeCommands {
     private final Session session;
 
@@ -22,12 +22,8 @@ public final class VolumeCommands {
         this.session = session;
     }
 
-    @Command(name = "list", description = "List the volumes with their size and instance")
-    int list(
-            @Option(
-                            names = "--provider",
-                            description = "Ask the provider, which also knows snapshots")
-                    boolean ofProvider) {
+    @Command(name = "list")
+    int list(@Option(names = "--provider") boolean ofProvider) {
         if (ofProvider) {
             return session.answer(session.node().call(FleetEndpoints.SHOW_PROVIDER), this::print);
         }
@@ -95,18 +91,10 @@ public final class VolumeCommands {
         provider.problems().forEach(session::print);
     }
 
-    @Command(name = "create", description = "Create the volume of a new cell")
+    @Command(name = "create")
     int create(
-            @Parameters(
-                            paramLabel = "INSTANCE",
-                            description = "Started with --on-volume and --cell-token")
-                    String instance,
-            @Option(
-                            names = "--size",
-                            required = true,
-                            paramLabel = "SIZE",
-                            description = "Its size in GiB")
-                    String size) {
+            @Parameters(paramLabel = "INSTANCE") String instance,
+            @Option(names = "--size", required = true, paramLabel = "SIZE") String size) {
         return OperationCommands.watch(
                 session,
                 session.node()
@@ -117,15 +105,10 @@ public final class VolumeCommands {
                         .id());
     }
 
-    @Command(name = "grow", description = "Make a volume larger while its cell runs")
+    @Command(name = "grow")
     int grow(
-            @Parameters(paramLabel = "VOLUME", description = "Its id") String volume,
-            @Option(
-                            names = "--size",
-                            required = true,
-                            paramLabel = "SIZE",
-                            description = "Its size in GiB")
-                    String size) {
+            @Parameters(paramLabel = "VOLUME") String volume,
+            @Option(names = "--size", required = true, paramLabel = "SIZE") String size) {
         return OperationCommands.watch(
                 session,
                 session.node()
@@ -136,11 +119,11 @@ public final class VolumeCommands {
                         .id());
     }
 
-    @Command(name = "snapshot", description = "Create or delete a snapshot of a volume")
+    @Command(name = "snapshot")
     int snapshot(
-            @Parameters(paramLabel = "VOLUME", description = "Its id") String volume,
-            @Parameters(paramLabel = "NAME", description = "Of the snapshot") String name,
-            @Option(names = "--delete", description = "Delete it") boolean deletes) {
+            @Parameters(paramLabel = "VOLUME") String volume,
+            @Parameters(paramLabel = "NAME") String name,
+            @Option(names = "--delete") boolean deletes) {
         var task =
                 Volume.ProviderTask.named(
                         deletes ? "delete-snapshot" : "snapshot-volume", volume, name);

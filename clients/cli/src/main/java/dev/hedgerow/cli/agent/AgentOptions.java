@@ -17,30 +17,16 @@ import picocli.CommandLine.Option;
  * {@code memory brief} start at the same time, so either can be the one that starts the node.
  */
 final class AgentOptions {
-    @Option(
-            names = "--as",
-            paramLabel = "NAME",
-            description =
-                    "With --open or a login: act under this name, without the right to administer")
+    @Option(names = "--as", paramLabel = "NAME")
     Optional<String> name = Optional.empty();
 
-    @Option(
-            names = "--branches",
-            paramLabel = "PREFIX",
-            description =
-                    "With --as: write only to these branches, so that a merge becomes a review")
+    @Option(names = "--branches", paramLabel = "PREFIX")
     Optional<String> branches = Optional.empty();
 
-    @Option(
-            names = "--set",
-            paramLabel = "SETTING=VALUE",
-            description = "With --open: a setting of the server, or heap; can be repeated")
+    @Option(names = "--set", paramLabel = "SETTING=VALUE")
     Map<String, String> given = new HashMap<>();
 
-    @Option(
-            names = "--embedding-model",
-            paramLabel = "NAME",
-            description = "With --open: a model to remember, or none to forget it")
+    @Option(names = "--embedding-model", paramLabel = "NAME")
     Optional<String> model = Optional.empty();
 
     /**

@@ -42,19 +42,7 @@ public final class ConsoleCommand {
 
     record Link(String link) {}
 
-    @Command(
-            name = "console",
-            description = "Print a link that signs you in to the console",
-            footer = {
-                "",
-                "The link works once, within ten minutes. It needs the administrator's token.",
-                "With --open, the command also opens the waiting reviews in the browser, and keeps the",
-                "console running until Ctrl-C. The variable BROWSER names the program that opens it.",
-                "",
-                "Examples:",
-                "  hedgerow console",
-                "  hedgerow console --open ~/memory",
-            })
+    @Command(name = "console")
     int open() throws IOException {
         Optional<ManagedServer> managed = session.managed(Map.of());
         if (managed.isPresent()) {

@@ -39,33 +39,13 @@ public final class McpCommand {
         this.session = session;
     }
 
-    @Command(
-            name = "mcp",
-            description = "Serve the graphs as tools for an agent, over standard input and output",
-            footer = {
-                "",
-                "Agents start this command themselves. For Claude Code:",
-                "  claude mcp add hedgerow -- hedgerow mcp",
-                "",
-                "After 'hedgerow auth login' it acts as your agent: it reads what you read, writes only below",
-                "agent/USER/, and neither merges into other branches nor approves. Each agent needs its own name:",
-                "  hedgerow mcp --as robin",
-                "",
-                "Otherwise give each agent a token with its own name, which writes only to its branches:",
-                "  hedgerow token create robin --right write --branches agent/",
-                "  HEDGEROW_TOKEN=hg_… hedgerow mcp",
-                "",
-                "A memory in a directory that several agents can share, without a server:",
-                "  hedgerow mcp --memory --open ~/memory --as robin --scope-from-git",
-            })
+    @Command(name = "mcp")
     int serve(
             @Option(
                             names = "--memory",
                             arity = "0..1",
                             fallbackValue = MEMORY,
-                            paramLabel = "GRAPH",
-                            description =
-                                    "Serve only the tools of a memory, in the graph 'memory' or this one")
+                            paramLabel = "GRAPH")
                     Optional<String> memory,
             @Mixin AgentOptions agent,
             @Mixin ScopeOptions scopes)

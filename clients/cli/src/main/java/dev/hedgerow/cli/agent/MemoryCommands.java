@@ -25,7 +25,7 @@ import picocli.CommandLine.Parameters;
  * The commands {@code memory brief|facts|erase}. The output of {@code brief} becomes a part of a
  * model's context.
  */
-@Command(name = "memory", description = "Print a brief, and list or erase the facts of a scope")
+@Command(name = "memory")
 public final class MemoryCommands {
     private static final int BRIEF_MAX = 2_000;
     private static final int NOTICES_MAX = 2;
@@ -39,23 +39,14 @@ public final class MemoryCommands {
         this.session = session;
     }
 
-    @Command(
-            name = "brief",
-            description =
-                    "Print the pinned and the newest facts of a memory, within 2,000 characters",
-            footer = {
-                "",
-                "Run it from the SessionStart hook of Claude Code, with the options of the agent's 'hedgerow mcp':",
-                "  hedgerow memory brief --open ~/memory --as robin --scope-from-git",
-            })
+    @Command(name = "brief")
     int brief(
             @Option(
                             names = "--memory",
                             arity = "0..1",
                             defaultValue = McpCommand.MEMORY,
                             fallbackValue = McpCommand.MEMORY,
-                            paramLabel = "GRAPH",
-                            description = "The graph; default: memory")
+                            paramLabel = "GRAPH")
                     String graph,
             @Mixin AgentOptions agent,
             @Mixin ScopeOptions scopes)
@@ -76,14 +67,10 @@ public final class MemoryCommands {
                                         : text(found, scope)));
     }
 
-    @Command(
-            name = "facts",
-            description =
-                    "List the facts of one scope; default: that of a bound token, or else the global facts")
+    @Command(name = "facts")
     int facts(
             @Parameters(paramLabel = "GRAPH") String graph,
-            @Option(names = "--scope", paramLabel = "NAME", description = "The project or end user")
-                    Optional<String> scope) {
+            @Option(names = "--scope", paramLabel = "NAME") Optional<String> scope) {
         List<Memory.Facts> pages =
                 session.node()
                         .pages(
@@ -108,18 +95,11 @@ public final class MemoryCommands {
                 });
     }
 
-    @Command(
-            name = "erase",
-            description =
-                    "Erase the facts, entities and links of a scope from all history and all files",
-            footer = {
-                "",
-                "It reaches every branch, and cannot be undone. Revoke the scope's tokens first."
-            })
+    @Command(name = "erase")
     int erase(
             @Parameters(paramLabel = "GRAPH") String graph,
             @Parameters(paramLabel = "SCOPE") String scope,
-            @Option(names = "--yes", description = "Do not ask for confirmation") boolean yes)
+            @Option(names = "--yes") boolean yes)
             throws IOException {
         if (!yes
                 && !Confirmation.given(

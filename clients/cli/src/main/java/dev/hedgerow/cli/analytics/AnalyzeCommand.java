@@ -16,7 +16,7 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
 /** The command {@code analyze}. */
-@Command(name = "analytics")
+@Command
 public final class AnalyzeCommand {
     private final Session session;
 
@@ -29,45 +29,20 @@ public final class AnalyzeCommand {
      */
     record Result(String graph, String branch, String analyzed, String property, long nodes) {}
 
-    @Command(
-            name = "analyze",
-            description = "Write PageRank, betweenness, components or communities to a new branch")
+    @Command(name = "analyze")
     int analyze(
             @Parameters(paramLabel = "GRAPH[@VIEW]") GraphAddress address,
             @Parameters(paramLabel = "pagerank|betweenness|components|communities") String name,
-            @Option(names = "--labels", paramLabel = "A,B", description = "Default: all nodes")
-                    Optional<String> labels,
-            @Option(
-                            names = "--types",
-                            paramLabel = "R,S",
-                            description = "Default: all relationships")
-                    Optional<String> types,
-            @Option(names = "--weight", paramLabel = "PROPERTY", description = "Default: 1")
-                    Optional<String> weight,
-            @Option(names = "--damping", paramLabel = "D", description = "Default: 0.85")
-                    Optional<Double> damping,
-            @Option(names = "--iterations", paramLabel = "N", description = "At most so many")
-                    Optional<Long> iterations,
-            @Option(names = "--direction", paramLabel = "both", description = "Of betweenness")
-                    Optional<String> direction,
-            @Option(names = "--samples", paramLabel = "N", description = "Betweenness from N nodes")
-                    Optional<Long> samples,
-            @Option(
-                            names = "--method",
-                            paramLabel = "NAME",
-                            description =
-                                    "Of communities: leiden (default), louvain or label-propagation")
-                    Optional<String> method,
-            @Option(
-                            names = "--branch",
-                            paramLabel = "NAME",
-                            description = "Default: analysis/PROPERTY")
-                    Optional<String> branch,
-            @Option(
-                            names = "--property",
-                            paramLabel = "NAME",
-                            description = "Default: pagerank, betweenness, component or community")
-                    Optional<String> property,
+            @Option(names = "--labels", paramLabel = "A,B") Optional<String> labels,
+            @Option(names = "--types", paramLabel = "R,S") Optional<String> types,
+            @Option(names = "--weight", paramLabel = "PROPERTY") Optional<String> weight,
+            @Option(names = "--damping", paramLabel = "D") Optional<Double> damping,
+            @Option(names = "--iterations", paramLabel = "N") Optional<Long> iterations,
+            @Option(names = "--direction", paramLabel = "both") Optional<String> direction,
+            @Option(names = "--samples", paramLabel = "N") Optional<Long> samples,
+            @Option(names = "--method", paramLabel = "NAME") Optional<String> method,
+            @Option(names = "--branch", paramLabel = "NAME") Optional<String> branch,
+            @Option(names = "--property", paramLabel = "NAME") Optional<String> property,
             @Mixin SparkEngine.Flags spark)
             throws IOException {
         Algorithm algorithm = Algorithm.of(name, method);

@@ -48,22 +48,13 @@ record SparkEngine(
 
     /** The options of {@code analyze} for Spark. */
     static final class Flags {
-        @Option(
-                names = "--spark",
-                paramLabel = "MASTER",
-                description = "Run on Apache Spark, such as local[4] or spark://host:7077")
+        @Option(names = "--spark", paramLabel = "MASTER")
         @Nullable String master;
 
-        @Option(
-                names = "--staging",
-                paramLabel = "DIR",
-                description = "A directory that Spark's workers can read at the same path")
+        @Option(names = "--staging", paramLabel = "DIR")
         @Nullable Path staging;
 
-        @Option(
-                names = "--spark-conf",
-                paramLabel = "KEY=VALUE",
-                description = "A setting of Spark")
+        @Option(names = "--spark-conf", paramLabel = "KEY=VALUE")
         Map<String, String> settings = new LinkedHashMap<>();
 
         /** Empty without {@code --spark}. */

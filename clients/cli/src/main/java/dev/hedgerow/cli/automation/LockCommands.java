@@ -11,7 +11,7 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
 /** The command {@code lock}. */
-@Command(name = "lock", description = "Show, take, renew and release the materialization lock")
+@Command(name = "lock")
 public final class LockCommands {
     private final Session session;
 
@@ -19,47 +19,37 @@ public final class LockCommands {
         this.session = session;
     }
 
-    @Command(name = "show", description = "Show who holds the lock")
+    @Command(name = "show")
     int show(@Parameters(paramLabel = "GRAPH") GraphAddress address) {
         return answer(lock(address).show());
     }
 
-    @Command(name = "acquire", description = "Take the lock, and print its token")
+    @Command(name = "acquire")
     int acquire(
             @Parameters(paramLabel = "GRAPH") GraphAddress address,
-            @Parameters(paramLabel = "HOLDER", description = "Names your activity") String holder,
-            @Option(
-                            names = "--lease",
-                            paramLabel = "DURATION",
-                            defaultValue = "5m",
-                            description = "At most 1h; default: 5m")
-                    String lease) {
+            @Parameters(paramLabel = "HOLDER") String holder,
+            @Option(names = "--lease", paramLabel = "DURATION", defaultValue = "5m") String lease) {
         return session.answer(
                 lock(address).acquire(holder, Quantities.duration(lease)),
                 lock -> session.print(lock.token().orElseThrow()));
     }
 
-    @Command(name = "renew", description = "Extend the lease from now on")
+    @Command(name = "renew")
     int renew(
             @Parameters(paramLabel = "GRAPH") GraphAddress address,
             @Parameters(paramLabel = "TOKEN") String token,
-            @Option(
-                            names = "--lease",
-                            paramLabel = "DURATION",
-                            defaultValue = "5m",
-                            description = "At most 1h; default: 5m")
-                    String lease) {
+            @Option(names = "--lease", paramLabel = "DURATION", defaultValue = "5m") String lease) {
         return answer(lock(address).renew(token, Quantities.duration(lease)));
     }
 
-    @Command(name = "release", description = "Give the lock back")
+    @Command(name = "release")
     int release(
             @Parameters(paramLabel = "GRAPH") GraphAddress address,
             @Parameters(paramLabel = "TOKEN") String token) {
         return answer(lock(address).release(token));
     }
 
-    @Command(name = "break", description = "Take the lock from its holder, as an administrator")
+    @Command(name = "break")
     int breakLock(@Parameters(paramLabel = "GRAPH") GraphAddress address) {
         return answer(lock(address).breakLock());
     }

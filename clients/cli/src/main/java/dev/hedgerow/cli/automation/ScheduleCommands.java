@@ -21,7 +21,7 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
 /** The command {@code schedule}. */
-@Command(name = "schedule", description = "Run an action at intervals, or by a cron expression")
+@Command(name = "schedule")
 public final class ScheduleCommands implements PlainCommand.Group {
     private final Session session;
 
@@ -32,10 +32,7 @@ public final class ScheduleCommands implements PlainCommand.Group {
     @Override
     public List<PlainCommand> plainCommands() {
         return List.of(
-                PlainCommand.of(
-                                "list",
-                                AutomationEndpoints.LIST_SCHEDULES,
-                                "List the schedules of a graph")
+                PlainCommand.of("list", AutomationEndpoints.LIST_SCHEDULES)
                         .listing(
                                 Automation.Schedules::schedules,
                                 Table.with(
@@ -55,40 +52,22 @@ public final class ScheduleCommands implements PlainCommand.Group {
                                                         OperationCommands.summary(
                                                                 each.lastOperation()))),
                                 "There are no schedules."),
-                PlainCommand.of("pause", AutomationEndpoints.PAUSE_SCHEDULE, "Suspend a schedule")
+                PlainCommand.of("pause", AutomationEndpoints.PAUSE_SCHEDULE)
                         .saying(each -> sentence("Paused", each)),
-                PlainCommand.of(
-                                "resume",
-                                AutomationEndpoints.RESUME_SCHEDULE,
-                                "Continue a paused schedule")
+                PlainCommand.of("resume", AutomationEndpoints.RESUME_SCHEDULE)
                         .saying(each -> sentence("Resumed", each)),
-                PlainCommand.of("delete", AutomationEndpoints.DELETE_SCHEDULE, "Delete a schedule")
+                PlainCommand.of("delete", AutomationEndpoints.DELETE_SCHEDULE)
                         .saying(each -> sentence("Deleted", each)));
     }
 
-    @Command(name = "set", description = "Create or replace a schedule")
+    @Command(name = "set")
     int set(
             @Parameters(paramLabel = "GRAPH[@BRANCH]") GraphAddress address,
             @Parameters(paramLabel = "NAME") String name,
-            @Parameters(
-                            paramLabel = "ACTION",
-                            description = "refresh, promote, warm, compact or backup")
-                    String action,
-            @Option(
-                            names = "--every",
-                            paramLabel = "DURATION",
-                            description = "Such as 90s, 30m, 12h or 7d")
-                    Optional<String> every,
-            @Option(
-                            names = "--cron",
-                            paramLabel = "EXPRESSION",
-                            description = "Such as '0 3 * * *'")
-                    Optional<String> cron,
-            @Option(
-                            names = "--time-zone",
-                            paramLabel = "ZONE",
-                            description = "Of --cron; default: UTC")
-                    Optional<String> zone) {
+            @Parameters(paramLabel = "ACTION") String action,
+            @Option(names = "--every", paramLabel = "DURATION") Optional<String> every,
+            @Option(names = "--cron", paramLabel = "EXPRESSION") Optional<String> cron,
+            @Option(names = "--time-zone", paramLabel = "ZONE") Optional<String> zone) {
         var request =
                 new Automation.PutSchedule(
                         action,

@@ -18,9 +18,7 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
 /** The command {@code webhook}. */
-@Command(
-        name = "webhook",
-        description = "Set, list, test and delete webhooks for failures, reviews and commits")
+@Command(name = "webhook")
 public final class WebhookCommands implements PlainCommand.Group {
     private final Session session;
 
@@ -31,17 +29,10 @@ public final class WebhookCommands implements PlainCommand.Group {
     @Override
     public List<PlainCommand> plainCommands() {
         return List.of(
-                PlainCommand.of(
-                                "list",
-                                AutomationEndpoints.LIST_WEBHOOKS,
-                                "List the webhooks and their last deliveries")
-                        .then(this::list),
-                PlainCommand.of(
-                                "test",
-                                AutomationEndpoints.TEST_WEBHOOK,
-                                "Send the event webhook.test, and follow its delivery")
+                PlainCommand.of("list", AutomationEndpoints.LIST_WEBHOOKS).then(this::list),
+                PlainCommand.of("test", AutomationEndpoints.TEST_WEBHOOK)
                         .then(started -> OperationCommands.watch(session, started.id())),
-                PlainCommand.of("delete", AutomationEndpoints.DELETE_WEBHOOK, "Delete a webhook")
+                PlainCommand.of("delete", AutomationEndpoints.DELETE_WEBHOOK)
                         .saying(webhook -> "Deleted the webhook " + webhook.name()));
     }
 
@@ -60,22 +51,13 @@ public final class WebhookCommands implements PlainCommand.Group {
                 found.webhooks(), all -> session.table(table.apply(all), "There are no webhooks."));
     }
 
-    @Command(name = "set", description = "Create or replace a webhook, and print its new secret")
+    @Command(name = "set")
     int set(
             @Parameters(paramLabel = "NAME") String name,
             @Parameters(paramLabel = "URL") String url,
-            @Option(
-                            names = "--events",
-                            paramLabel = "EVENT",
-                            required = true,
-                            split = ",",
-                            description =
-                                    "operation.failed, source.failed, graph.stale, graph.restored, branch.committed, review.opened, review.commented, review.changes_requested, review.trimmed, review.merged, review.closed; for the operator also instance.replaced, cell.silent, cell.recovered, cell.unwritable, cell.unstable, replacement.blocked, backup.overdue, disk.low, fleet.differs")
+            @Option(names = "--events", paramLabel = "EVENT", required = true, split = ",")
                     List<String> events,
-            @Option(
-                            names = "--graph",
-                            paramLabel = "GRAPH[@BRANCH]",
-                            description = "Default: all graphs; branch.committed needs one")
+            @Option(names = "--graph", paramLabel = "GRAPH[@BRANCH]")
                     Optional<GraphAddress> graph) {
         var request =
                 new Automation.PutWebhook(

@@ -28,25 +28,12 @@ public final class ApplyCommand {
         this.session = session;
     }
 
-    @Command(
-            name = "apply",
-            description = {
-                "Run a directory of migrations, and store its queries and checks",
-                "Each graph gets each migration once. After a failure, the same command continues."
-            })
+    @Command(name = "apply")
     int apply(
-            @Parameters(
-                            paramLabel = "PATTERN[@BRANCH]",
-                            description = "A graph, or with * all that match, such as 'cust/*'")
-                    GraphAddress address,
-            @Parameters(
-                            paramLabel = "DIR",
-                            description =
-                                    "With files such as 001_shop.pg, 002_fill.cypher and checks/priced.cypher")
-                    Path directory,
-            @Option(names = "--dry-run", description = "Show the plan, and change nothing")
-                    boolean dryRun,
-            @Option(names = "--no-wait", description = "Only start it") boolean noWait)
+            @Parameters(paramLabel = "PATTERN[@BRANCH]") GraphAddress address,
+            @Parameters(paramLabel = "DIR") Path directory,
+            @Option(names = "--dry-run") boolean dryRun,
+            @Option(names = "--no-wait") boolean noWait)
             throws IOException {
         if (dryRun && noWait) {
             throw UsageErrors.of("--dry-run starts nothing: leave out --no-wait");

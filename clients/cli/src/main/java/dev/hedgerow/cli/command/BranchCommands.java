@@ -24,7 +24,7 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
 /** The commands {@code branch create|list|protect|unprotect|delete|unify}. */
-@Command(name = "branch", description = "Create, list, protect and delete branches")
+@Command(name = "branch")
 public final class BranchCommands {
     private final Session session;
 
@@ -32,20 +32,14 @@ public final class BranchCommands {
         this.session = session;
     }
 
-    @Command(name = "create", description = "Create a branch")
+    @Command(name = "create")
     int create(
             @Parameters(paramLabel = "GRAPH") GraphAddress graphAddress,
             @Parameters(paramLabel = "NAME") String name,
-            @Option(
-                            names = "--from",
-                            paramLabel = "VIEW",
-                            defaultValue = GraphAddress.MAIN,
-                            description = "A branch, a commit or a time")
+            @Option(names = "--from", paramLabel = "VIEW", defaultValue = GraphAddress.MAIN)
                     String from,
-            @Option(names = "--ttl", paramLabel = "DURATION", description = RuleCommands.TTL)
-                    Optional<String> ttl,
-            @Option(names = "--delete-on-merge", description = RuleCommands.ON_MERGE)
-                    boolean onMerge) {
+            @Option(names = "--ttl", paramLabel = "DURATION") Optional<String> ttl,
+            @Option(names = "--delete-on-merge") boolean onMerge) {
         var body =
                 new History.CreateBranch(
                         Optional.of(name), Optional.of(from), RuleCommands.lifetime(ttl, onMerge));
@@ -63,16 +57,11 @@ public final class BranchCommands {
                                         .formatted(b.name(), b.graph(), from, b.commit())));
     }
 
-    @Command(name = "list", description = "List the branches of a graph and their heads")
+    @Command(name = "list")
     int list(
             @Parameters(paramLabel = "GRAPH") GraphAddress graphAddress,
-            @Option(names = "--tree", description = "Show each branch below its parent")
-                    boolean asTree,
-            @Option(
-                            names = "--below",
-                            paramLabel = "BRANCH",
-                            description = "Show only the tree that begins with this branch")
-                    Optional<String> root) {
+            @Option(names = "--tree") boolean asTree,
+            @Option(names = "--below", paramLabel = "BRANCH") Optional<String> root) {
         if (asTree || root.isPresent()) {
             return session.answer(
                     calls(graphAddress).branchTree(root.orElse(GraphAddress.MAIN)),
@@ -134,22 +123,12 @@ public final class BranchCommands {
                 .collect(Collectors.joining(", or "));
     }
 
-    @Command(
-            name = "protect",
-            description = "Let only merged reviews and administrators change a branch")
+    @Command(name = "protect")
     int protect(
             @Parameters(paramLabel = "GRAPH") GraphAddress graphAddress,
             @Parameters(paramLabel = "NAME") String name,
-            @Option(
-                            names = "--allow-self-merge",
-                            description = "Let authors merge their own reviews")
-                    boolean selfMerge,
-            @Option(
-                            names = "--approvals",
-                            paramLabel = "N",
-                            description =
-                                    "How many other people must approve a review; default: as before")
-                    Optional<Integer> approvals) {
+            @Option(names = "--allow-self-merge") boolean selfMerge,
+            @Option(names = "--approvals", paramLabel = "N") Optional<Integer> approvals) {
         return session.answer(
                 calls(graphAddress)
                         .protectBranch(
@@ -169,7 +148,7 @@ public final class BranchCommands {
                                                                         "approval"))));
     }
 
-    @Command(name = "unprotect", description = "Let every writer change a branch again")
+    @Command(name = "unprotect")
     int unprotect(
             @Parameters(paramLabel = "GRAPH") GraphAddress graphAddress,
             @Parameters(paramLabel = "NAME") String name) {
@@ -179,15 +158,12 @@ public final class BranchCommands {
                 b -> session.print("Unprotected branch %s of %s".formatted(name, b.graph())));
     }
 
-    @Command(name = "delete", description = "Delete a branch; its forks get its parent")
+    @Command(name = "delete")
     int delete(
             @Parameters(paramLabel = "GRAPH") GraphAddress graphAddress,
             @Parameters(paramLabel = "NAME") String name,
-            @Option(
-                            names = "--with-forks",
-                            description = "Also delete all branches below it, or nothing")
-                    boolean withForks,
-            @Option(names = "--yes", description = "Do not ask for confirmation") boolean yes)
+            @Option(names = "--with-forks") boolean withForks,
+            @Option(names = "--yes") boolean yes)
             throws IOException {
         if (withForks) {
             return deleteTree(calls(graphAddress), name, yes);
@@ -223,22 +199,11 @@ public final class BranchCommands {
                                                         "fork"))));
     }
 
-    @Command(
-            name = "unify",
-            description =
-                    "Give duplicates the ids of the other branch, and colliding entities new ones")
+    @Command(name = "unify")
     int unify(
             @Parameters(paramLabel = "GRAPH") GraphAddress graphAddress,
-            @Parameters(
-                            paramLabel = "BRANCH",
-                            description = "The merged branch, which gets the commits")
-                    String from,
-            @Option(
-                            names = "--into",
-                            paramLabel = "BRANCH",
-                            defaultValue = "main",
-                            description = "The branch to merge into; default: main")
-                    String into,
+            @Parameters(paramLabel = "BRANCH") String from,
+            @Option(names = "--into", paramLabel = "BRANCH", defaultValue = "main") String into,
             @Option(
                             names = {"-m", "--message"},
                             paramLabel = "TEXT")

@@ -22,12 +22,7 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
 /** The commands {@code check add|list|run|delete}. */
-@Command(
-        name = "check",
-        description = {
-            "Add, list, run and delete the checks that a review must pass",
-            "A check is a Cypher query that must return no rows. It is versioned with its branch."
-        })
+@Command(name = "check")
 public final class CheckCommands {
     private static final String CHECK = "check";
     private static final int ROWS_SHOWN = 5;
@@ -45,22 +40,15 @@ public final class CheckCommands {
             Optional<QueryResult> violations,
             Optional<String> error) {}
 
-    @Command(
-            name = "add",
-            description = "Add a check to a branch, or replace its query and keep its parameters")
+    @Command(name = "add")
     int add(
             @Parameters(paramLabel = "GRAPH[@BRANCH]") GraphAddress address,
             @Parameters(paramLabel = "NAME") String name,
-            @Parameters(paramLabel = "QUERY", description = "Returns the rows that violate it")
-                    String cypher,
-            @Option(
-                            names = "--watch",
-                            description = "Never fail; reviews show how the result changes")
-                    boolean watch,
+            @Parameters(paramLabel = "QUERY") String cypher,
+            @Option(names = "--watch") boolean watch,
             @Option(
                             names = {"-p", "--parameter"},
-                            paramLabel = "NAME=VALUE",
-                            description = "A parameter; the value is JSON, or else a string")
+                            paramLabel = "NAME=VALUE")
                     @Nullable List<String> parameters) {
         GraphClient graph = graph(address);
         Optional<StoredQuery> replaced =
@@ -84,7 +72,7 @@ public final class CheckCommands {
                 graph.stored().save(address.branch(), name, query));
     }
 
-    @Command(name = "list", description = "List the checks, and the watched and saved queries")
+    @Command(name = "list")
     int list(@Parameters(paramLabel = "GRAPH[@VIEW]") GraphAddress address) {
         StoredQuery.Page saved = graph(address).stored().list(address.at());
         Table table = Table.of("NAME", "KIND", "QUERY");
@@ -97,7 +85,7 @@ public final class CheckCommands {
         return session.answer(saved, _ -> session.table(table, "There are no checks."));
     }
 
-    @Command(name = "run", description = "Run the checks; the exit code is 4 if one fails")
+    @Command(name = "run")
     int run(@Parameters(paramLabel = "GRAPH[@VIEW]") GraphAddress address) {
         GraphClient graph = graph(address);
         StoredQuery.Page saved = graph.stored().list(address.at());
@@ -151,7 +139,7 @@ public final class CheckCommands {
         }
     }
 
-    @Command(name = "delete", description = "Delete a check from a branch")
+    @Command(name = "delete")
     int delete(
             @Parameters(paramLabel = "GRAPH[@BRANCH]") GraphAddress address,
             @Parameters(paramLabel = "NAME") String name) {

@@ -29,12 +29,7 @@ public final class CompletionCommands {
         }
     }
 
-    @Command(
-            name = "completion",
-            description = {
-                "Print a script that completes commands and options in a shell",
-                "  source <(hedgerow completion bash)"
-            })
+    @Command(name = "completion")
     int completion(@Parameters(paramLabel = "bash|zsh") Shell shell) {
         String script = AutoComplete.bash("hedgerow", root);
         session.lines(

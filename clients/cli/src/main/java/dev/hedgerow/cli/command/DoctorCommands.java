@@ -14,7 +14,7 @@ public final class DoctorCommands {
         this.session = session;
     }
 
-    @Command(name = "doctor", description = "Check the server and its graphs, and say what to do")
+    @Command(name = "doctor")
     int doctor() {
         var findings = new ServerDiagnosis(session).findings();
         var _ =

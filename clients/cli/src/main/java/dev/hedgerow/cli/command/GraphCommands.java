@@ -36,13 +36,8 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
 /** The commands {@code graph …}. */
-@Command(
-        name = "graph",
-        description = "Create, list, show, copy and delete graphs, and limit their history")
+@Command(name = "graph")
 public final class GraphCommands implements PlainCommand.Group {
-    static final String SCHEMA =
-            "The schema; 'hedgerow help schema-language' explains the language";
-
     private final Session session;
 
     public GraphCommands(Session session) {
@@ -52,30 +47,18 @@ public final class GraphCommands implements PlainCommand.Group {
     @Override
     public List<PlainCommand> plainCommands() {
         return List.of(
-                PlainCommand.of(
-                                "compact",
-                                StorageEndpoints.COMPACT_GRAPH,
-                                "Free the disk space of history that the retention does not keep")
+                PlainCommand.of("compact", StorageEndpoints.COMPACT_GRAPH)
                         .then(started -> OperationCommands.watch(session, started.id())),
-                PlainCommand.of(
-                                "hibernate",
-                                ArchiveEndpoints.HIBERNATE_GRAPH,
-                                "Keep a graph in the archive until its next request")
+                PlainCommand.of("hibernate", ArchiveEndpoints.HIBERNATE_GRAPH)
                         .then(started -> OperationCommands.watch(session, started.id())),
-                PlainCommand.of(
-                                "wake",
-                                ArchiveEndpoints.WAKE_GRAPH,
-                                "Wake a hibernated graph ahead of its next request")
+                PlainCommand.of("wake", ArchiveEndpoints.WAKE_GRAPH)
                         .saying(graph -> graph.name() + " is awake"));
     }
 
-    @Command(
-            name = "create",
-            description = "Create a graph from a schema file, or without one an open graph")
+    @Command(name = "create")
     int create(
             @Parameters(paramLabel = "NAME") String name,
-            @Parameters(arity = "0..1", paramLabel = "FILE.pg", description = SCHEMA)
-                    Optional<Path> schema,
+            @Parameters(arity = "0..1", paramLabel = "FILE.pg") Optional<Path> schema,
             @Mixin PlacementOptions where)
             throws IOException {
         var graphs = session.node().graphs();
@@ -104,14 +87,11 @@ public final class GraphCommands implements PlainCommand.Group {
                 });
     }
 
-    @Command(name = "convert", description = "Create a graph with a schema from an open graph")
+    @Command(name = "convert")
     int convert(
             @Parameters(paramLabel = "GRAPH[@VIEW]") GraphAddress graphAddress,
             @Parameters(paramLabel = "NEW") String name,
-            @Option(
-                            names = "--dry-run",
-                            description = "Show the schema and what does not fit it; write nothing")
-                    boolean preview)
+            @Option(names = "--dry-run") boolean preview)
             throws IOException {
         return new GraphConversion(session, graphAddress).run(name, preview);
     }
@@ -132,15 +112,10 @@ public final class GraphCommands implements PlainCommand.Group {
         }
     }
 
-    @Command(name = "list", description = "List the graphs with their content and freshness")
+    @Command(name = "list")
     int list(
-            @Parameters(
-                            arity = "0..1",
-                            paramLabel = "PATTERN",
-                            description = "Only names that match, such as 'cust/*'")
-                    Optional<String> pattern,
-            @Option(names = "--deleted", description = "List the graphs that can be undeleted")
-                    boolean deleted) {
+            @Parameters(arity = "0..1", paramLabel = "PATTERN") Optional<String> pattern,
+            @Option(names = "--deleted") boolean deleted) {
         if (deleted) {
             return listDeleted(pattern);
         }
@@ -193,7 +168,7 @@ public final class GraphCommands implements PlainCommand.Group {
                 : "behind by " + TextFormat.plural(freshness.commits(), "commit");
     }
 
-    @Command(name = "show", description = "Show a graph")
+    @Command(name = "show")
     int show(@Parameters(paramLabel = "GRAPH") GraphAddress graphAddress) {
         Graph graph = session.node().graph(graphAddress.graph()).show();
         if (graph.hibernated()) {
@@ -232,14 +207,7 @@ public final class GraphCommands implements PlainCommand.Group {
                         .orElse("");
     }
 
-    @Command(
-            name = "retention",
-            description = "Show or set how long old commits stay readable",
-            footer = {
-                "",
-                "A shorter retention makes older commits unreadable within minutes, permanently.",
-                "The log still lists them. Branches, tags and releases keep their commits."
-            })
+    @Command(name = "retention")
     int retention(
             @Parameters(paramLabel = "GRAPH") GraphAddress graphAddress,
             @Parameters(arity = "0..1", paramLabel = "DURATION|unlimited") Optional<String> days) {
@@ -256,14 +224,11 @@ public final class GraphCommands implements PlainCommand.Group {
                 s -> session.print("The retention of %s is %s".formatted(s.graph(), retention(s))));
     }
 
-    @Command(
-            name = "move",
-            description = "Move a graph with its history and subgraphs to another cell")
+    @Command(name = "move")
     int move(
             @Parameters(paramLabel = "GRAPH") GraphAddress address,
-            @Option(names = "--to", required = true, paramLabel = "CELL", description = "Its name")
-                    String cell,
-            @Option(names = "--dry-run", description = "Only check the move") boolean isDryRun) {
+            @Option(names = "--to", required = true, paramLabel = "CELL") String cell,
+            @Option(names = "--dry-run") boolean isDryRun) {
         var graphs = session.node().graphs();
         if (!isDryRun) {
             return OperationCommands.watch(session, graphs.move(address.graph(), cell).id());
@@ -274,10 +239,10 @@ public final class GraphCommands implements PlainCommand.Group {
         return session.answer(plan, _ -> session.print(text));
     }
 
-    @Command(name = "warm", description = "Read a graph into memory before its first query")
+    @Command(name = "warm")
     int warm(
             @Parameters(paramLabel = "GRAPH") GraphAddress graphAddress,
-            @Option(names = "--no-wait", description = "Only start it") boolean noWait) {
+            @Option(names = "--no-wait") boolean noWait) {
         Operation started = session.node().graph(graphAddress.graph()).warm();
         return noWait
                 ? session.answer(started, o -> session.print("Started %s".formatted(o.id())))
@@ -288,9 +253,7 @@ public final class GraphCommands implements PlainCommand.Group {
         return "%s %s (%s)".formatted(operation.kind(), operation.state(), operation.id());
     }
 
-    @Command(
-            name = "fork",
-            description = "Create an independent graph with the schema and rows of a view")
+    @Command(name = "fork")
     int fork(
             @Parameters(paramLabel = "GRAPH[@VIEW]") GraphAddress graphAddress,
             @Parameters(paramLabel = "NAME") String name) {
@@ -315,9 +278,7 @@ public final class GraphCommands implements PlainCommand.Group {
                                                 MergeCommands.rows(r.counts()))));
     }
 
-    @Command(
-            name = "dump",
-            description = "Write a graph with its branches, tags, reviews and history to a file")
+    @Command(name = "dump")
     int dump(
             @Parameters(paramLabel = "GRAPH") GraphAddress graphAddress,
             @Parameters(paramLabel = "FILE") Path file)
@@ -352,9 +313,7 @@ public final class GraphCommands implements PlainCommand.Group {
                                                 TextFormat.bytes(size))));
     }
 
-    @Command(
-            name = "load-dump",
-            description = "Create a graph from a dump, with the same commit ids")
+    @Command(name = "load-dump")
     int loadDump(
             @Parameters(paramLabel = "NAME") String name,
             @Parameters(paramLabel = "FILE") Path file)
@@ -375,7 +334,7 @@ public final class GraphCommands implements PlainCommand.Group {
                 });
     }
 
-    @Command(name = "rename", description = "Rename a graph while reads and writes continue")
+    @Command(name = "rename")
     int rename(
             @Parameters(paramLabel = "GRAPH") GraphAddress graphAddress,
             @Parameters(paramLabel = "NAME") String next) {
@@ -388,30 +347,20 @@ public final class GraphCommands implements PlainCommand.Group {
                                         .formatted(graphAddress.graph(), g.name(), g.id())));
     }
 
-    @Command(
-            name = "undelete",
-            description = "Bring back a graph that was deleted in the last seven days")
+    @Command(name = "undelete")
     int undelete(
-            @Parameters(
-                            paramLabel = "GRAPH",
-                            description = "Its name or id; 'graph list --deleted' shows both")
-                    String graph,
-            @Option(names = "--as", paramLabel = "NAME", description = "Give it another name")
-                    Optional<String> name) {
+            @Parameters(paramLabel = "GRAPH") String graph,
+            @Option(names = "--as", paramLabel = "NAME") Optional<String> name) {
         return session.answer(
                 session.node().graphs().undelete(graph, name),
                 g -> session.print("Undeleted graph %s (%s)".formatted(g.name(), g.id())));
     }
 
-    @Command(name = "delete", description = "Delete a graph; it can be undeleted for seven days")
+    @Command(name = "delete")
     int delete(
             @Parameters(paramLabel = "GRAPH") String name,
-            @Option(
-                            names = "--purge",
-                            description =
-                                    "End it at once, also if it is deleted already, and erase it from all files")
-                    boolean purge,
-            @Option(names = "--yes", description = "Do not ask for confirmation") boolean yes)
+            @Option(names = "--purge") boolean purge,
+            @Option(names = "--yes") boolean yes)
             throws IOException {
         if (!yes
                 && !Confirmation.given(

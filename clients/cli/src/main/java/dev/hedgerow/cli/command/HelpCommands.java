@@ -25,15 +25,10 @@ public final class HelpCommands {
         this.root = root;
     }
 
-    @Command(name = "help", description = "Explain a command, or print a page of the documentation")
+    @Command(name = "help")
     int help(
-            @Parameters(
-                            arity = "0..*",
-                            paramLabel = "COMMAND|PAGE",
-                            description = "'hedgerow help --all' lists both")
-                    @Nullable List<String> names,
-            @Option(names = "--all", description = "List all commands, not only the everyday ones")
-                    boolean all) {
+            @Parameters(arity = "0..*", paramLabel = "COMMAND|PAGE") @Nullable List<String> names,
+            @Option(names = "--all") boolean all) {
         if (all) {
             if (names != null) {
                 throw UsageErrors.of("--all lists the commands: leave out the name, or --all");

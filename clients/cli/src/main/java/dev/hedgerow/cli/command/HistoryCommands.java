@@ -39,25 +39,16 @@ public final class HistoryCommands {
 
     /** The options of {@code revert} and {@code cherry-pick}. */
     static final class PickOptions {
-        @Option(names = "--dry-run", description = "Show what would change; write nothing")
+        @Option(names = "--dry-run")
         boolean preview;
 
-        @Option(
-                names = "--take",
-                paramLabel = "ours|theirs",
-                description = "Resolve all other conflicts; ours keeps the branch's value")
+        @Option(names = "--take", paramLabel = "ours|theirs")
         Optional<String> take = Optional.empty();
 
-        @Option(
-                names = "--resolve",
-                paramLabel = "ENTITY[.PROPERTY]=SIDE",
-                description = "Resolve one conflict: ours, theirs or base")
+        @Option(names = "--resolve", paramLabel = "ENTITY[.PROPERTY]=SIDE")
         @Nullable List<String> resolve;
 
-        @Option(
-                names = "--if-head",
-                paramLabel = "COMMIT",
-                description = "Reject if the branch has another newest commit")
+        @Option(names = "--if-head", paramLabel = "COMMIT")
         Optional<String> ifHead = Optional.empty();
 
         @Option(
@@ -70,21 +61,10 @@ public final class HistoryCommands {
         this.session = session;
     }
 
-    @Command(
-            name = "history",
-            description = "Show who changed a node when, and from what to what",
-            footer = {
-                "",
-                "Example:",
-                "  hedgerow history shop Customer C17",
-            })
+    @Command(name = "history")
     int history(
             @Parameters(paramLabel = "GRAPH[@VIEW]") GraphAddress graphAddress,
-            @Parameters(
-                            arity = "1..2",
-                            paramLabel = "TYPE KEY",
-                            description = "The node; Customer[C17] is the same as Customer C17")
-                    List<String> node,
+            @Parameters(arity = "1..2", paramLabel = "TYPE KEY") List<String> node,
             @Option(
                             names = {"-n", "--limit"},
                             paramLabel = "N",
@@ -151,37 +131,13 @@ public final class HistoryCommands {
                 : "%s (committed by %s)".formatted(authors, commit.actor());
     }
 
-    @Command(
-            name = "blame",
-            description = "Show who wrote each value of a node or relationship",
-            footer = {
-                "",
-                "In an open graph, keys are element ids.",
-                "",
-                "Examples:",
-                "  hedgerow blame shop Customer C17",
-                "  hedgerow blame shop@main~2 Bought --from C17 --to tea"
-            })
+    @Command(name = "blame")
     int blame(
             @Parameters(index = "0", paramLabel = "GRAPH[@VIEW]") GraphAddress address,
             @Parameters(index = "1", paramLabel = "TYPE") String type,
-            @Parameters(
-                            index = "2",
-                            arity = "0..1",
-                            paramLabel = "KEY",
-                            description =
-                                    "The key of a node, or of one of several parallel relationships")
-                    Optional<String> key,
-            @Option(
-                            names = "--from",
-                            paramLabel = "KEY",
-                            description = "The source node of a relationship")
-                    Optional<String> from,
-            @Option(
-                            names = "--to",
-                            paramLabel = "KEY",
-                            description = "The target node of a relationship")
-                    Optional<String> to) {
+            @Parameters(index = "2", arity = "0..1", paramLabel = "KEY") Optional<String> key,
+            @Option(names = "--from", paramLabel = "KEY") Optional<String> from,
+            @Option(names = "--to", paramLabel = "KEY") Optional<String> to) {
         var request =
                 new RowEndpoints.BlameRequest(address.graph(), type, key, from, to, address.at());
         return session.answer(session.node().call(RowEndpoints.BLAME, request), this::printBlame);
@@ -208,29 +164,11 @@ public final class HistoryCommands {
         table.print(session.terminal());
     }
 
-    @Command(
-            name = "revert",
-            description = "Undo one commit, or all after one, with a new commit",
-            footer = {
-                "",
-                "Reverting a COMMIT keeps later changes. With --to, the branch gets the rows that it had then.",
-                "A schema that has only grown stays. After a drop, a rename, a conversion or a changed rule, the",
-                "earlier schema returns too.",
-                "",
-                "Examples:",
-                "  hedgerow revert shop co_0f3k2m9x7c1ab --dry-run",
-                "  hedgerow revert shop --to main~2",
-                "  hedgerow revert shop@trial --to '2026-01-31 12:00'"
-            })
+    @Command(name = "revert")
     int revert(
             @Parameters(index = "0", paramLabel = "GRAPH[@BRANCH]") GraphAddress graphAddress,
             @Parameters(index = "1", arity = "0..1", paramLabel = "COMMIT") Optional<String> commit,
-            @Option(
-                            names = "--to",
-                            paramLabel = "TIME|COMMIT|TAG",
-                            description =
-                                    "Undo everything after it; 'hedgerow log' lists the commits")
-                    Optional<String> to,
+            @Option(names = "--to", paramLabel = "TIME|COMMIT|TAG") Optional<String> to,
             @Mixin PickOptions options) {
         if (commit.isPresent() == to.isPresent()) {
             throw UsageErrors.of(
@@ -272,10 +210,7 @@ public final class HistoryCommands {
                 result, r -> new RowCommands(session).printWritten(summary, r, options.preview));
     }
 
-    @Command(
-            name = "cherry-pick",
-            description = "Repeat one commit of any branch with a new one",
-            footer = {"", "Example:", "  hedgerow cherry-pick shop@stable co_0f3k2m9x7c1ab"})
+    @Command(name = "cherry-pick")
     int cherryPick(
             @Parameters(paramLabel = "GRAPH[@BRANCH]") GraphAddress graphAddress,
             @Parameters(paramLabel = "COMMIT") String commit,
@@ -340,27 +275,12 @@ public final class HistoryCommands {
         return revision.startsWith("co_") ? revision : "the commit at " + revision;
     }
 
-    @Command(
-            name = "erase",
-            description = "Erase a node and its edges from all history and all files",
-            footer = {
-                "",
-                "It reaches every branch, tag and release, and cannot be undone. The report lists",
-                "the copies that it cannot reach. 'hedgerow help history' explains it.",
-                "",
-                "Example:",
-                "  hedgerow erase shop Customer C17"
-            })
+    @Command(name = "erase")
     int erase(
             @Parameters(paramLabel = "GRAPH") String graph,
             @Parameters(paramLabel = "TYPE") String type,
-            @Parameters(
-                            arity = "1..*",
-                            paramLabel = "KEY",
-                            description =
-                                    "One value for each property of the key, or the generated id")
-                    List<String> key,
-            @Option(names = "--yes", description = "Do not ask for confirmation") boolean yes)
+            @Parameters(arity = "1..*", paramLabel = "KEY") List<String> key,
+            @Option(names = "--yes") boolean yes)
             throws IOException {
         if (!yes
                 && !Confirmation.given(

@@ -15,9 +15,8 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
 /** The commands {@code table key create|list|revoke} for access keys of the DynamoDB API. */
-@Command(name = "key", description = "Create, list and revoke access keys of the DynamoDB API")
+@Command(name = "key")
 public final class KeyCommands implements PlainCommand.Group {
-
     private final Session session;
 
     public KeyCommands(Session session) {
@@ -27,40 +26,18 @@ public final class KeyCommands implements PlainCommand.Group {
     @Override
     public List<PlainCommand> plainCommands() {
         return List.of(
-                PlainCommand.of(
-                                "list",
-                                TableEndpoints.LIST_KEYS,
-                                "List the keys, without their secrets")
+                PlainCommand.of("list", TableEndpoints.LIST_KEYS)
                         .joining(AccessKey.Page::keys, AccessKey.Page::new, this::printAll),
-                PlainCommand.of("revoke", TableEndpoints.REVOKE_KEY, "Revoke a key")
+                PlainCommand.of("revoke", TableEndpoints.REVOKE_KEY)
                         .saying(key -> "Revoked %s of %s".formatted(key.id(), key.name())));
     }
 
-    @Command(
-            name = "create",
-            description = "Create a key and print its secret, which is not shown again")
+    @Command(name = "create")
     int create(
-            @Parameters(paramLabel = "NAME", description = "Name shown in the list of keys")
-                    String name,
-            @Option(
-                            names = "--table",
-                            paramLabel = "TABLE",
-                            description =
-                                    "A table, or the beginning of names and a *; may be"
-                                            + " repeated; default: all")
-                    @Nullable List<String> tables,
-            @Option(
-                            names = "--action",
-                            paramLabel = "ACTION",
-                            description =
-                                    "read, write, admin or an operation such as GetItem; may be"
-                                            + " repeated; default: read")
-                    @Nullable List<String> actions,
-            @Option(
-                            names = "--valid",
-                            paramLabel = "DURATION",
-                            description = "How long, such as 12h or 30d; default: never expires")
-                    Optional<String> valid) {
+            @Parameters(paramLabel = "NAME") String name,
+            @Option(names = "--table", paramLabel = "TABLE") @Nullable List<String> tables,
+            @Option(names = "--action", paramLabel = "ACTION") @Nullable List<String> actions,
+            @Option(names = "--valid", paramLabel = "DURATION") Optional<String> valid) {
         var requested =
                 new AccessKey.CreateKey(
                         name,

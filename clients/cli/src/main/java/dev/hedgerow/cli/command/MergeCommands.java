@@ -38,38 +38,21 @@ public final class MergeCommands {
         this.session = session;
     }
 
-    @Command(name = "merge", description = "Merge a branch into another, or preview the merge")
+    @Command(name = "merge")
     int merge(
             @Parameters(paramLabel = "GRAPH") GraphAddress graphAddress,
-            @Parameters(paramLabel = "FROM", description = "The branch to merge") String from,
-            @Option(
-                            names = "--into",
-                            paramLabel = "BRANCH",
-                            defaultValue = GraphAddress.MAIN,
-                            description = "The branch to merge into; default: main")
+            @Parameters(paramLabel = "FROM") String from,
+            @Option(names = "--into", paramLabel = "BRANCH", defaultValue = GraphAddress.MAIN)
                     String into,
-            @Option(names = "--dry-run", description = "Show what would change; write nothing")
-                    boolean preview,
-            @Option(
-                            names = "--take",
-                            paramLabel = "ours|theirs",
-                            description = "Resolve all other conflicts with this side")
-                    Optional<String> take,
-            @Option(
-                            names = "--resolve",
-                            paramLabel = "ENTITY[.PROPERTY]=SIDE",
-                            description = "Resolve one conflict: ours, theirs or base")
+            @Option(names = "--dry-run") boolean preview,
+            @Option(names = "--take", paramLabel = "ours|theirs") Optional<String> take,
+            @Option(names = "--resolve", paramLabel = "ENTITY[.PROPERTY]=SIDE")
                     List<String> resolve,
             @Option(
                             names = {"-m", "--message"},
                             paramLabel = "TEXT")
                     Optional<String> message,
-            @Option(
-                            names = "--reason",
-                            paramLabel = "TEXT",
-                            description =
-                                    "As an administrator: merge although it brings commits of another owner, or fails a check")
-                    Optional<String> reason) {
+            @Option(names = "--reason", paramLabel = "TEXT") Optional<String> reason) {
         GraphClient calls = session.node().graph(graphAddress.graph());
         if (preview) {
             if (take.isPresent() || resolve != null || message.isPresent() || reason.isPresent()) {

@@ -25,7 +25,7 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
 /** The commands {@code operation start|list|show|watch|cancel|retry}. */
-@Command(name = "operation", description = "Start, list, watch and cancel durable operations")
+@Command(name = "operation")
 public final class OperationCommands implements PlainCommand.Group {
     private final Session session;
 
@@ -36,42 +36,20 @@ public final class OperationCommands implements PlainCommand.Group {
     @Override
     public List<PlainCommand> plainCommands() {
         return List.of(
-                PlainCommand.of(
-                                "show",
-                                OperationEndpoints.SHOW_OPERATION,
-                                "Show an operation and its steps")
-                        .printing(this::print),
-                PlainCommand.of(
-                                "cancel",
-                                OperationEndpoints.CANCEL_OPERATION,
-                                "Cancel an operation at its next step")
+                PlainCommand.of("show", OperationEndpoints.SHOW_OPERATION).printing(this::print),
+                PlainCommand.of("cancel", OperationEndpoints.CANCEL_OPERATION)
                         .saying(o -> "%s %s is %s".formatted(o.kind(), o.id(), o.state())),
-                PlainCommand.of(
-                                "retry",
-                                OperationEndpoints.RETRY_OPERATION,
-                                "Run a failed or cancelled operation again")
+                PlainCommand.of("retry", OperationEndpoints.RETRY_OPERATION)
                         .then(started -> watch(session, started.id())));
     }
 
-    @Command(name = "list", description = "List operations, newest first")
+    @Command(name = "list")
     int list(
             @Option(names = "--graph", paramLabel = "GRAPH") Optional<String> graph,
-            @Option(
-                            names = "--instance",
-                            paramLabel = "ID",
-                            description = "Only operations on this instance of the provider")
-                    Optional<String> instance,
-            @Option(
-                            names = "--volume",
-                            paramLabel = "ID",
-                            description = "Only operations on this volume of the provider")
-                    Optional<String> volume,
-            @Option(
-                            names = "--all-tenants",
-                            description = "Of every tenant, without --graph; only for the operator")
-                    boolean allTenants,
-            @Option(names = "--in-flight", description = "Only operations that have not ended")
-                    boolean inFlight,
+            @Option(names = "--instance", paramLabel = "ID") Optional<String> instance,
+            @Option(names = "--volume", paramLabel = "ID") Optional<String> volume,
+            @Option(names = "--all-tenants") boolean allTenants,
+            @Option(names = "--in-flight") boolean inFlight,
             @Option(
                             names = {"-n", "--limit"},
                             paramLabel = "N",
@@ -145,33 +123,20 @@ public final class OperationCommands implements PlainCommand.Group {
         report(operation).ifPresent(report -> SchemaCommands.report(session, report));
     }
 
-    @Command(name = "watch", description = "Follow an operation until it has ended")
+    @Command(name = "watch")
     int watch(@Parameters(paramLabel = "OPERATION") String id) {
         return watch(session, id);
     }
 
-    @Command(name = "start", description = "Start an action, which can wait for other operations")
+    @Command(name = "start")
     int start(
             @Parameters(paramLabel = "GRAPH[@BRANCH]") GraphAddress address,
-            @Parameters(
-                            paramLabel = "ACTION",
-                            description = "refresh, promote, warm, compact or backup")
-                    String action,
-            @Option(
-                            names = "--runs-after",
-                            paramLabel = "OPERATION",
-                            description = "Wait until it has ended")
+            @Parameters(paramLabel = "ACTION") String action,
+            @Option(names = "--runs-after", paramLabel = "OPERATION")
                     @Nullable List<String> runsAfter,
-            @Option(
-                            names = "--depends-on",
-                            paramLabel = "OPERATION",
-                            description = "Wait until it has succeeded, and fail if it does not")
+            @Option(names = "--depends-on", paramLabel = "OPERATION")
                     @Nullable List<String> dependsOn,
-            @Option(
-                            names = "--max-wait",
-                            paramLabel = "DURATION",
-                            description = "Such as 30m; default: 1d")
-                    Optional<String> maxWait) {
+            @Option(names = "--max-wait", paramLabel = "DURATION") Optional<String> maxWait) {
         var task =
                 new Automation.Task(
                         Optional.empty(),

@@ -22,34 +22,17 @@ import picocli.CommandLine.Parameters;
 /** The commands {@code query} and {@code shell}. */
 @Command
 public final class QueryCommands {
-
     private final Session session;
 
     public QueryCommands(Session session) {
         this.session = session;
     }
 
-    @Command(
-            name = "query",
-            description = "Run a Cypher query, which can also change the graph",
-            footer = {
-                "",
-                "It also runs one query of a .gq file:",
-                "  hedgerow query team team.gq experts --edition 2 -p topic=engine"
-            })
+    @Command(name = "query")
     int query(
             @Parameters(index = "0", paramLabel = "GRAPH[@VIEW]") GraphAddress address,
-            @Parameters(
-                            index = "1",
-                            paramLabel = "CYPHER|FILE.gq",
-                            description = "The query; - reads Cypher from the standard input")
-                    String source,
-            @Parameters(
-                            index = "2",
-                            arity = "0..1",
-                            paramLabel = "NAME",
-                            description = "The query, if the .gq file has several")
-                    Optional<String> name,
+            @Parameters(index = "1", paramLabel = "CYPHER|FILE.gq") String source,
+            @Parameters(index = "2", arity = "0..1", paramLabel = "NAME") Optional<String> name,
             @Mixin GqOption gq,
             @Mixin QueryOptions options)
             throws IOException {
@@ -71,12 +54,7 @@ public final class QueryCommands {
         return runner.run(() -> graph.query(query), () -> graph.rows(query));
     }
 
-    @Command(
-            name = "shell",
-            description = {
-                "Run Cypher queries one after the other",
-                "A query ends with a semicolon. Tab completes names, :exit ends the shell."
-            })
+    @Command(name = "shell")
     @SuppressWarnings("SystemConsoleNull") // it is null again since JDK 25
     int shell(@Parameters(paramLabel = "GRAPH[@VIEW]") GraphAddress graphAddress)
             throws IOException {

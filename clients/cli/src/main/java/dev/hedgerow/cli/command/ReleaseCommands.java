@@ -17,22 +17,17 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
 /** The commands {@code release list|show|promote|rollback|follow}. */
-@Command(name = "release", description = "Choose the commit that readers of a branch see")
+@Command(name = "release")
 public final class ReleaseCommands {
-    private static final String LOCK_TOKEN = "From 'hedgerow release lock acquire'";
-
     private final Session session;
 
     public ReleaseCommands(Session session) {
         this.session = session;
     }
 
-    @Command(name = "list", description = "Show how far the readers of each graph are behind")
+    @Command(name = "list")
     int list(
-            @Parameters(
-                            arity = "0..1",
-                            paramLabel = "GRAPH[@BRANCH]",
-                            description = "Default: all graphs, the one furthest behind first")
+            @Parameters(arity = "0..1", paramLabel = "GRAPH[@BRANCH]")
                     Optional<GraphAddress> view) {
         Map<String, Freshness> found = new LinkedHashMap<>();
         view.ifPresentOrElse(
@@ -69,45 +64,31 @@ public final class ReleaseCommands {
         session.table(table, "There are no graphs.");
     }
 
-    @Command(name = "show", description = "Show the commit that readers see")
+    @Command(name = "show")
     int show(@Parameters(paramLabel = "GRAPH[@BRANCH]") GraphAddress address) {
         return answer(session.node().graph(address.graph()).release(address.branch()));
     }
 
-    @Command(
-            name = "promote",
-            description =
-                    "Pin a commit if its checks pass: readers see it until the next promotion")
+    @Command(name = "promote")
     int promote(
             @Parameters(paramLabel = "GRAPH[@BRANCH]") GraphAddress address,
-            @Option(
-                            names = "--commit",
-                            paramLabel = "COMMIT",
-                            description = "Default: the newest one of the branch")
-                    Optional<String> commit,
-            @Option(
-                            names = "--reason",
-                            paramLabel = "TEXT",
-                            description = "Why it is promoted although a check fails")
-                    Optional<String> reason,
-            @Option(names = "--lock-token", paramLabel = "TOKEN", description = LOCK_TOKEN)
-                    Optional<String> token) {
+            @Option(names = "--commit", paramLabel = "COMMIT") Optional<String> commit,
+            @Option(names = "--reason", paramLabel = "TEXT") Optional<String> reason,
+            @Option(names = "--lock-token", paramLabel = "TOKEN") Optional<String> token) {
         return answer(graph(address, token).promote(address.branch(), commit, reason));
     }
 
-    @Command(name = "rollback", description = "Return readers to the previous release")
+    @Command(name = "rollback")
     int rollback(
             @Parameters(paramLabel = "GRAPH[@BRANCH]") GraphAddress address,
-            @Option(names = "--lock-token", paramLabel = "TOKEN", description = LOCK_TOKEN)
-                    Optional<String> token) {
+            @Option(names = "--lock-token", paramLabel = "TOKEN") Optional<String> token) {
         return answer(graph(address, token).rollback(address.branch()));
     }
 
-    @Command(name = "follow", description = "Let readers see the newest commit again")
+    @Command(name = "follow")
     int follow(
             @Parameters(paramLabel = "GRAPH[@BRANCH]") GraphAddress address,
-            @Option(names = "--lock-token", paramLabel = "TOKEN", description = LOCK_TOKEN)
-                    Optional<String> token) {
+            @Option(names = "--lock-token", paramLabel = "TOKEN") Optional<String> token) {
         return answer(graph(address, token).follow(address.branch()));
     }
 

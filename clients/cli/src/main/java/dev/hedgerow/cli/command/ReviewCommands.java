@@ -29,15 +29,9 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
 /** The commands of {@code review}. */
-@Command(
-        name = "review",
-        description = "Open, inspect and merge reviews (requests to merge a branch)")
+@Command(name = "review")
 public final class ReviewCommands implements PlainCommand.Group {
     private static final int BRANCHES_SHOWN = 10;
-    private static final String SINCE =
-            "Only what differs from the version that you last approved, returned, trimmed or commented on";
-    private static final String SEEN =
-            "The commit that 'review show' printed, where your next --since-last-review starts";
 
     /** The places of violations that prevent even a preview. */
     private static final Set<String> WHOLE_MERGE = Set.of("schema", "history");
@@ -51,28 +45,16 @@ public final class ReviewCommands implements PlainCommand.Group {
     @Override
     public List<PlainCommand> plainCommands() {
         return List.of(
-                PlainCommand.of(
-                                "redact",
-                                ReviewEndpoints.REDACT_COMMENT,
-                                "Remove the text of a comment, as an administrator")
+                PlainCommand.of("redact", ReviewEndpoints.REDACT_COMMENT)
                         .saying(r -> "Redacted the comment in review %s".formatted(r.id())),
-                PlainCommand.of(
-                                "update",
-                                ReviewEndpoints.UPDATE_REVIEW,
-                                "Add an agent's newer facts to the review of its memory")
+                PlainCommand.of("update", ReviewEndpoints.UPDATE_REVIEW)
                         .saying(r ->
                                 "Added the newer facts. Read them with: "
                                         + session.command(
                                                 "review show %s %s".formatted(r.graph(), r.id()))),
-                PlainCommand.of(
-                                "feedback",
-                                ReviewEndpoints.SHOW_FEEDBACK,
-                                "List the feedback on your reviews that you have not answered")
+                PlainCommand.of("feedback", ReviewEndpoints.SHOW_FEEDBACK)
                         .printing(new ReviewTimeline(session)::print),
-                PlainCommand.of(
-                                "approve",
-                                ReviewEndpoints.APPROVE_REVIEW,
-                                "Approve a review, as a user who has signed in")
+                PlainCommand.of("approve", ReviewEndpoints.APPROVE_REVIEW)
                         .saying(r ->
                                 "Approved review %s. %s"
                                         .formatted(
@@ -81,10 +63,7 @@ public final class ReviewCommands implements PlainCommand.Group {
                                                         .map(ReviewChangeList::describe)
                                                         .orElse(""))
                                         .strip()),
-                PlainCommand.of(
-                                "undo",
-                                ReviewEndpoints.UNDO_REVIEW,
-                                "Open a review that undoes a merged one")
+                PlainCommand.of("undo", ReviewEndpoints.UNDO_REVIEW)
                         .saying(ReviewCommands::opened));
     }
 
@@ -102,28 +81,17 @@ public final class ReviewCommands implements PlainCommand.Group {
                         review.into());
     }
 
-    @Command(name = "open", description = "Open a review of a branch, or resubmit it")
+    @Command(name = "open")
     int open(
             @Parameters(paramLabel = "GRAPH") GraphAddress graphAddress,
-            @Parameters(paramLabel = "FROM", description = "The branch to merge") String from,
-            @Option(
-                            names = "--into",
-                            paramLabel = "BRANCH",
-                            defaultValue = GraphAddress.MAIN,
-                            description = "The branch to merge into; default: main")
+            @Parameters(paramLabel = "FROM") String from,
+            @Option(names = "--into", paramLabel = "BRANCH", defaultValue = GraphAddress.MAIN)
                     String into,
             @Option(
                             names = {"-m", "--message"},
-                            paramLabel = "TEXT",
-                            description =
-                                    "What the branch changes, and why; a comment if the review exists")
+                            paramLabel = "TEXT")
                     Optional<String> message,
-            @Option(
-                            names = "--title",
-                            paramLabel = "TEXT",
-                            description =
-                                    "The title, or a new one; default: the first line of the first message")
-                    Optional<String> title) {
+            @Option(names = "--title", paramLabel = "TEXT") Optional<String> title) {
         Review opened =
                 session.node()
                         .call(
@@ -145,11 +113,10 @@ public final class ReviewCommands implements PlainCommand.Group {
                 });
     }
 
-    @Command(name = "list", description = "List the reviews, newest first")
+    @Command(name = "list")
     int list(
             @Parameters(paramLabel = "GRAPH") GraphAddress graphAddress,
-            @Option(names = "--all", description = "Also those that are merged or closed")
-                    boolean all) {
+            @Option(names = "--all") boolean all) {
         List<Review> reviews =
                 session.node().graph(graphAddress.graph()).reviews().stream()
                         .filter(review -> all || isOpen(review))
@@ -168,14 +135,11 @@ public final class ReviewCommands implements PlainCommand.Group {
         return session.answer(reviews, _ -> session.table(table, "There are no open reviews."));
     }
 
-    @Command(
-            name = "show",
-            description =
-                    "Show a review with its conflicts, failed checks and first 100 changes; 1,000 in a memory")
+    @Command(name = "show")
     int show(
             @Parameters(paramLabel = "GRAPH") GraphAddress graphAddress,
             @Parameters(paramLabel = "REVIEW") String id,
-            @Option(names = "--since-last-review", description = SINCE) boolean isSince) {
+            @Option(names = "--since-last-review") boolean isSince) {
         GraphClient graph = session.node().graph(graphAddress.graph());
         Review review = graph.review(id);
         if (isSince && session.json()) {
@@ -331,24 +295,13 @@ public final class ReviewCommands implements PlainCommand.Group {
         }
     }
 
-    @Command(
-            name = "changes",
-            description =
-                    "List all groups of changes of a review, or the rows of one with all their values")
+    @Command(name = "changes")
     int changes(
             @Parameters(paramLabel = "GRAPH") GraphAddress graphAddress,
             @Parameters(paramLabel = "REVIEW") String id,
-            @Parameters(
-                            paramLabel = "ID",
-                            arity = "0..1",
-                            description = "A group or a row; with -o json, also its vectors")
-                    Optional<String> group,
-            @Option(
-                            names = "--label",
-                            paramLabel = "LABEL",
-                            description = "Only groups with this label or relationship type")
-                    Optional<String> label,
-            @Option(names = "--since-last-review", description = SINCE) boolean isSince) {
+            @Parameters(paramLabel = "ID", arity = "0..1") Optional<String> group,
+            @Option(names = "--label", paramLabel = "LABEL") Optional<String> label,
+            @Option(names = "--since-last-review") boolean isSince) {
         if (group.isPresent() && label.isPresent()) {
             throw UsageErrors.of("Give either an ID or --label");
         }
@@ -364,45 +317,18 @@ public final class ReviewCommands implements PlainCommand.Group {
         return 0;
     }
 
-    @Command(
-            name = "leave-out",
-            description = "Take rows or groups out of a review, with a commit on its branch")
+    @Command(name = "leave-out")
     int leaveOut(
             @Parameters(index = "0", paramLabel = "GRAPH") GraphAddress graphAddress,
             @Parameters(index = "1", paramLabel = "REVIEW") String id,
-            @Parameters(
-                            index = "2..*",
-                            arity = "1..*",
-                            paramLabel = "ID",
-                            description = "As 'review show' lists them")
-                    List<String> ids,
-            @Option(
-                            names = "--if-from",
-                            paramLabel = "COMMIT",
-                            required = true,
-                            description = "The commit that 'review show' has shown")
-                    String ifFrom,
-            @Option(
-                            names = "--if-resolutions",
-                            paramLabel = "DIGEST",
-                            description = "From there too")
+            @Parameters(index = "2..*", arity = "1..*", paramLabel = "ID") List<String> ids,
+            @Option(names = "--if-from", paramLabel = "COMMIT", required = true) String ifFrom,
+            @Option(names = "--if-resolutions", paramLabel = "DIGEST")
                     Optional<String> ifResolutions,
-            @Option(names = "--reason", paramLabel = "TEXT", description = "For the author")
-                    Optional<String> reason,
-            @Option(
-                            names = "--with-dependents",
-                            description = "Also the rows that cannot stay without these")
-                    boolean withDependents,
-            @Option(
-                            names = "--split-moves",
-                            description =
-                                    "Proceed even if this leaves out only half of a moved relationship")
-                    boolean splitMoves,
-            @Option(
-                            names = "--erase",
-                            description =
-                                    "Also remove these new facts of a memory from all commits and files, permanently; at most 20")
-                    boolean erase) {
+            @Option(names = "--reason", paramLabel = "TEXT") Optional<String> reason,
+            @Option(names = "--with-dependents") boolean withDependents,
+            @Option(names = "--split-moves") boolean splitMoves,
+            @Option(names = "--erase") boolean erase) {
         return new ReviewChangeList(session, graphAddress.graph(), id)
                 .leaveOut(
                         new Review.LeaveOut(
@@ -415,16 +341,11 @@ public final class ReviewCommands implements PlainCommand.Group {
                                 Optional.of(splitMoves)));
     }
 
-    @Command(name = "resolve", description = "Decide about conflicts of a review")
+    @Command(name = "resolve")
     int resolve(
             @Parameters(index = "0", paramLabel = "GRAPH") GraphAddress graphAddress,
             @Parameters(index = "1", paramLabel = "REVIEW") String id,
-            @Parameters(
-                            index = "2..*",
-                            arity = "1..*",
-                            paramLabel = "CONFLICT=SIDE",
-                            description =
-                                    "ENTITY, ENTITY.PROPERTY or :LABEL.PROPERTY, and ours, theirs, base, or none to withdraw a decision")
+            @Parameters(index = "2..*", arity = "1..*", paramLabel = "CONFLICT=SIDE")
                     List<String> choices) {
         GraphClient graph = session.node().graph(graphAddress.graph());
         Map<String, String> sides = sides(choices);
@@ -512,7 +433,7 @@ public final class ReviewCommands implements PlainCommand.Group {
         new ReviewTimeline(session).print(review);
     }
 
-    @Command(name = "comment", description = "Comment on a review, or on one of its changes")
+    @Command(name = "comment")
     int comment(
             @Parameters(paramLabel = "GRAPH") GraphAddress graphAddress,
             @Parameters(paramLabel = "REVIEW") String id,
@@ -529,7 +450,7 @@ public final class ReviewCommands implements PlainCommand.Group {
                 r -> session.print("Commented on review " + r.id()));
     }
 
-    @Command(name = "request-changes", description = "Return a review to its author")
+    @Command(name = "request-changes")
     int requestChanges(
             @Parameters(paramLabel = "GRAPH") GraphAddress graphAddress,
             @Parameters(paramLabel = "REVIEW") String id,
@@ -544,31 +465,17 @@ public final class ReviewCommands implements PlainCommand.Group {
                 r -> session.print("Returned review %s to %s".formatted(r.id(), r.author())));
     }
 
-    @Command(name = "merge", description = "Merge the branch of a review if its checks pass")
+    @Command(name = "merge")
     int merge(
             @Parameters(paramLabel = "GRAPH") GraphAddress graphAddress,
             @Parameters(paramLabel = "REVIEW") String id,
             @Option(
                             names = {"-m", "--message"},
-                            paramLabel = "TEXT",
-                            description = "Message of the commit; default: that of the review")
+                            paramLabel = "TEXT")
                     Optional<String> message,
-            @Option(
-                            names = "--reason",
-                            paramLabel = "TEXT",
-                            description = "Why it is merged although a check fails")
-                    Optional<String> reason,
-            @Option(
-                            names = "--if-from",
-                            paramLabel = "COMMIT",
-                            description =
-                                    "The commit that 'review show' has shown; default: that of a review that was never updated")
-                    Optional<String> ifFrom,
-            @Option(
-                            names = "--if-resolutions",
-                            paramLabel = "DIGEST",
-                            description =
-                                    "The changes and decisions that 'review show' has shown; default: those of the opening")
+            @Option(names = "--reason", paramLabel = "TEXT") Optional<String> reason,
+            @Option(names = "--if-from", paramLabel = "COMMIT") Optional<String> ifFrom,
+            @Option(names = "--if-resolutions", paramLabel = "DIGEST")
                     Optional<String> ifResolutions) {
         var merge =
                 new Review.MergeReview(ifFrom, Optional.empty(), ifResolutions, message, reason);
@@ -580,24 +487,15 @@ public final class ReviewCommands implements PlainCommand.Group {
                                         .formatted(id, r.branch(), r.graph(), r.commit())));
     }
 
-    @Command(
-            name = "close",
-            description =
-                    "Close a review without a merge. That of a memory is rejected: its rows leave the agent's branch")
+    @Command(name = "close")
     int close(
             @Parameters(paramLabel = "GRAPH") GraphAddress graphAddress,
             @Parameters(paramLabel = "REVIEW") String id,
             @Option(
                             names = {"-m", "--message"},
-                            defaultValue = "",
-                            description = "The reason")
+                            defaultValue = "")
                     String reason,
-            @Option(
-                            names = "--if-from",
-                            paramLabel = "COMMIT",
-                            description =
-                                    "Only if the review has this commit, which 'review show' prints")
-                    Optional<String> ifFrom) {
+            @Option(names = "--if-from", paramLabel = "COMMIT") Optional<String> ifFrom) {
         return session.answer(
                 session.node()
                         .graph(graphAddress.graph())
@@ -613,7 +511,7 @@ public final class ReviewCommands implements PlainCommand.Group {
                 required = true)
         String message = "";
 
-        @Option(names = "--if-from", paramLabel = "COMMIT", description = SEEN)
+        @Option(names = "--if-from", paramLabel = "COMMIT")
         Optional<String> ifFrom = Optional.empty();
 
         @Option(names = "--if-into", paramLabel = "COMMIT")

@@ -33,79 +33,33 @@ import picocli.CommandLine.Parameters;
 /** The commands {@code load}, {@code log} and {@code diff}. */
 @Command
 public final class RowCommands {
-    private static final String LOAD_FOOTER =
-            """
-
-            Columns of a CSV file are properties of the same name. Map others after a colon;
-            _=COLUMN leaves a column out. An empty field is null. Files that end with .gz are
-            unpacked, and - is the standard input.
-
-            Examples:
-              hedgerow load shop --node Customer=customers.csv
-              hedgerow load shop --node Customer=customers.csv:name=full_name,_=internal_note
-              hedgerow load shop --relationship Ordered=orders.csv:from=customer,to=product
-              hedgerow load shop --node Customer=today.csv --sync --dry-run
-              hedgerow load notes --relationship Person:WROTE:Note=wrote.csv --by Person=mail
-              hedgerow load shop export.jsonl
-              hedgerow load shop exported-directory
-
-            'hedgerow help imports' explains columns, modes and types.
-            """;
-
-    private static final String ZONE_HELP =
-            "The zone of times without an offset, such as Europe/Berlin or UTC";
-
-    private static final String BY_HELP =
-            "In an open graph: the property that identifies a node, or a relationship of a type";
-
-    private static final String ERRORS_HELP = "Write all problems of a rejected load to a file";
-    private static final String NULL_HELP = "Treat this token as null in CSV files, such as NA";
-
     private final Session session;
 
     public RowCommands(Session session) {
         this.session = session;
     }
 
-    @Command(
-            name = "load",
-            description = "Load CSV, JSONL and Parquet files as one commit, or none",
-            footer = LOAD_FOOTER)
+    @Command(name = "load")
     int load(
             @Parameters(paramLabel = "GRAPH[@BRANCH]") GraphAddress graphAddress,
             @Parameters(arity = "0..*", paramLabel = "FILE.jsonl|EXPORT") List<Path> files,
-            @Option(
-                            names = "--node",
-                            paramLabel = "TYPE=FILE[:property=column,…]",
-                            description = "Load nodes from a CSV or Parquet file")
+            @Option(names = "--node", paramLabel = "TYPE=FILE[:property=column,…]")
                     List<String> nodes,
-            @Option(
-                            names = "--relationship",
-                            paramLabel = "TYPE=FILE:from=column,to=column[,…]",
-                            description = "Load edges from a CSV or Parquet file")
+            @Option(names = "--relationship", paramLabel = "TYPE=FILE:from=column,to=column[,…]")
                     List<String> edges,
             @Option(names = "--mode", paramLabel = "merge|replace|insert", defaultValue = "merge")
                     String mode,
             @Option(names = "--sync") boolean sync,
-            @Option(names = "--dry-run", description = "Show what would change; write nothing")
-                    boolean preview,
-            @Option(names = "--null", paramLabel = "WORD", description = NULL_HELP)
-                    List<String> nulls,
-            @Option(names = "--by", paramLabel = "LABEL=PROPERTY", description = BY_HELP)
-                    List<String> by,
-            @Option(names = "--time-zone", paramLabel = "ZONE", description = ZONE_HELP)
-                    Optional<String> zone,
-            @Option(names = "--errors", paramLabel = "FILE", description = ERRORS_HELP)
-                    Optional<Path> errors,
+            @Option(names = "--dry-run") boolean preview,
+            @Option(names = "--null", paramLabel = "WORD") List<String> nulls,
+            @Option(names = "--by", paramLabel = "LABEL=PROPERTY") List<String> by,
+            @Option(names = "--time-zone", paramLabel = "ZONE") Optional<String> zone,
+            @Option(names = "--errors", paramLabel = "FILE") Optional<Path> errors,
             @Option(
                             names = {"-m", "--message"},
                             paramLabel = "TEXT")
                     Optional<String> message,
-            @Option(
-                            names = "--idempotency-key",
-                            paramLabel = "KEY",
-                            description = "The idempotency key")
-                    Optional<String> key)
+            @Option(names = "--idempotency-key", paramLabel = "KEY") Optional<String> key)
             throws IOException {
         Load load =
                 new Load(
@@ -256,7 +210,7 @@ public final class RowCommands {
                 .forEach(step -> session.print("  queries: " + step));
     }
 
-    @Command(name = "log", description = "List the commits of a branch, newest first")
+    @Command(name = "log")
     int log(
             @Parameters(paramLabel = "GRAPH[@VIEW]") GraphAddress graphAddress,
             @Option(
@@ -264,8 +218,7 @@ public final class RowCommands {
                             paramLabel = "N",
                             defaultValue = "20")
                     int limit,
-            @Option(names = "--no-fold", description = "List runs of equal commits one by one")
-                    boolean isUnfolded) {
+            @Option(names = "--no-fold") boolean isUnfolded) {
         GraphClient calls = session.node().graph(graphAddress.graph());
         String branch = graphAddress.branch();
         History.Log log = calls.log(branch, Optional.of(limit), Optional.empty());
@@ -277,7 +230,7 @@ public final class RowCommands {
                 _ -> session.table(CommitTable.of(log, folding, limit), "There are no commits."));
     }
 
-    @Command(name = "diff", description = "Count and list the rows that differ between two views")
+    @Command(name = "diff")
     int diff(
             @Parameters(paramLabel = "GRAPH") GraphAddress graphAddress,
             @Parameters(paramLabel = "FROM") String from,
@@ -286,8 +239,7 @@ public final class RowCommands {
             @Option(
                             names = {"-n", "--limit"},
                             paramLabel = "N",
-                            defaultValue = "100",
-                            description = "List that many rows, at most 10,000")
+                            defaultValue = "100")
                     int limit) {
         History.Diff diff =
                 session.node().graph(graphAddress.graph()).diff(from, to, Optional.of(limit));

@@ -24,13 +24,8 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
 /** The commands {@code rule list|merge|lifetime|caption}. */
-@Command(
-        name = "rule",
-        description = "Set automatic merges, the lifetime of branches, and captions")
+@Command(name = "rule")
 public final class RuleCommands implements PlainCommand.Group {
-    static final String TTL = "Delete it so long after its last commit, such as 12h or 7d";
-    static final String ON_MERGE = "Delete it when it is merged into its parent";
-
     private static final int DAY = 86_400;
 
     private final Session session;
@@ -41,9 +36,7 @@ public final class RuleCommands implements PlainCommand.Group {
 
     @Override
     public List<PlainCommand> plainCommands() {
-        return List.of(
-                PlainCommand.of("list", ReviewEndpoints.SHOW_RULES, "List the rules of a graph")
-                        .then(this::print));
+        return List.of(PlainCommand.of("list", ReviewEndpoints.SHOW_RULES).then(this::print));
     }
 
     private int print(Rules.GraphRules rules) {
@@ -106,40 +99,17 @@ public final class RuleCommands implements PlainCommand.Group {
         return Optional.of(Collections.<String, @Nullable T>singletonMap(name, rule.orElse(null)));
     }
 
-    @Command(
-            name = "merge",
-            description =
-                    "Merge reviews of new nodes into a protected branch without a person, if all checks pass")
+    @Command(name = "merge")
     int merge(
             @Parameters(paramLabel = "GRAPH") GraphAddress graphAddress,
             @Parameters(paramLabel = "BRANCH") String branch,
-            @Option(
-                            names = "--rows",
-                            paramLabel = "N",
-                            description = "The most changed rows in a review")
-                    Optional<Integer> rows,
-            @Option(
-                            names = "--deletions",
-                            paramLabel = "N",
-                            description = "The most deleted rows; default: 0")
-                    Optional<Integer> deletions,
-            @Option(
-                            names = "--rows-per-hour",
-                            paramLabel = "N",
-                            description = "Default: 100 times --rows")
-                    Optional<Integer> rowsPerHour,
-            @Option(
-                            names = "--deletions-per-hour",
-                            paramLabel = "N",
-                            description = "Default: 100 times --deletions")
+            @Option(names = "--rows", paramLabel = "N") Optional<Integer> rows,
+            @Option(names = "--deletions", paramLabel = "N") Optional<Integer> deletions,
+            @Option(names = "--rows-per-hour", paramLabel = "N") Optional<Integer> rowsPerHour,
+            @Option(names = "--deletions-per-hour", paramLabel = "N")
                     Optional<Integer> deletionsPerHour,
-            @Option(
-                            names = "--label",
-                            paramLabel = "LABEL",
-                            description =
-                                    "A label or relationship type that may change; default: any")
-                    @Nullable List<String> labels,
-            @Option(names = "--off", description = "Remove the rule") boolean off,
+            @Option(names = "--label", paramLabel = "LABEL") @Nullable List<String> labels,
+            @Option(names = "--off") boolean off,
             @Mixin ExistingRows existing) {
         Optional<List<String>> allowed = Optional.ofNullable(labels);
         var properties = Optional.ofNullable(existing.updates).map(RuleCommands::byLabel);
@@ -167,20 +137,10 @@ public final class RuleCommands implements PlainCommand.Group {
 
     /** What a rule allows besides new nodes and the relationships among them. */
     static final class ExistingRows {
-        @Option(
-                names = "--update",
-                paramLabel = "LABEL.PROPERTY",
-                split = ",",
-                description =
-                        "A property of existing nodes or relationships that may change; default: none")
+        @Option(names = "--update", paramLabel = "LABEL.PROPERTY", split = ",")
         @Nullable List<String> updates;
 
-        @Option(
-                names = "--attach",
-                paramLabel = "TYPE",
-                split = ",",
-                description =
-                        "A type of relationships that may end at existing nodes; default: none")
+        @Option(names = "--attach", paramLabel = "TYPE", split = ",")
         @Nullable List<String> attach;
     }
 
@@ -198,16 +158,13 @@ public final class RuleCommands implements PlainCommand.Group {
         return properties;
     }
 
-    @Command(
-            name = "lifetime",
-            description = "Let the branches with a prefix end, also those that exist")
+    @Command(name = "lifetime")
     int lifetime(
             @Parameters(paramLabel = "GRAPH") GraphAddress graphAddress,
             @Parameters(paramLabel = "PREFIX") String prefix,
-            @Option(names = "--ttl", paramLabel = "DURATION", description = TTL)
-                    Optional<String> ttl,
-            @Option(names = "--delete-on-merge", description = ON_MERGE) boolean onMerge,
-            @Option(names = "--off", description = "Remove the rule") boolean off) {
+            @Option(names = "--ttl", paramLabel = "DURATION") Optional<String> ttl,
+            @Option(names = "--delete-on-merge") boolean onMerge,
+            @Option(names = "--off") boolean off) {
         return change(
                 graphAddress,
                 new Rules.ChangeRules(
@@ -225,15 +182,12 @@ public final class RuleCommands implements PlainCommand.Group {
                 .filter(_ -> ttl.isPresent() || onMerge);
     }
 
-    @Command(
-            name = "caption",
-            description =
-                    "Choose the property that names the nodes of a label, or the relationships of a type")
+    @Command(name = "caption")
     int caption(
             @Parameters(paramLabel = "GRAPH") GraphAddress graphAddress,
             @Parameters(paramLabel = "LABEL") String label,
             @Parameters(paramLabel = "PROPERTY", arity = "0..1") Optional<String> property,
-            @Option(names = "--off", description = "Remove the rule") boolean off) {
+            @Option(names = "--off") boolean off) {
         return change(
                 graphAddress,
                 new Rules.ChangeRules(

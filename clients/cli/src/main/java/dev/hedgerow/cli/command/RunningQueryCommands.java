@@ -10,7 +10,7 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Parameters;
 
 /** The commands {@code running-query list|cancel}. */
-@Command(name = "running-query", description = "List and cancel running queries")
+@Command(name = "running-query")
 public final class RunningQueryCommands {
     private final Session session;
 
@@ -18,14 +18,14 @@ public final class RunningQueryCommands {
         this.session = session;
     }
 
-    @Command(name = "cancel", description = "Cancel a query")
+    @Command(name = "cancel")
     int cancel(@Parameters(paramLabel = "ID") String id) {
         return session.answer(
                 session.node().call(QueryEndpoints.CANCEL_RUNNING_QUERY, new OfQuery(id)),
                 query -> session.print("cancelled " + query.id()));
     }
 
-    @Command(name = "list", description = "List running queries and open transactions")
+    @Command(name = "list")
     int list() {
         return session.answer(
                 session.node().call(QueryEndpoints.LIST_RUNNING_QUERIES).queries(),

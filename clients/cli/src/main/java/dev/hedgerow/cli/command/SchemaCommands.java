@@ -25,12 +25,8 @@ import picocli.CommandLine.Parameters;
 import tools.jackson.databind.JsonNode;
 
 /** The commands {@code schema show|plan|apply|add-property|add-relationship}. */
-@Command(name = "schema", description = "Show, plan and change the schema of a graph")
+@Command(name = "schema")
 public final class SchemaCommands {
-    private static final String PATTERN =
-            "A name with * selects every graph that matches, such as 'cust/*'";
-    private static final String ERASES =
-            "Erase dropped types and properties from all history and all files";
     private static final int NAMES_SHOWN = 10;
 
     private final Session session;
@@ -39,9 +35,7 @@ public final class SchemaCommands {
         this.session = session;
     }
 
-    @Command(
-            name = "show",
-            description = "Print the schema in the .pg language, without its comments")
+    @Command(name = "show")
     int show(@Parameters(paramLabel = "GRAPH[@VIEW]") GraphAddress graphAddress) {
         Optional<String> at = graphAddress.at();
         GraphClient graph = session.node().graph(graphAddress.graph());
@@ -96,14 +90,11 @@ public final class SchemaCommands {
                         .collect(Collectors.joining(", ", " {", "}"));
     }
 
-    @Command(
-            name = "plan",
-            description = "Show what applying a schema would change, or why it is rejected")
+    @Command(name = "plan")
     int plan(
-            @Parameters(paramLabel = "GRAPH[@BRANCH]", description = PATTERN)
-                    GraphAddress graphAddress,
+            @Parameters(paramLabel = "GRAPH[@BRANCH]") GraphAddress graphAddress,
             @Parameters(paramLabel = "FILE.pg") Path file,
-            @Option(names = "--allow-data-loss", description = ERASES) boolean erases)
+            @Option(names = "--allow-data-loss") boolean erases)
             throws IOException {
         SchemaFile schema = SchemaFile.read(file, erases);
         if (isPattern(graphAddress)) {
@@ -115,17 +106,13 @@ public final class SchemaCommands {
         return plan.refusals().isEmpty() ? shown : Failure.SCHEMA_INVALID.kind().exitCode();
     }
 
-    @Command(
-            name = "apply",
-            description = "Migrate a branch to a schema while reads and writes continue")
+    @Command(name = "apply")
     int apply(
-            @Parameters(paramLabel = "GRAPH[@BRANCH]", description = PATTERN)
-                    GraphAddress graphAddress,
+            @Parameters(paramLabel = "GRAPH[@BRANCH]") GraphAddress graphAddress,
             @Parameters(paramLabel = "FILE.pg") Path file,
-            @Option(names = "--yes", description = "Do not show the plan and ask first")
-                    boolean yes,
-            @Option(names = "--no-wait", description = "Only start it") boolean noWait,
-            @Option(names = "--allow-data-loss", description = ERASES) boolean erases)
+            @Option(names = "--yes") boolean yes,
+            @Option(names = "--no-wait") boolean noWait,
+            @Option(names = "--allow-data-loss") boolean erases)
             throws IOException {
         SchemaFile schema = SchemaFile.read(file, erases);
         return isPattern(graphAddress)
@@ -133,28 +120,24 @@ public final class SchemaCommands {
                 : apply(graphAddress, schema, yes, noWait);
     }
 
-    @Command(name = "add-property", description = "Add an optional property to a type")
+    @Command(name = "add-property")
     int addProperty(
             @Parameters(paramLabel = "GRAPH[@BRANCH]") GraphAddress graphAddress,
-            @Parameters(paramLabel = "TYPE", description = "A node type or relationship type")
-                    String owner,
+            @Parameters(paramLabel = "TYPE") String owner,
             @Parameters(paramLabel = "NAME") String name,
-            @Parameters(
-                            paramLabel = "VALUE_TYPE",
-                            description = "Such as String, I64, F64, Bool, Date or '[String]'")
-                    String type) {
+            @Parameters(paramLabel = "VALUE_TYPE") String type) {
         return add(
                 graphAddress,
                 Optional.of(new Schema.NewProperty(owner, name, type)),
                 Optional.empty());
     }
 
-    @Command(name = "add-relationship", description = "Add a relationship type")
+    @Command(name = "add-relationship")
     int addRelationship(
             @Parameters(paramLabel = "GRAPH[@BRANCH]") GraphAddress graphAddress,
             @Parameters(paramLabel = "NAME") String name,
-            @Parameters(paramLabel = "FROM", description = "The source node type") String from,
-            @Parameters(paramLabel = "TO", description = "The target node type") String to) {
+            @Parameters(paramLabel = "FROM") String from,
+            @Parameters(paramLabel = "TO") String to) {
         return add(
                 graphAddress,
                 Optional.empty(),

@@ -25,9 +25,7 @@ public final class ServerCommands {
         this.session = session;
     }
 
-    @Command(
-            name = "status",
-            description = "Show the state of the server, its graphs and running operations")
+    @Command(name = "status")
     int status() {
         HedgerowClient node = session.node();
         ServerStatus.Version version = node.call(ServerEndpoints.VERSION);

@@ -21,9 +21,8 @@ import tools.jackson.core.JacksonException;
 import tools.jackson.databind.JsonNode;
 
 /** The commands {@code table list|describe|scan|get|put|delete} for tables of the DynamoDB API. */
-@Command(name = "table", description = "List, read, write and delete tables of the DynamoDB API")
+@Command(name = "table")
 public final class TableCommands {
-    private static final String AS_JSON = "in DynamoDB's JSON, such as {\"id\":{\"S\":\"a\"}}";
     private static final int NOTHING_FOUND = 3;
 
     private final Session session;
@@ -36,7 +35,7 @@ public final class TableCommands {
         return session.node().tables().ask(operation, request);
     }
 
-    @Command(name = "list", description = "List the tables")
+    @Command(name = "list")
     int list() {
         var names = new ArrayList<String>();
         Optional<String> after = Optional.empty();
@@ -57,8 +56,8 @@ public final class TableCommands {
                 });
     }
 
-    @Command(name = "show", description = "Show the state, keys and indexes of a table")
-    int describe(@Parameters(paramLabel = "TABLE", description = "Its name") String name) {
+    @Command(name = "show")
+    int describe(@Parameters(paramLabel = "TABLE") String name) {
         JsonNode table = ask("DescribeTable", Map.of("TableName", name)).path("Table");
         return session.answer(
                 table,
@@ -94,33 +93,14 @@ public final class TableCommands {
         return String.join(", ", keys);
     }
 
-    @Command(
-            name = "scan",
-            description = "Print the items of a table or an index, one on each line")
+    @Command(name = "scan")
     int scan(
-            @Parameters(paramLabel = "TABLE", description = "Its name") String name,
-            @Option(names = "--index", paramLabel = "INDEX", description = "Scan this index")
-                    Optional<String> index,
-            @Option(
-                            names = "--filter",
-                            paramLabel = "EXPRESSION",
-                            description = "DynamoDB's FilterExpression")
-                    Optional<String> filter,
-            @Option(
-                            names = "--values",
-                            paramLabel = "JSON",
-                            description = "Its ExpressionAttributeValues")
-                    Optional<String> values,
-            @Option(
-                            names = "--names",
-                            paramLabel = "JSON",
-                            description = "Its ExpressionAttributeNames")
-                    Optional<String> names,
-            @Option(
-                            names = "--limit",
-                            paramLabel = "N",
-                            description = "How many items at most; default: all")
-                    Optional<Long> limit)
+            @Parameters(paramLabel = "TABLE") String name,
+            @Option(names = "--index", paramLabel = "INDEX") Optional<String> index,
+            @Option(names = "--filter", paramLabel = "EXPRESSION") Optional<String> filter,
+            @Option(names = "--values", paramLabel = "JSON") Optional<String> values,
+            @Option(names = "--names", paramLabel = "JSON") Optional<String> names,
+            @Option(names = "--limit", paramLabel = "N") Optional<Long> limit)
             throws IOException {
         Map<String, Object> request = new LinkedHashMap<>();
         request.put("TableName", name);
@@ -153,10 +133,10 @@ public final class TableCommands {
         return 0;
     }
 
-    @Command(name = "get", description = "Show an item")
+    @Command(name = "get")
     int get(
-            @Parameters(paramLabel = "TABLE", description = "Its table") String name,
-            @Parameters(paramLabel = "KEY", description = "Its key, " + AS_JSON) String key) {
+            @Parameters(paramLabel = "TABLE") String name,
+            @Parameters(paramLabel = "KEY") String key) {
         Map<String, ?> request =
                 Map.of("TableName", name, "Key", json(key), "ConsistentRead", true);
         JsonNode item = ask("GetItem", request).get("Item");
@@ -167,16 +147,10 @@ public final class TableCommands {
         return session.answer(item, found -> session.print(found.toString()));
     }
 
-    @Command(name = "put", description = "Write an item, or many from the standard input")
+    @Command(name = "put")
     int put(
-            @Parameters(paramLabel = "TABLE", description = "Its table") String name,
-            @Parameters(
-                            paramLabel = "ITEM",
-                            description =
-                                    "The item, "
-                                            + AS_JSON
-                                            + "; - reads one from each line of the standard input")
-                    String item)
+            @Parameters(paramLabel = "TABLE") String name,
+            @Parameters(paramLabel = "ITEM") String item)
             throws IOException {
         List<String> items =
                 item.equals("-")
@@ -193,18 +167,12 @@ public final class TableCommands {
                                         .formatted(TextFormat.plural(items.size(), "item"), name)));
     }
 
-    @Command(name = "delete", description = "Delete an item, or the table with --whole")
+    @Command(name = "delete")
     int delete(
-            @Parameters(paramLabel = "TABLE", description = "The table") String name,
-            @Parameters(
-                            paramLabel = "KEY",
-                            arity = "0..1",
-                            description = "The item's key, " + AS_JSON)
-                    Optional<String> key,
-            @Option(names = "--whole", description = "Delete the table with all its items")
-                    boolean whole,
-            @Option(names = "--yes", description = "Do not ask before the table is deleted")
-                    boolean yes)
+            @Parameters(paramLabel = "TABLE") String name,
+            @Parameters(paramLabel = "KEY", arity = "0..1") Optional<String> key,
+            @Option(names = "--whole") boolean whole,
+            @Option(names = "--yes") boolean yes)
             throws IOException {
         if (whole == key.isPresent()) {
             throw UsageErrors.of("Give the key of an item, or --whole for the table, and not both");

@@ -16,7 +16,7 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
 /** The commands {@code tag create|list|delete}. */
-@Command(name = "tag", description = "Give commits permanent names")
+@Command(name = "tag")
 public final class TagCommands implements PlainCommand.Group {
     private final Session session;
 
@@ -27,7 +27,7 @@ public final class TagCommands implements PlainCommand.Group {
     @Override
     public List<PlainCommand> plainCommands() {
         return List.of(
-                PlainCommand.of("list", BranchEndpoints.LIST_TAGS, "List the tags of a graph")
+                PlainCommand.of("list", BranchEndpoints.LIST_TAGS)
                         .listing(
                                 History.Tags::tags,
                                 Table.with(
@@ -39,24 +39,13 @@ public final class TagCommands implements PlainCommand.Group {
                                         column("BY", History.Tag::actor),
                                         column("MESSAGE", History.Tag::message)),
                                 "There are no tags."),
-                PlainCommand.of(
-                                "delete",
-                                BranchEndpoints.DELETE_TAG,
-                                "Delete a tag; its commit then follows the retention")
+                PlainCommand.of("delete", BranchEndpoints.DELETE_TAG)
                         .saying(tag ->
                                 "Deleted tag %s of %s, was %s"
                                         .formatted(tag.name(), tag.graph(), tag.commit())));
     }
 
-    @Command(
-            name = "create",
-            description = "Name a commit, and keep it readable",
-            footer = {
-                "",
-                "Example:",
-                "  hedgerow tag create shop v1",
-                "  hedgerow query shop@v1 'MATCH (n) RETURN count(n)'"
-            })
+    @Command(name = "create")
     int create(
             @Parameters(paramLabel = "GRAPH[@VIEW]") GraphAddress graphAddress,
             @Parameters(paramLabel = "NAME") String name,

@@ -18,9 +18,8 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
 /** The commands {@code token create|list|revoke|self} for access tokens. */
-@Command(name = "token", description = "Create, list and revoke access tokens")
+@Command(name = "token")
 public final class TokenCommands implements PlainCommand.Group {
-
     private final Session session;
 
     public TokenCommands(Session session) {
@@ -30,17 +29,10 @@ public final class TokenCommands implements PlainCommand.Group {
     @Override
     public List<PlainCommand> plainCommands() {
         return List.of(
-                PlainCommand.of(
-                                "list",
-                                AccessEndpoints.LIST_TOKENS,
-                                "List the tokens, without their secrets")
+                PlainCommand.of("list", AccessEndpoints.LIST_TOKENS)
                         .joining(Token.Page::tokens, Token.Page::new, this::printAll),
-                PlainCommand.of("revoke", AccessEndpoints.REVOKE_TOKEN, "Revoke a token")
-                        .then(this::revoked),
-                PlainCommand.of(
-                                "self",
-                                AccessEndpoints.SHOW_OWN_TOKEN,
-                                "Show the token that this command uses, and its rights")
+                PlainCommand.of("revoke", AccessEndpoints.REVOKE_TOKEN).then(this::revoked),
+                PlainCommand.of("self", AccessEndpoints.SHOW_OWN_TOKEN)
                         .showing(TokenCommands::describe));
     }
 
@@ -58,58 +50,23 @@ public final class TokenCommands implements PlainCommand.Group {
 
     /** The options that limit a token to a memory. */
     static final class MemoryOptions {
-        @Option(
-                names = "--memory",
-                paramLabel = "GRAPH",
-                description =
-                        "Limit it to remembering, recalling, forgetting and proposing in this graph")
+        @Option(names = "--memory", paramLabel = "GRAPH")
         Optional<String> graph = Optional.empty();
 
-        @Option(
-                names = "--scope",
-                paramLabel = "NAME",
-                description = "With --memory: bind it to this scope, such as the id of an end user")
+        @Option(names = "--scope", paramLabel = "NAME")
         Optional<String> scope = Optional.empty();
     }
 
-    @Command(name = "create", description = "Create a token and print it; it is not shown again")
+    @Command(name = "create")
     int create(
-            @Parameters(
-                            paramLabel = "NAME",
-                            description = "Name shown in the log; it owns the branches")
-                    String name,
-            @Option(
-                            names = "--right",
-                            paramLabel = "read|write|administer",
-                            description = "Its right; default: read, and write with --memory")
+            @Parameters(paramLabel = "NAME") String name,
+            @Option(names = "--right", paramLabel = "read|write|administer")
                     Optional<Allowed> right,
-            @Option(
-                            names = "--graph",
-                            paramLabel = "GRAPH",
-                            description =
-                                    "A graph that it can access, or a pattern such as 'cust/*'; can be repeated; default: all")
-                    @Nullable List<String> graphs,
-            @Option(
-                            names = "--branches",
-                            paramLabel = "PREFIX",
-                            description =
-                                    "The prefix of branches that it can write to, or NAME$ for one; default: all")
-                    Optional<String> branches,
-            @Option(
-                            names = "--query",
-                            paramLabel = "NAME",
-                            description = "Limit it to running this stored query; can be repeated")
-                    @Nullable List<String> queries,
-            @Option(
-                            names = "--valid",
-                            paramLabel = "DURATION",
-                            description =
-                                    "How long, such as 12h or 30d; default: never expires; a user's token needs it")
-                    Optional<String> valid,
-            @Option(
-                            names = "--ownerless",
-                            description = "After a login, create one that does not depend on you")
-                    boolean ownerless,
+            @Option(names = "--graph", paramLabel = "GRAPH") @Nullable List<String> graphs,
+            @Option(names = "--branches", paramLabel = "PREFIX") Optional<String> branches,
+            @Option(names = "--query", paramLabel = "NAME") @Nullable List<String> queries,
+            @Option(names = "--valid", paramLabel = "DURATION") Optional<String> valid,
+            @Option(names = "--ownerless") boolean ownerless,
             @Mixin MemoryOptions memory) {
         var requested =
                 new Token.CreateToken(

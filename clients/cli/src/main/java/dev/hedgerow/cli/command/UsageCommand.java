@@ -21,36 +21,13 @@ public final class UsageCommand {
         this.session = session;
     }
 
-    @Command(
-            name = "usage",
-            description = "Show requests, execution time, rows written and stored bytes by day")
+    @Command(name = "usage")
     int usage(
-            @Parameters(
-                            arity = "0..1",
-                            paramLabel = "PATTERN",
-                            description = "Only graphs whose names match, such as 'cust/*'")
-                    Optional<String> pattern,
-            @Option(
-                            names = "--since",
-                            paramLabel = "DAY",
-                            description =
-                                    "The first day in UTC, such as 2030-01-01; default: the same as --until")
-                    Optional<String> since,
-            @Option(
-                            names = "--until",
-                            paramLabel = "DAY",
-                            description = "The last day in UTC; default: today")
-                    Optional<String> until,
-            @Option(
-                            names = "--by",
-                            paramLabel = "UNIT",
-                            description = "One line for each graph (default), or for each tenant")
-                    Optional<String> by,
-            @Option(
-                            names = "--all-tenants",
-                            description =
-                                    "Report every tenant; only for the operator's administrators")
-                    boolean allTenants) {
+            @Parameters(arity = "0..1", paramLabel = "PATTERN") Optional<String> pattern,
+            @Option(names = "--since", paramLabel = "DAY") Optional<String> since,
+            @Option(names = "--until", paramLabel = "DAY") Optional<String> until,
+            @Option(names = "--by", paramLabel = "UNIT") Optional<String> by,
+            @Option(names = "--all-tenants") boolean allTenants) {
         List<Usage> all =
                 session
                         .node()

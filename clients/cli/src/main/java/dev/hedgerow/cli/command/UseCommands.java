@@ -18,11 +18,11 @@ public final class UseCommands {
         this.session = session;
     }
 
-    @Command(name = "use", description = "Set or show the current graph, which '.' refers to")
+    @Command(name = "use")
     int use(
             @Parameters(paramLabel = "GRAPH[@BRANCH]", arity = "0..1")
                     Optional<GraphAddress> requested,
-            @Option(names = "--none", description = "Clear the current graph") boolean none) {
+            @Option(names = "--none") boolean none) {
         if (none && requested.isPresent()) {
             throw UsageErrors.of("Give a graph or --none, not both");
         }

@@ -31,40 +31,13 @@ public final class DemoCommand {
         this.options = options;
     }
 
-    @Command(
-            name = "demo",
-            description = {
-                "Start a server, tour it with real data, and link to its console",
-                "The server keeps running if the output is a terminal. Otherwise it is stopped, and its data is deleted unless --data names the directory."
-            })
+    @Command(name = "demo")
     int demo(
-            @Option(
-                            names = "--exit",
-                            description = "Stop the server at the end, also in a terminal")
-                    boolean exit,
-            @Option(
-                            names = "--port",
-                            paramLabel = "PORT",
-                            defaultValue = "0",
-                            description = "The server's port; default: any free port")
-                    int port,
-            @Option(
-                            names = "--servers",
-                            paramLabel = "N",
-                            defaultValue = "1",
-                            description =
-                                    "1, or 3 for a cluster on this machine whose leader is killed")
-                    int count,
-            @Option(
-                            names = "--agent",
-                            description =
-                                    "Show two agents that share a memory, and a person who reviews it")
-                    boolean agent,
-            @Option(
-                            names = "--fleet",
-                            description =
-                                    "Spread graphs over three cells, move one, and replace an instance")
-                    boolean fleet)
+            @Option(names = "--exit") boolean exit,
+            @Option(names = "--port", paramLabel = "PORT", defaultValue = "0") int port,
+            @Option(names = "--servers", paramLabel = "N", defaultValue = "1") int count,
+            @Option(names = "--agent") boolean agent,
+            @Option(names = "--fleet") boolean fleet)
             throws IOException {
         if (fleet && count != 1) {
             throw HedgerowException.of(

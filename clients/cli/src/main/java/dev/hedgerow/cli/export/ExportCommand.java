@@ -34,34 +34,13 @@ public final class ExportCommand {
         this.session = session;
     }
 
-    @Command(
-            name = "export",
-            description = "Write every node and edge as JSONL, Parquet or CSV",
-            footer = {
-                "",
-                "Parquet and CSV have a directory for each type. The server writes to S3 itself.",
-                "",
-                "Examples:",
-                "  hedgerow export shop --to shop.jsonl",
-                "  hedgerow export shop@v1 --format parquet --to shop-v1",
-                "  hedgerow export shop --format parquet --to s3://lake/shop/monday"
-            })
+    @Command(name = "export")
     int export(
             @Parameters(paramLabel = "GRAPH[@VIEW]") GraphAddress graphAddress,
-            @Option(
-                            names = "--format",
-                            paramLabel = "jsonl|parquet|csv",
-                            defaultValue = "jsonl",
-                            description = "Default: jsonl")
+            @Option(names = "--format", paramLabel = "jsonl|parquet|csv", defaultValue = "jsonl")
                     String format,
-            @Option(
-                            names = "--to",
-                            paramLabel = "PATH",
-                            description =
-                                    "A file for JSONL (default: the standard output); else an empty directory or s3://BUCKET/PREFIX")
-                    Optional<String> to,
-            @Option(names = "--on-server", description = "The directory is on the server's machine")
-                    boolean onNode)
+            @Option(names = "--to", paramLabel = "PATH") Optional<String> to,
+            @Option(names = "--on-server") boolean onNode)
             throws IOException {
         boolean isRemote = onNode || to.filter(place -> place.contains("://")).isPresent();
         if (format.equals("jsonl")) {

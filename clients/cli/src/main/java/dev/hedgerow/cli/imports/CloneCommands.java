@@ -23,62 +23,29 @@ import picocli.CommandLine.Parameters;
 
 /** The commands {@code clone}, {@code pull}, {@code push} and {@code publish}. */
 public final class CloneCommands {
-    private static final String ADDRESS =
-            "https://SERVER/GRAPH, or a publication or export: https://HOST/PATH/manifest.json, s3://BUCKET/PREFIX, or a directory of the server";
-    private static final String TOKEN =
-            "The token for another server comes from HEDGEROW_SOURCE_PASSWORD, or from a login there.";
-
     private final Session session;
 
     public CloneCommands(Session session) {
         this.session = session;
     }
 
-    @Command(
-            name = "clone",
-            description = "Create a copy of a graph that can pull from its server or publication",
-            footer = {"", TOKEN})
+    @Command(name = "clone")
     int cloneGraph(
-            @Parameters(index = "0", paramLabel = "ADDRESS", description = ADDRESS) String address,
-            @Parameters(
-                            index = "1",
-                            arity = "0..1",
-                            paramLabel = "NAME",
-                            description = "Default: the name of the origin")
-                    Optional<String> name,
-            @Option(
-                            names = "--depth",
-                            paramLabel = "N",
-                            description =
-                                    "Keep up to so many commits of history, from a server; default: 1000")
-                    Optional<Integer> depth,
-            @Option(
-                            names = "--follow",
-                            description =
-                                    "Let the server keep pulling, as a read replica; it stores the token")
-                    boolean follow) {
+            @Parameters(index = "0", paramLabel = "ADDRESS") String address,
+            @Parameters(index = "1", arity = "0..1", paramLabel = "NAME") Optional<String> name,
+            @Option(names = "--depth", paramLabel = "N") Optional<Integer> depth,
+            @Option(names = "--follow") boolean follow) {
         var request =
                 new Source.CloneGraph(
                         absolute(address), name, depth, Optional.of(follow), token(address));
         return report("Cloned", progress -> session.node().cloneGraph(request, progress));
     }
 
-    @Command(
-            name = "pull",
-            description = "Bring the main branch of a clone up to date",
-            footer = {"", TOKEN})
+    @Command(name = "pull")
     int pull(
             @Parameters(paramLabel = "GRAPH") String graph,
-            @Option(
-                            names = "--reset",
-                            description =
-                                    "Tag the present state, and follow an origin that was restored or replaced")
-                    boolean reset,
-            @Option(
-                            names = "--from",
-                            paramLabel = "ADDRESS",
-                            description = "The new address of the origin")
-                    Optional<String> from) {
+            @Option(names = "--reset") boolean reset,
+            @Option(names = "--from", paramLabel = "ADDRESS") Optional<String> from) {
         Source source = session.node().call(SourceEndpoints.SHOW_SOURCE, new OfGraph(graph));
         // A login expires, so it must not replace the token that a replica has.
         boolean hasOwn = source.mode().equals("replica") && from.isEmpty() && password().isEmpty();
@@ -90,27 +57,15 @@ public final class CloneCommands {
         return report("Pulled", progress -> session.node().pull(graph, request, progress));
     }
 
-    @Command(
-            name = "push",
-            description = "Open or update a review of a local branch in the origin of a clone",
-            footer = {"", TOKEN})
+    @Command(name = "push")
     int push(
             @Parameters(paramLabel = "GRAPH@BRANCH") GraphAddress address,
             @Option(
                             names = {"-m", "--message"},
-                            paramLabel = "TEXT",
-                            description = "For the review; default: the messages of the commits")
+                            paramLabel = "TEXT")
                     Optional<String> message,
-            @Option(
-                            names = "--as",
-                            paramLabel = "BRANCH",
-                            description = "The name of the branch in the origin")
-                    Optional<String> name,
-            @Option(
-                            names = "--replace",
-                            description =
-                                    "Close the review, delete its branch in the origin, and start a new one")
-                    boolean replace) {
+            @Option(names = "--as", paramLabel = "BRANCH") Optional<String> name,
+            @Option(names = "--replace") boolean replace) {
         String origin =
                 session.node()
                         .call(SourceEndpoints.SHOW_SOURCE, new OfGraph(address.graph()))
@@ -137,27 +92,12 @@ public final class CloneCommands {
                 });
     }
 
-    @Command(
-            name = "publish",
-            description =
-                    "Write a graph and its later commits to files that other servers can clone")
+    @Command(name = "publish")
     int publish(
             @Parameters(index = "0", paramLabel = "GRAPH") String graph,
-            @Parameters(
-                            index = "1",
-                            paramLabel = "LOCATION",
-                            description = "s3://BUCKET/PREFIX, or a directory of the server")
-                    String location,
-            @Option(
-                            names = "--every",
-                            paramLabel = "DURATION",
-                            description = "Also set a schedule that repeats this, such as 10s")
-                    Optional<String> every,
-            @Option(
-                            names = "--replace",
-                            description =
-                                    "Start over in the place of the publication that is there")
-                    boolean replace) {
+            @Parameters(index = "1", paramLabel = "LOCATION") String location,
+            @Option(names = "--every", paramLabel = "DURATION") Optional<String> every,
+            @Option(names = "--replace") boolean replace) {
         var body =
                 new ArchiveEndpoints.Publish(
                         absolute(location),

@@ -17,17 +17,10 @@ import tools.jackson.databind.json.JsonMapper;
 
 /** The options that choose the tables and rows of a database. */
 final class DatabaseOptions {
-    @Option(
-            names = "--tables",
-            paramLabel = "TABLE",
-            split = ",",
-            description = "Of a database: names or patterns, such as 'public.*'. Default: all")
+    @Option(names = "--tables", paramLabel = "TABLE", split = ",")
     List<String> tables = new ArrayList<>();
 
-    @Option(
-            names = "--mapping",
-            paramLabel = "FILE",
-            description = "Of a database: a mapping from 'hedgerow source plan --save', edited")
+    @Option(names = "--mapping", paramLabel = "FILE")
     Optional<Path> file = Optional.empty();
 
     void requireFor(String input) {

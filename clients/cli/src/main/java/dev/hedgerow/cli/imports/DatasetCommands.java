@@ -10,7 +10,7 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Parameters;
 
 /** The commands {@code graph dataset list|delete}. */
-@Command(name = "dataset", description = "List or delete what a graph remembers of its imports")
+@Command(name = "dataset")
 public final class DatasetCommands {
     private final Session session;
 
@@ -18,7 +18,7 @@ public final class DatasetCommands {
         this.session = session;
     }
 
-    @Command(name = "list", description = "List the datasets of a branch")
+    @Command(name = "list")
     int list(@Parameters(paramLabel = "GRAPH[@BRANCH]") GraphAddress address) {
         var request = new ImportEndpoints.ListDatasetsRequest(address.graph(), address.at());
         return session.answer(
@@ -26,7 +26,7 @@ public final class DatasetCommands {
                 all -> session.table(table(all), "There are no datasets."));
     }
 
-    @Command(name = "delete", description = "Delete a dataset")
+    @Command(name = "delete")
     int delete(
             @Parameters(paramLabel = "GRAPH[@BRANCH]") GraphAddress address,
             @Parameters(paramLabel = "DATASET") String dataset) {

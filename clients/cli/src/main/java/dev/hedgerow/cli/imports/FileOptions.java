@@ -28,79 +28,40 @@ final class FileOptions {
         MDY
     }
 
-    @Option(
-            names = "--ref",
-            paramLabel = "FILE.COLUMN,…=TARGET",
-            description =
-                    "Make columns refer to a file or type, or to its unique column (FILE.COLUMN). A new type, such as Team, gets a node for each value, and [Team] splits lists. A+B refers to a composite key. With nothing after =, they stay properties")
+    @Option(names = "--ref", paramLabel = "FILE.COLUMN,…=TARGET")
     List<String> references = new ArrayList<>();
 
-    @Option(
-            names = "--key",
-            paramLabel = "FILE=COLUMN,…",
-            description = "The columns that identify the rows of a file")
+    @Option(names = "--key", paramLabel = "FILE=COLUMN,…")
     List<String> keys = new ArrayList<>();
 
-    @Option(
-            names = "--relationship",
-            paramLabel = "TYPE=FILE:from=column,to=column[,…]",
-            description = "Make the rows of a file relationships between two columns")
+    @Option(names = "--relationship", paramLabel = "TYPE=FILE:from=column,to=column[,…]")
     List<String> edges = new ArrayList<>();
 
-    @Option(
-            names = "--node",
-            paramLabel = "TYPE=FILE[:property=column,…]",
-            description = "Make the rows of a file nodes, also if each connects two others")
+    @Option(names = "--node", paramLabel = "TYPE=FILE[:property=column,…]")
     List<String> nodes = new ArrayList<>();
 
-    @Option(
-            names = "--header",
-            negatable = true,
-            description =
-                    "Whether the first line of CSV files names the columns; by default, the values show it")
+    @Option(names = "--header", negatable = true)
     @Nullable Boolean header;
 
-    @Option(
-            names = "--columns",
-            paramLabel = "[FILE=]NAME,…",
-            description = "The columns of a CSV file without a header")
+    @Option(names = "--columns", paramLabel = "[FILE=]NAME,…")
     List<String> columns = new ArrayList<>();
 
-    @Option(
-            names = "--encoding",
-            paramLabel = "NAME",
-            description = "The encoding of CSV files, such as windows-1252; default: UTF-8")
+    @Option(names = "--encoding", paramLabel = "NAME")
     @Nullable String encoding;
 
-    @Option(
-            names = "--separator",
-            paramLabel = "CHARACTER|tab",
-            description =
-                    "The separator of the fields in CSV files; by default, the first line shows it")
+    @Option(names = "--separator", paramLabel = "CHARACTER|tab")
     @Nullable String separator;
 
-    @Option(
-            names = "--date-order",
-            paramLabel = "dmy|mdy",
-            description = "The order in dates such as 01/02/2026")
+    @Option(names = "--date-order", paramLabel = "dmy|mdy")
     @Nullable DateOrder dateOrder;
 
-    @Option(
-            names = "--skip-bad-rows",
-            description = "Leave out rows that cannot be read, and write them to GRAPH.rejected")
+    @Option(names = "--skip-bad-rows")
     boolean skipBadRows;
 
-    @Option(
-            names = "--by",
-            paramLabel = "LABEL=PROPERTY",
-            description =
-                    "In an open graph, the property that identifies the nodes of a label; the graph remembers it")
+    @Option(names = "--by", paramLabel = "LABEL=PROPERTY")
     Map<String, String> by = new LinkedHashMap<>();
 
-    @Option(
-            names = "--caption",
-            paramLabel = "TYPE=PROPERTY",
-            description = "The property that names the rows of a type in drawings and reviews")
+    @Option(names = "--caption", paramLabel = "TYPE=PROPERTY")
     Map<String, String> captions = new LinkedHashMap<>();
 
     List<TypedFile> typedFiles() {

@@ -31,32 +31,6 @@ import picocli.CommandLine.Parameters;
 /** The command {@code import}. */
 @Command
 public final class ImportCommand {
-    private static final String FOOTER =
-            """
-
-            It proposes types, keys and edges, writes them to GRAPH.pg, creates the graph and
-            loads the files. If GRAPH.pg exists, a new graph uses it. Newer files are merged with
-            the edits made since the last import, which stay unless the files change the same values.
-            Columns are mapped as with 'hedgerow load'. Graph files, such as Cypher
-            scripts, exports of APOC and Kuzu, GML, GEXF, edge lists and triples, become
-            an open graph, or update one. Markdown and the MCP memory file are added to a memory.
-            A directory or a ZIP archive stands for its files.
-
-            Examples:
-              hedgerow import shop customers.csv products.csv orders.csv
-              hedgerow import shop customers.csv:name=full_name,_=internal_note orders.jsonl
-              hedgerow import league matches.csv --ref matches.home,away=Team
-              hedgerow import shop customers.csv --sync --take ours
-              hedgerow import movies movies.cypher
-              hedgerow import code@feature graph.json --sync --overwrite
-              hedgerow import memory MEMORY.md --scope-from-git --open ~/memory
-              HEDGEROW_SOURCE_PASSWORD=… hedgerow import shop postgresql://reader@db/shop
-              NEO4J_PASSWORD=… hedgerow import shop bolt://neo4j@localhost:7687/neo4j
-
-            'hedgerow help imports' explains what becomes a type, a key and an edge,
-            and 'hedgerow help graph-files' the formats of graphs.
-            """;
-
     /** The values of {@code --decimal-mark}. */
     enum DecimalMark {
         POINT,
@@ -69,39 +43,19 @@ public final class ImportCommand {
         this.session = session;
     }
 
-    @Command(
-            name = "import",
-            description = "Create a graph from files, PostgreSQL or Neo4j, or update it",
-            footer = FOOTER)
+    @Command(name = "import")
     int run(
             @Parameters(paramLabel = "GRAPH[@BRANCH]") GraphAddress graphAddress,
             @Parameters(arity = "0..*", paramLabel = "FILE[:property=column,…]")
                     @Nullable List<String> arguments,
-            @Option(names = "--yes", description = "Do not ask for confirmation") boolean yes,
-            @Option(
-                            names = "--missing",
-                            paramLabel = "create|skip",
-                            description =
-                                    "Create nodes that rows refer to and no file has (the default), or skip these references")
+            @Option(names = "--yes") boolean yes,
+            @Option(names = "--missing", paramLabel = "create|skip")
                     Optional<Import.MissingNode> missing,
-            @Option(
-                            names = "--repeated",
-                            paramLabel = "last|first",
-                            description =
-                                    "Which of several rows with the same key counts; without it, the last one in a new graph, and an update fails if they differ")
+            @Option(names = "--repeated", paramLabel = "last|first")
                     Optional<Import.RepeatedKey> repeated,
-            @Option(
-                            names = "--decimal-mark",
-                            paramLabel = "point|comma",
-                            description =
-                                    "The decimal mark, for numbers such as 1.605 that can be read both ways")
+            @Option(names = "--decimal-mark", paramLabel = "point|comma")
                     @Nullable DecimalMark mark,
-            @Option(
-                            names = "--null",
-                            paramLabel = "WORD",
-                            description =
-                                    "Treat this token as null in string columns too; other columns already treat NA, N/A and - as null")
-                    @Nullable List<String> nulls,
+            @Option(names = "--null", paramLabel = "WORD") @Nullable List<String> nulls,
             @Mixin MergeOptions merge,
             @Mixin ScopeOptions scopes,
             @Mixin DatabaseOptions database,

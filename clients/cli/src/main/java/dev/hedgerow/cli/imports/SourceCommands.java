@@ -30,28 +30,18 @@ import picocli.CommandLine.Parameters;
 import tools.jackson.databind.json.JsonMapper;
 
 /** The command {@code source}. */
-@Command(
-        name = "source",
-        description = "Follow a database or directory, so that a graph stays equal to it")
+@Command(name = "source")
 public final class SourceCommands implements PlainCommand.Group {
     private static final String SAVE = "'hedgerow source plan --save FILE' writes the mapping";
-    private static final String ADDRESS =
-            "postgresql://USER@HOST/DATABASE, jdbc:DRIVER://USER@HOST:PORT/DATABASE, dynamodb://TABLE, s3://BUCKET/PREFIX, or a directory of the node. The password is in HEDGEROW_SOURCE_PASSWORD";
 
     /** What {@code plan} and {@code add} read. */
     static final class UpstreamOptions {
         @Mixin DatabaseOptions database = new DatabaseOptions();
 
-        @Option(
-                names = "--mode",
-                paramLabel = "follow|refresh",
-                description = "Default: follow the log of PostgreSQL and DynamoDB")
+        @Option(names = "--mode", paramLabel = "follow|refresh")
         Optional<String> mode = Optional.empty();
 
-        @Option(
-                names = "--where",
-                paramLabel = "COLUMN=VALUE",
-                description = "Only these rows of the tables that have the column")
+        @Option(names = "--where", paramLabel = "COLUMN=VALUE")
         Optional<String> tenant = Optional.empty();
 
         Source.Upstream of(Session session, String address) throws IOException {
@@ -75,14 +65,10 @@ public final class SourceCommands implements PlainCommand.Group {
         this.session = session;
     }
 
-    @Command(name = "plan", description = "Show the schema that a source would give a graph")
+    @Command(name = "plan")
     int plan(
-            @Parameters(paramLabel = "ADDRESS", description = ADDRESS) String address,
-            @Option(
-                            names = "--save",
-                            paramLabel = "FILE",
-                            description = "Write the mapping, to edit it")
-                    Optional<Path> save,
+            @Parameters(paramLabel = "ADDRESS") String address,
+            @Option(names = "--save", paramLabel = "FILE") Optional<Path> save,
             @Mixin UpstreamOptions options)
             throws IOException {
         Source.Plan plan =
@@ -115,32 +101,14 @@ public final class SourceCommands implements PlainCommand.Group {
         }
     }
 
-    @Command(
-            name = "add",
-            description =
-                    "Give a graph a source, and wait for its first load. A missing graph is created")
+    @Command(name = "add")
     int add(
             @Parameters(paramLabel = "GRAPH") String graph,
-            @Parameters(paramLabel = "ADDRESS", description = ADDRESS) String address,
-            @Option(
-                            names = "--quiet-period",
-                            paramLabel = "DURATION",
-                            description =
-                                    "Refresh and promote after this time without a change. Default: 5")
-                    Optional<String> quiet,
-            @Option(
-                            names = "--max-delay",
-                            paramLabel = "DURATION",
-                            description =
-                                    "Refresh and promote at the latest after this time. Default: 60")
-                    Optional<String> limit,
-            @Option(names = "--allow-protected", description = "Let it commit to a protected main")
-                    boolean allowProtected,
-            @Option(
-                            names = "--replace",
-                            description =
-                                    "Replace the graph's source, and the rows of types that it has already")
-                    boolean replace,
+            @Parameters(paramLabel = "ADDRESS") String address,
+            @Option(names = "--quiet-period", paramLabel = "DURATION") Optional<String> quiet,
+            @Option(names = "--max-delay", paramLabel = "DURATION") Optional<String> limit,
+            @Option(names = "--allow-protected") boolean allowProtected,
+            @Option(names = "--replace") boolean replace,
             @Mixin UpstreamOptions options)
             throws IOException {
         var request =
@@ -168,22 +136,16 @@ public final class SourceCommands implements PlainCommand.Group {
     @Override
     public List<PlainCommand> plainCommands() {
         return List.of(
-                PlainCommand.of(
-                                "show",
-                                SourceEndpoints.SHOW_SOURCE,
-                                "Show a source with its freshness and last failure")
+                PlainCommand.of("show", SourceEndpoints.SHOW_SOURCE)
                         .printing(source -> {
                             print(source);
                             printFailure(source);
                         }),
-                PlainCommand.of(
-                                "remove",
-                                SourceEndpoints.REMOVE_SOURCE,
-                                "Remove a source; the graph keeps its rows")
+                PlainCommand.of("remove", SourceEndpoints.REMOVE_SOURCE)
                         .saying(source -> "Removed the source of " + source.graph()));
     }
 
-    @Command(name = "list", description = "List the sources")
+    @Command(name = "list")
     int list() {
         List<Source> sources =
                 session
@@ -199,34 +161,29 @@ public final class SourceCommands implements PlainCommand.Group {
         return session.answer(sources, _ -> session.table(table, "There are no sources."));
     }
 
-    @Command(name = "touch", description = "Say that a refreshed source has changed")
+    @Command(name = "touch")
     int touch(@Parameters(paramLabel = "GRAPH") String graph) {
         return session.answer(change(graph, "touch"), this::print);
     }
 
-    @Command(
-            name = "pause",
-            description = "Stop at a committed position; the database keeps its log from there")
+    @Command(name = "pause")
     int pause(@Parameters(paramLabel = "GRAPH") String graph) {
         return session.answer(change(graph, "pause"), this::print);
     }
 
-    @Command(name = "resume", description = "Continue after a pause or a failure")
+    @Command(name = "resume")
     int resume(
             @Parameters(paramLabel = "GRAPH") String graph,
-            @Option(names = "--skip", description = "Leave out the rows that the failure names")
-                    boolean skip) {
+            @Option(names = "--skip") boolean skip) {
         return await(change(graph, skip ? "skip" : "resume"));
     }
 
-    @Command(name = "rebuild", description = "Load a new snapshot, with the rows that were skipped")
+    @Command(name = "rebuild")
     int rebuild(@Parameters(paramLabel = "GRAPH") String graph) {
         return await(change(graph, "rebuild"));
     }
 
-    @Command(
-            name = "migrate",
-            description = "Rebuild, and drop or convert what the database has dropped or changed")
+    @Command(name = "migrate")
     int migrate(@Parameters(paramLabel = "GRAPH") String graph) {
         return await(change(graph, "migrate"));
     }

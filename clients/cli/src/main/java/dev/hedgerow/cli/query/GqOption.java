@@ -11,10 +11,7 @@ import picocli.CommandLine.Option;
 
 /** The option that makes an argument the name of a file in OmniGraph's query language. */
 public final class GqOption {
-    @Option(
-            names = "--edition",
-            paramLabel = "N",
-            description = "The edition of a .gq file, which needs it; only 2 is supported")
+    @Option(names = "--edition", paramLabel = "N")
     private Optional<Integer> edition = Optional.empty();
 
     /**

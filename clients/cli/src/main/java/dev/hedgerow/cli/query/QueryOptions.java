@@ -14,47 +14,30 @@ import picocli.CommandLine.Option;
 public final class QueryOptions {
     @Option(
             names = {"-p", "--parameter"},
-            paramLabel = "NAME=VALUE",
-            description = "A parameter: JSON, or else a string; in .gq, of its declared type")
+            paramLabel = "NAME=VALUE")
     private @Nullable List<String> parameters;
 
-    @Option(
-            names = "--format",
-            paramLabel = "FORMAT",
-            description = "table, csv, jsonl or markdown")
+    @Option(names = "--format", paramLabel = "FORMAT")
     private ResultFormat format = ResultFormat.TABLE;
 
     @Option(
             names = {"-m", "--message"},
-            paramLabel = "TEXT",
-            description = "The message of the commit, if there is one")
+            paramLabel = "TEXT")
     private Optional<String> message = Optional.empty();
 
-    @Option(
-            names = "--merge",
-            paramLabel = "BRANCH",
-            description = "Cypher only: query the state after a merge of this branch")
+    @Option(names = "--merge", paramLabel = "BRANCH")
     private Optional<String> merge = Optional.empty();
 
-    @Option(
-            names = "--min-commit",
-            paramLabel = "COMMIT",
-            description = "Fail when the answer cannot contain this commit")
+    @Option(names = "--min-commit", paramLabel = "COMMIT")
     private Optional<String> minCommit = Optional.empty();
 
-    @Option(
-            names = "--timeout",
-            paramLabel = "DURATION",
-            description = "Cancel the query after this time; default: 10")
+    @Option(names = "--timeout", paramLabel = "DURATION")
     private Optional<String> timeout = Optional.empty();
 
-    @Option(
-            names = "--max-rows",
-            paramLabel = "N",
-            description = "Default: 40 on a terminal, 10,000 elsewhere, all as csv or jsonl")
+    @Option(names = "--max-rows", paramLabel = "N")
     private Optional<Integer> maxRows = Optional.empty();
 
-    @Option(names = "--wait", description = ".gq only: first wait for the vectors of @embed")
+    @Option(names = "--wait")
     private boolean waitForVectors;
 
     public ResultFormat format() {

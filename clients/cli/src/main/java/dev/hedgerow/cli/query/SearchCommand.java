@@ -26,39 +26,24 @@ public final class SearchCommand {
         this.session = session;
     }
 
-    @Command(name = "search", description = "Find nodes and edges by words and by meaning")
+    @Command(name = "search")
     int search(
             @Parameters(paramLabel = "GRAPH[@VIEW]") GraphAddress graphAddress,
-            @Parameters(paramLabel = "WORDS", description = "Words, or a question") String words,
+            @Parameters(paramLabel = "WORDS") String words,
             @Option(
                             names = {"-t", "--type"},
-                            paramLabel = "TYPE",
-                            description = "Only this type or label; can be repeated")
+                            paramLabel = "TYPE")
                     @Nullable List<String> types,
             @Option(
                             names = {"-n", "--limit"},
-                            paramLabel = "N",
-                            description = "Default: 10")
+                            paramLabel = "N")
                     Optional<Integer> limit,
-            @Option(
-                            names = "--wait",
-                            description = "Wait up to 5 minutes until no vector is missing")
-                    boolean wait,
-            @Option(
-                            names = "--vector",
-                            split = ",",
-                            paramLabel = "X",
-                            description = "Compare this vector instead of that of the words")
+            @Option(names = "--wait") boolean wait,
+            @Option(names = "--vector", split = ",", paramLabel = "X")
                     @Nullable List<Double> vector,
-            @Option(
-                            names = "--model",
-                            paramLabel = "NAME",
-                            description = "Embeds the words for vectors without @embed")
-                    Optional<String> model,
-            @Option(names = "--text-weight", paramLabel = "X", description = "Default: 1")
-                    Optional<Double> textWeight,
-            @Option(names = "--vector-weight", paramLabel = "X", description = "Default: 1")
-                    Optional<Double> vectorWeight) {
+            @Option(names = "--model", paramLabel = "NAME") Optional<String> model,
+            @Option(names = "--text-weight", paramLabel = "X") Optional<Double> textWeight,
+            @Option(names = "--vector-weight", paramLabel = "X") Optional<Double> vectorWeight) {
         var request =
                 new FindResult.SearchRequest(
                         Optional.of(words),

@@ -19,12 +19,7 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
 /** The commands {@code stored-query add|list|run|delete}. */
-@Command(
-        name = "stored-query",
-        description = {
-            "Add, list, run and delete stored queries",
-            "A stored query has a name and typed parameters. It is versioned with its branch."
-        })
+@Command(name = "stored-query")
 public final class StoredCommands {
     private final Session session;
 
@@ -32,37 +27,21 @@ public final class StoredCommands {
         this.session = session;
     }
 
-    @Command(
-            name = "add",
-            description = "Add or replace a Cypher query, or all queries of a .gq file")
+    @Command(name = "add")
     int add(
             @Parameters(index = "0", paramLabel = "GRAPH[@BRANCH]") GraphAddress address,
             @Parameters(index = "1", paramLabel = "NAME|FILE.gq") String name,
-            @Parameters(
-                            index = "2",
-                            arity = "0..1",
-                            paramLabel = "CYPHER",
-                            description = "The query; - reads it from the standard input")
-                    Optional<String> cypher,
+            @Parameters(index = "2", arity = "0..1", paramLabel = "CYPHER") Optional<String> cypher,
             @Option(
                             names = {"-t", "--type"},
-                            paramLabel = "NAME=TYPE",
-                            description =
-                                    "A parameter that callers give, such as limit=I32 or tag=String?")
+                            paramLabel = "NAME=TYPE")
                     @Nullable List<String> types,
             @Option(
                             names = {"-p", "--parameter"},
-                            paramLabel = "NAME=VALUE",
-                            description =
-                                    "The default of a parameter, or without a type a constant")
+                            paramLabel = "NAME=VALUE")
                     @Nullable List<String> parameters,
-            @Option(names = "--mutation", description = "The query changes the graph")
-                    boolean mutation,
-            @Option(
-                            names = "--description",
-                            paramLabel = "TEXT",
-                            description = "What it does, for people and agents")
-                    Optional<String> description,
+            @Option(names = "--mutation") boolean mutation,
+            @Option(names = "--description", paramLabel = "TEXT") Optional<String> description,
             @Mixin GqOption gq)
             throws IOException {
         Optional<StoredQuery.GqFile> file = gq.file(name);
@@ -116,7 +95,7 @@ public final class StoredCommands {
         return values;
     }
 
-    @Command(name = "list", description = "List the stored queries with their parameters")
+    @Command(name = "list")
     int list(@Parameters(paramLabel = "GRAPH[@VIEW]") GraphAddress address) {
         StoredQuery.Page saved = stored(address).list(address.at());
         Table table = Table.of("NAME", "KIND", "PARAMETERS", "DESCRIPTION");
@@ -142,37 +121,24 @@ public final class StoredCommands {
                 .collect(Collectors.joining(", "));
     }
 
-    @Command(name = "run", description = "Run a stored query by its name")
+    @Command(name = "run")
     int run(
             @Parameters(paramLabel = "GRAPH[@VIEW]") GraphAddress address,
             @Parameters(paramLabel = "NAME") String name,
-            @Option(
-                            names = "--defined-at",
-                            paramLabel = "VIEW",
-                            description = "Run the text that this view has; default: the same view")
-                    Optional<String> definedAt,
+            @Option(names = "--defined-at", paramLabel = "VIEW") Optional<String> definedAt,
             @Option(
                             names = {"-p", "--parameter"},
-                            paramLabel = "NAME=VALUE",
-                            description = "A parameter; the value takes its declared type")
+                            paramLabel = "NAME=VALUE")
                     @Nullable List<String> parameters,
-            @Option(
-                            names = "--format",
-                            paramLabel = "FORMAT",
-                            defaultValue = "table",
-                            description = "table, csv, jsonl or markdown")
+            @Option(names = "--format", paramLabel = "FORMAT", defaultValue = "table")
                     ResultFormat format,
             @Option(
                             names = {"-m", "--message"},
-                            paramLabel = "TEXT",
-                            description = "The message of the commit, if there is one")
+                            paramLabel = "TEXT")
                     Optional<String> message,
-            @Option(names = "--timeout", paramLabel = "DURATION", description = "Default: 10")
-                    Optional<String> timeout,
-            @Option(names = "--max-rows", paramLabel = "N", description = "As for 'query'")
-                    Optional<Integer> maxRows,
-            @Option(names = "--wait", description = "First wait for the vectors of @embed")
-                    boolean waitForVectors)
+            @Option(names = "--timeout", paramLabel = "DURATION") Optional<String> timeout,
+            @Option(names = "--max-rows", paramLabel = "N") Optional<Integer> maxRows,
+            @Option(names = "--wait") boolean waitForVectors)
             throws IOException {
         var runner = new QueryRunner(session, format);
         var run =
@@ -190,7 +156,7 @@ public final class StoredCommands {
         return runner.run(() -> stored.run(name, run), () -> stored.rows(name, run));
     }
 
-    @Command(name = "delete", description = "Delete a stored query from a branch")
+    @Command(name = "delete")
     int delete(
             @Parameters(paramLabel = "GRAPH[@BRANCH]") GraphAddress address,
             @Parameters(paramLabel = "NAME") String name) {

@@ -1,13 +1,16 @@
 package dev.hedgerow.cli.session;
 
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Objects;
+import java.util.TreeMap;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 import picocli.CommandLine;
 import picocli.CommandLine.Help;
+import picocli.CommandLine.Model.ArgSpec;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Model.OptionSpec;
 import picocli.CommandLine.Model.UsageMessageSpec;
@@ -28,11 +31,15 @@ public final class HelpLayout {
                             "Versions",
                             "branch diff merge review log revert tag",
                             "cherry-pick check rule release history blame"),
-                    new Section(
-                            "Automation", "", "clone pull push publish source schedule webhook"),
+                    new Section("Automation", "", "schedule webhook"),
                     new Section("Agents and access", "mcp memory console token", "auth audit"),
                     new Section("DynamoDB API", "", "table"),
-                    new Section("Servers", "", "doctor config operation cluster fleet tenant"));
+                    new Section("Servers", "", "doctor config operation cluster tenant"),
+                    new Section(
+                            "Previews (may change in any release)", List.of(), Previews.COMMANDS));
+
+    /** The column at which descriptions of arguments and options start. */
+    private static final int DESCRIPTION_COLUMN = 28;
 
     private static final String FIRST_STEPS =
             """
@@ -43,8 +50,7 @@ public final class HelpLayout {
 
             Address a graph as GRAPH, GRAPH@BRANCH, GRAPH@COMMIT or GRAPH@TIME. '.' is the current graph,
             which 'hedgerow use' or HEDGEROW_GRAPH sets.
-            A server is a running Hedgerow process; some messages call it a node.
-            In this help, a node is always a vertex of a graph.
+            All commands are stable unless marked as previews: %s.
 
             'hedgerow help --all' lists all commands, and 'hedgerow help COMMAND' explains one.
             'hedgerow help PAGE' prints a page of the documentation:
@@ -106,33 +112,88 @@ public final class HelpLayout {
     }
 
     private static void installBelowRoot(CommandLine command) {
-        var sections = command.getHelpSectionMap();
-        sections.put(UsageMessageSpec.SECTION_KEY_SYNOPSIS, HelpLayout::synopsis);
-        sections.put(
-                UsageMessageSpec.SECTION_KEY_OPTION_LIST,
-                help -> help.optionListExcludingGroups(ownOptions(help.commandSpec())));
-        sections.put(
-                UsageMessageSpec.SECTION_KEY_FOOTER,
-                help ->
-                        help.footer()
-                                + "%nGlobal options, such as --url: see 'hedgerow help'.%n"
-                                        .formatted());
+        command.getHelpSectionMap().put("page", help -> page(help.commandSpec()));
+        command.getCommandSpec().usageMessage().sectionKeys(List.of("page"));
         command.getSubcommands().values().forEach(HelpLayout::installBelowRoot);
+    }
+
+    private static String page(CommandSpec command) {
+        var text = new StringBuilder("Usage: " + synopsis(command) + summary(command) + "\n");
+        int width = command.usageMessage().width();
+        for (ArgSpec argument : arguments(command)) {
+            String label = label(argument);
+            String description =
+                    HelpText.describe(command, argument)
+                            + mark(Previews.contains(command, argument));
+            text.append(
+                    row(
+                            " ".repeat(label.matches("-\\w, .*") ? 2 : 6) + label,
+                            description,
+                            DESCRIPTION_COLUMN,
+                            width));
+        }
+        var below = new TreeMap<>(command.subcommands());
+        int column = 4 + below.keySet().stream().mapToInt(String::length).max().orElse(0);
+        text.append(below.isEmpty() ? "" : "Commands:\n");
+        below.forEach((name, each) ->
+                text.append(row("  " + name, summary(each.getCommandSpec()), column, width)));
+        String notes = HelpText.of(command).notes();
+        text.append(notes.isEmpty() ? "" : "\n" + notes);
+        return text + "\nGlobal options, such as --url: see 'hedgerow help'.\n";
+    }
+
+    private static String summary(CommandSpec command) {
+        return HelpText.of(command).summary() + mark(Previews.contains(command));
+    }
+
+    private static String mark(boolean isPreview) {
+        return isPreview ? " (preview)" : "";
+    }
+
+    /** Wraps only at spaces. Picocli would also split URLs and dotted names. */
+    private static String row(String label, String description, int column, int width) {
+        String lines =
+                description
+                        .replaceAll("(.{1," + (width - column) + "})( |$)", "$1\n")
+                        .indent(column);
+        return label.length() + 2 > column || lines.isEmpty()
+                ? label + "\n" + lines
+                : label + lines.substring(label.length());
+    }
+
+    /** A command's positional arguments, then its own options in alphabetical order. */
+    public static List<ArgSpec> arguments(CommandSpec command) {
+        return Stream.<ArgSpec>concat(
+                        command.positionalParameters().stream(), ownOptions(command).stream())
+                .toList();
+    }
+
+    /** The syntax of an argument or option, such as {@code -n, --limit=N}. */
+    public static String label(ArgSpec argument) {
+        String value = argument.paramLabel();
+        boolean isOptional = argument.arity().min() == 0;
+        if (!(argument instanceof OptionSpec option)) {
+            value += argument.isMultiValue() ? "..." : "";
+            return isOptional ? "[" + value + "]" : value;
+        }
+        String names = String.join(", ", option.names());
+        if (option.arity().max() == 0) {
+            return option.negatable() ? names.replace("--", "--[no-]") : names;
+        }
+        value = "=" + value + (option.splitRegex().isEmpty() ? "" : "[,…]");
+        return names + (isOptional ? "[" + value + "]" : value);
     }
 
     private static List<OptionSpec> ownOptions(CommandSpec command) {
         return command.options().stream()
                 .filter(option -> !option.inherited() && !option.usageHelp())
+                .sorted(Comparator.comparing(OptionSpec::longestName))
                 .toList();
     }
 
-    private static String synopsis(Help help) {
-        CommandSpec command = help.commandSpec();
+    private static String synopsis(CommandSpec command) {
         var words = new ArrayList<>(List.of(command.qualifiedName()));
-        for (var parameter : command.positionalParameters()) {
-            String label = parameter.paramLabel() + (parameter.isMultiValue() ? "..." : "");
-            words.add(parameter.arity().min() == 0 ? "[" + label + "]" : label);
-        }
+        command.positionalParameters().forEach(parameter -> words.add(label(parameter)));
         List<OptionSpec> options = ownOptions(command);
         options.stream()
                 .filter(OptionSpec::required)
@@ -156,11 +217,11 @@ public final class HelpLayout {
             for (String name : names) {
                 CommandLine command =
                         Objects.requireNonNull(help.commandSpec().subcommands().get(name), name);
-                String summary = command.getCommandSpec().usageMessage().description()[0];
-                text.append("  %-12s %s%n".formatted(name, summary));
+                String summary = HelpText.of(command.getCommandSpec()).summary();
+                text.append("  %-14s %s%n".formatted(name, summary));
             }
         }
-        text.append(FIRST_STEPS);
+        text.append(FIRST_STEPS.formatted(String.join(", ", Previews.COMMANDS)));
         String pages = String.join(" ", HelpPages.names());
         return text.append(pages.replaceAll("(.{1,90})( |$)", "  $1\n")).toString();
     }

@@ -37,7 +37,7 @@ public final class HelpPages {
         return paths;
     }
 
-    private static String read(String path) {
+    static String read(String path) {
         try (InputStream page = HelpPages.class.getResourceAsStream("/dev/hedgerow/cli/" + path)) {
             return new String(Objects.requireNonNull(page, path).readAllBytes(), UTF_8).strip();
         } catch (IOException e) {

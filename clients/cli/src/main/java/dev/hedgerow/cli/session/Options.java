@@ -25,15 +25,15 @@ public final class Options {
             paramLabel = "URL",
             scope = ScopeType.INHERIT,
             description =
-                    "The server's URL, or a comma-separated list for a cluster; default:"
-                            + " HEDGEROW_URL, or the server on this machine")
+                    "The server's URL, or a comma-separated list for a cluster (default: HEDGEROW_URL, or the local server)")
     Optional<String> url = Optional.empty();
 
     @Option(
             names = "--token",
             paramLabel = "TOKEN",
             scope = ScopeType.INHERIT,
-            description = "Default: HEDGEROW_TOKEN, or the token in the server's data directory")
+            description =
+                    "The access token (default: HEDGEROW_TOKEN, or the token in the server's data directory)")
     Optional<String> token = Optional.empty();
 
     @Option(
@@ -48,14 +48,14 @@ public final class Options {
             paramLabel = "DIR",
             scope = ScopeType.INHERIT,
             description =
-                    "Start or join the private server of this directory, which ends with its last user")
+                    "Use this data directory through a private server that stops when its last client exits")
     Optional<String> open = Optional.empty();
 
     @Option(
             names = {"-o", "--output"},
             paramLabel = "table|json",
             scope = ScopeType.INHERIT,
-            description = "Format of results and errors")
+            description = "Print results and errors in this format (default: table)")
     Format output = Format.TABLE;
 
     @Option(

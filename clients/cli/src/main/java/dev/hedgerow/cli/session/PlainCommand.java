@@ -12,11 +12,10 @@ import java.util.function.Function;
 import java.util.function.ToIntFunction;
 
 /**
- * A command that only calls one endpoint. {@link RequestArguments} derives its arguments and their
- * help from the request record.
+ * A command that only calls one endpoint. {@link RequestArguments} derives its arguments from the
+ * request record.
  */
-public record PlainCommand(
-        String name, List<String> description, Endpoint<?, ?> endpoint, Action action) {
+public record PlainCommand(String name, Endpoint<?, ?> endpoint, Action action) {
 
     /** A class of commands that has plain ones besides its annotated methods. */
     public interface Group {
@@ -29,19 +28,15 @@ public record PlainCommand(
         int run(Session session, RequestArguments arguments);
     }
 
-    /**
-     * @param description lines for the help; the first is the summary
-     */
-    public static <Q, R> Builder<Q, R> of(
-            String name, Endpoint<Q, R> endpoint, String... description) {
-        return new Builder<>(name, List.of(description), endpoint);
+    public static <Q, R> Builder<Q, R> of(String name, Endpoint<Q, R> endpoint) {
+        return new Builder<>(name, endpoint);
     }
 
     /**
      * Each method completes the command with its output. {@code -o json} prints the response
      * instead.
      */
-    public record Builder<Q, R>(String name, List<String> description, Endpoint<Q, R> endpoint) {
+    public record Builder<Q, R>(String name, Endpoint<Q, R> endpoint) {
 
         /** Prints a sentence. */
         public PlainCommand saying(Function<R, String> sentence) {
@@ -112,7 +107,7 @@ public record PlainCommand(
         }
 
         private PlainCommand with(Action action) {
-            return new PlainCommand(name, description, endpoint, action);
+            return new PlainCommand(name, endpoint, action);
         }
     }
 }

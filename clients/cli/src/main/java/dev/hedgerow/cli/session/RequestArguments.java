@@ -5,20 +5,14 @@ import dev.hedgerow.api.PageRequest;
 import dev.hedgerow.api.RequestFormat;
 import dev.hedgerow.api.RequestFormat.Location;
 import dev.hedgerow.api.RequestFormat.Part;
-import java.io.IOException;
-import java.io.InputStream;
-import java.io.InputStreamReader;
-import java.io.UncheckedIOException;
 import java.lang.reflect.ParameterizedType;
 import java.lang.reflect.RecordComponent;
-import java.nio.charset.StandardCharsets;
 import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.Properties;
 import java.util.function.Function;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -28,13 +22,10 @@ import picocli.CommandLine.Model.PositionalParamSpec;
 
 /**
  * The arguments of a command for the parameters of an endpoint, and for the fields of its body.
- * Those that are required are positional, booleans are flags, and the others are options. Their
- * help is their Javadoc, which {@code GeneratedFilesTest} copies to {@code arguments.properties}.
- * Fields that are objects need a handwritten command.
+ * Those that are required are positional, booleans are flags, and the others are options. Fields
+ * that are objects need a handwritten command.
  */
 public final class RequestArguments {
-
-    private static final Properties HELP = help();
 
     /** By {@link #key}. */
     private final Map<String, ArgSpec> specs = new LinkedHashMap<>();
@@ -53,17 +44,6 @@ public final class RequestArguments {
                 add(part.component().orElseThrow());
             }
         }
-    }
-
-    private static Properties help() {
-        var help = new Properties();
-        try (InputStream text =
-                RequestArguments.class.getResourceAsStream("arguments.properties")) {
-            help.load(new InputStreamReader(Objects.requireNonNull(text), StandardCharsets.UTF_8));
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
-        }
-        return help;
     }
 
     private static boolean isOfPage(Part part) {
@@ -87,26 +67,14 @@ public final class RequestArguments {
         String words = component.getName().replaceAll("[A-Z]", "-$0");
         String label = words.toUpperCase(Locale.ROOT);
         String option = "--" + words.toLowerCase(Locale.ROOT);
-        // picocli formats descriptions
-        String[] help =
-                Stream.ofNullable(HELP.getProperty(key(component)))
-                        .map(text -> text.replace("%", "%%"))
-                        .toArray(String[]::new);
+
         ArgSpec spec;
         if (type == boolean.class || type == Boolean.class) {
-            spec =
-                    OptionSpec.builder(option)
-                            .type(Boolean.class)
-                            .arity("0")
-                            .description(help)
-                            .build();
+            spec = OptionSpec.builder(option).type(Boolean.class).arity("0").build();
+
         } else if (isOptional) {
-            spec =
-                    OptionSpec.builder(option)
-                            .type(type)
-                            .paramLabel(label)
-                            .description(help)
-                            .build();
+            spec = OptionSpec.builder(option).type(type).paramLabel(label).build();
+
         } else {
             long index = specs.values().stream().filter(ArgSpec::isPositional).count();
             spec =
@@ -116,7 +84,6 @@ public final class RequestArguments {
                             .required(true)
                             .type(label.equals("GRAPH") ? GraphAddress.class : type)
                             .paramLabel(label)
-                            .description(help)
                             .build();
         }
         specs.put(key(component), spec);

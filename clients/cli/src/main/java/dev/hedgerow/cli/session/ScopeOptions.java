@@ -10,17 +10,10 @@ import picocli.CommandLine.Option;
 public final class ScopeOptions {
     private static final String GIT = ".git";
 
-    @Option(
-            names = "--scope",
-            paramLabel = "NAME",
-            description =
-                    "The project in the memory: new facts belong to it, and those of other projects are not read")
+    @Option(names = "--scope", paramLabel = "NAME")
     Optional<String> name = Optional.empty();
 
-    @Option(
-            names = "--scope-from-git",
-            description =
-                    "Take the scope from the name of the working directory's Git repository; outside of one, use none")
+    @Option(names = "--scope-from-git")
     boolean isFromGit;
 
     public boolean isGiven() {

@@ -66,7 +66,6 @@ public final class SubcommandBinder {
             return;
         }
         CommandSpec spec = withHelp(CommandSpec.create());
-        spec.usageMessage().description(noun.description());
         commands.forEach(spec::addSubcommand);
         parent.addSubcommand(noun.name(), spec);
     }
@@ -113,7 +112,6 @@ public final class SubcommandBinder {
         Callable<Integer> call = () -> command.action().run(session, arguments);
         CommandSpec spec = CommandSpec.wrapWithoutInspection(call);
         arguments.specs().forEach(spec::add);
-        spec.usageMessage().description(command.description().toArray(String[]::new));
         return withHelp(spec);
     }
 
@@ -134,8 +132,6 @@ public final class SubcommandBinder {
         method.setAccessible(true);
         CommandSpec spec = CommandSpec.wrapWithoutInspection(call);
         own.args().forEach(spec::add);
-        spec.usageMessage().description(own.usageMessage().description());
-        spec.usageMessage().footer(own.usageMessage().footer());
         return withHelp(spec);
     }
 }

@@ -1,14 +1,8 @@
 package dev.hedgerow.server.openapi;
 
-import dev.hedgerow.api.Endpoint;
-import dev.hedgerow.api.Endpoints;
-import dev.hedgerow.api.RequestFormat;
 import dev.hedgerow.harness.GeneratedFile;
 import dev.hedgerow.harness.Repository;
-import java.lang.reflect.RecordComponent;
 import java.nio.file.Files;
-import java.util.TreeSet;
-import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import tools.jackson.dataformat.yaml.YAMLMapper;
 
@@ -26,32 +20,6 @@ final class GeneratedFilesTest {
     @Test
     void openapiDocumentMatchesTheEndpoints() throws Exception {
         GeneratedFile.assertCurrent(OPENAPI, OpenapiDocument.text());
-    }
-
-    /** The help of the commands that only call an endpoint. */
-    @Test
-    void helpOfArgumentsMatchesTheRequestRecords() throws Exception {
-        var lines = new TreeSet<String>();
-        for (Endpoint<?, ?> endpoint : Endpoints.all()) {
-            for (RequestFormat.Part part : new RequestFormat<>(endpoint).parts()) {
-                (part.location() == RequestFormat.Location.BODY
-                                ? Stream.of(part.type().getRecordComponents())
-                                : part.component().stream())
-                        .flatMap(GeneratedFilesTest::help)
-                        .forEach(lines::add);
-            }
-        }
-        GeneratedFile.assertCurrent(
-                "clients/cli/src/main/resources/dev/hedgerow/cli/session/arguments.properties",
-                "# Generated from the Javadoc of features/api by GeneratedFilesTest.\n"
-                        + String.join("", lines));
-    }
-
-    private static Stream<String> help(RecordComponent component) {
-        Class<?> owner = component.getDeclaringRecord();
-        return Stream.ofNullable(RecordComments.of(owner).components().get(component.getName()))
-                .map(text -> text.replace("`", "").replace("\\", "\\\\"))
-                .map(text -> "%s.%s=%s\n".formatted(owner.getName(), component.getName(), text));
     }
 
     @Test

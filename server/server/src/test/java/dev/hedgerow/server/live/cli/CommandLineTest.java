@@ -505,7 +505,7 @@ final class CommandLineTest {
     @Test
     void errorsPrintTheCommandThatMakesTheWriteSucceed() throws IOException {
         write("grow.pg", "node A { k: I64 @key }\nnode B { k: I64 @key }");
-        write("property.jsonl", "{\"type\":\"A\",\"data\":{\"k\":1,\"--x\":\"5\"}}");
+        write("property.jsonl", "{\"type\":\"A\",\"data\":{\"k\":1,\"--x\":\"five\"}}");
         write("relationship.jsonl", "{\"edge\":\"A:R:B\",\"from\":1,\"to\":1}");
         write("grow.csv", "k,size\n1,25\n");
         script(
@@ -534,6 +534,9 @@ final class CommandLineTest {
                             add + " => Nothing to do",
                             parts[0]));
         }
+        var row = Map.of("type", "A", "data", Map.of("k", 1, "digits", "5"));
+        assertThat(server.post("/v1/graphs/grow/mutate", Map.of("ops", List.of(row))).body())
+                .contains("A digits String");
         assertThat(run(List.of("schema", "show", "grow"))).doesNotContain("?", "edge");
     }
 
