@@ -43,7 +43,9 @@ def test_user_signs_in_approves_and_is_disabled(
         with pytest.raises(hedgerow.AccessError, match=r"password is wrong$"):
             noor.access.change_password("not the password", "another password")
         db.access.change_user("noor", disabled=True)
-        with pytest.raises(hedgerow.AccessError, match="sign-in has ended: use 'hedgerow auth login"):
+        with pytest.raises(
+            hedgerow.AccessError, match="sign-in has ended: use 'hedgerow auth login"
+        ):
             noor.tokens()
     assert "approve a review" in [entry.action for entry in db.access.audit(user="noor")]
 

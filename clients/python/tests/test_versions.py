@@ -118,5 +118,7 @@ def test_secret_of_a_token_is_not_printed(db: hedgerow.Client) -> None:
 
 
 def test_empty_schema_is_no_file(db: hedgerow.Client) -> None:
-    with pytest.raises(hedgerow.InvalidDataError, match="the schema must declare at least one type"):
+    with pytest.raises(
+        hedgerow.InvalidDataError, match="the schema must declare at least one type"
+    ):
         db.create_graph("without-types", "")

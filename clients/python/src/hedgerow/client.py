@@ -597,7 +597,7 @@ def login(
     tenant: str = "default",
     ca: str | os.PathLike[str] | None = None,
 ) -> Client:
-    """Signs in like ``hedgerow auth login``, also for later calls of :func:`connect` and for commands.
+    """Signs in like ``hedgerow auth login``, also for later :func:`connect` calls and commands.
 
     Without a user, it prints the link to the identity provider, and waits for the sign-in there.
     """

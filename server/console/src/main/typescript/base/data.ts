@@ -93,7 +93,8 @@ export const useTags = (graph: string) =>
 export const useStoredQueries = (graph: string, enabled = true) =>
     useQuery({
         queryKey: ["queries", graph],
-        queryFn: ({ signal }) => get<{ queries: StoredQuery[] }>(`${graphPath(graph)}/stored-queries?limit=1000`, signal),
+        queryFn: ({ signal }) =>
+            get<{ queries: StoredQuery[] }>(`${graphPath(graph)}/stored-queries?limit=1000`, signal),
         enabled,
     });
 

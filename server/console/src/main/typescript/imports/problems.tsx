@@ -69,7 +69,10 @@ function described({ kind, column, type, rows, created, examples }: RowProblem):
         case "SEVERAL_LABELS":
             return [`${plural(rows, "node")} with several labels`, "The first is the type, and a property has all."];
         case "UNDIRECTED":
-            return [`${plural(rows, "relationship")} without a direction`, "Each is stored once, from source to target."];
+            return [
+                `${plural(rows, "relationship")} without a direction`,
+                "Each is stored once, from source to target.",
+            ];
         case "MARKUP":
             return [`${plural(rows, "element")} with nested XML, ${some}`, "That XML is left out."];
         case "UNCLEAR_NUMBER":

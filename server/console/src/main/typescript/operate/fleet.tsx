@@ -53,7 +53,7 @@ function Transfer({ member, leader, onClose }: { member: Member; leader: Member 
 
 const runsAlone = (error: Error | null): boolean => error instanceof Problem && error.code === "wrong_state";
 
-const Role = ({ of: { role } }: { of: Member }) =>
+const Role = ({ of: { role } }: { of: Pick<Member, "role"> }) =>
     role === "leader" ? (
         <Chip tone="info">
             <Crown /> leader

@@ -379,7 +379,9 @@ export function ConflictSection({
     /** The next conflict without a resolution, after the current one. */
     const next = () => {
         const index = conflicts.findIndex((each) => each === current);
-        const following = [...conflicts.slice(index + 1), ...conflicts.slice(0, index)].find((each) => !each.resolution);
+        const following = [...conflicts.slice(index + 1), ...conflicts.slice(0, index)].find(
+            (each) => !each.resolution,
+        );
         setChosen(following?.conflict.id ?? null);
     };
     if (total === 0) {

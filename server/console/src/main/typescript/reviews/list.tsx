@@ -16,7 +16,9 @@ export function ReviewRow({ graph, review }: { graph: string; review: Review }) 
             <b>
                 {review.title || review.from} <span className="muted">#{review.id}</span>
             </b>
-            <span className="states">{review.state === "changes_requested" && <Chip tone="warn">changes requested</Chip>}</span>
+            <span className="states">
+                {review.state === "changes_requested" && <Chip tone="warn">changes requested</Chip>}
+            </span>
             <span className="muted ellipsis">{review.author}</span>
             <span className="muted time">
                 <Time of={review.endedAt ?? review.createdAt} />

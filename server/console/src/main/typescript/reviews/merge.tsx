@@ -171,7 +171,9 @@ function AnswerForm({
             }}
         >
             <label htmlFor="answer">
-                {answer === "request-changes" ? `What should ${author} change?` : `Why is it not merged? ${author} reads this.`}
+                {answer === "request-changes"
+                    ? `What should ${author} change?`
+                    : `Why is it not merged? ${author} reads this.`}
             </label>
             <textarea
                 id="answer"
