@@ -34,6 +34,7 @@
     <fileSet>
       <directory>${maven.multiModuleProjectDirectory}/examples</directory>
       <outputDirectory>examples</outputDirectory>
+      <excludes><exclude>embedded/target/**</exclude></excludes>
     </fileSet>
     <fileSet>
       <directory>${project.basedir}/systemd</directory>

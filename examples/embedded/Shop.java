@@ -1,9 +1,10 @@
-import dev.hedgerow.cypher.NodeValue;
+import dev.hedgerow.database.Change;
 import dev.hedgerow.database.Database;
+import dev.hedgerow.database.DatabaseException;
+import dev.hedgerow.database.MergeOutcome;
 import dev.hedgerow.database.Row;
+import dev.hedgerow.database.Search;
 import dev.hedgerow.database.Session;
-import dev.hedgerow.graph.MergeOutcome;
-import dev.hedgerow.kernel.HedgerowException;
 import java.nio.file.Path;
 import java.util.Map;
 
@@ -20,11 +21,11 @@ void main(String[] arguments) {
 
         String add = "CREATE (:Plant {name: $name, price: $price, note: $note})";
         main.run(add, Map.of("name", "Hazel", "price", 12, "note", "Nuts in autumn"));
-        var before = main.graph().head("main");
+        String before = main.head();
         try {
             main.run(add, Map.of("name", "Hazel", "price", 1, "note", ""));
-        } catch (HedgerowException e) {
-            IO.println("second Hazel: " + e.failure());
+        } catch (DatabaseException e) {
+            IO.println("second Hazel: " + e.code());
         }
 
         Session spring = main.createBranch("spring");
@@ -35,14 +36,19 @@ void main(String[] arguments) {
         }
         list("main", main);
         list("spring", spring);
+        for (Change change : spring.diff("main")) {
+            if (change instanceof Change.Updated(var old, var now)) {
+                IO.println("price: " + old.property("price") + " -> " + now.property("price"));
+            }
+        }
 
         if (main.merge("spring") instanceof MergeOutcome.Merged) {
             list("merged", main);
         }
         list("before", db.session("shop@" + before));
 
-        for (var hit : main.search("flowers", 3).hits()) {
-            IO.println("flowers: " + ((NodeValue) hit.entity()).property("name"));
+        for (var hit : main.search(Search.of("flowers", 3)).hits()) {
+            IO.println("flowers: " + hit.entity().property("name"));
         }
     }
 }

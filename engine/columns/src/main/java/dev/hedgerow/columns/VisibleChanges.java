@@ -34,8 +34,7 @@ public final class VisibleChanges {
 
     /** Empty for a row that is no entity, such as a stored query or a retired id. */
     public static Optional<GraphHistory.Change> of(Change change, boolean isOpen) {
-        String type = change.key().type();
-        if (Schema.isSystem(type) || (isOpen && type.equals(OpenRow.RETIRED))) {
+        if (!isEntity(change.key().type(), isOpen)) {
             return Optional.empty();
         }
         return Optional.of(
@@ -59,6 +58,11 @@ public final class VisibleChanges {
                 });
     }
 
+    /** Whether the rows of a stored type are nodes or relationships. */
+    public static boolean isEntity(String type, boolean isOpen) {
+        return !Schema.isSystem(type) && !(isOpen && type.equals(OpenRow.RETIRED));
+    }
+
     /** The change of a node whose type only gets other interfaces. */
     public static GraphHistory.Change relabelled(Node node, EntityType next) {
         State before = state(node.type(), node.values());
@@ -74,19 +78,21 @@ public final class VisibleChanges {
         return List.of(node.type().number(), node.key());
     }
 
-    private static String id(Node node) {
+    /** The value of {@code elementId()}. */
+    public static String id(Node node) {
         return OpenRow.isOpen(node.type())
                 ? node.key().getFirst().toString()
                 : ElementIds.of(node.entity());
     }
 
-    private static String id(Edge edge) {
+    /** The value of {@code elementId()}. */
+    public static String id(Edge edge) {
         return OpenRow.isOpen(edge.type())
                 ? edge.key().getLast().toString()
                 : ElementIds.of(edge.type(), edge.entity());
     }
 
-    private static Ends ends(Edge edge) {
+    public static Ends ends(Edge edge) {
         return OpenRow.isOpen(edge.type())
                 ? new Ends(
                         edge.key().getFirst().toString(),
@@ -98,7 +104,8 @@ public final class VisibleChanges {
                         ElementIds.of(edge.target()));
     }
 
-    private static State state(EntityType type, Map<Integer, Object> values) {
+    /** The labels and properties of a stored row. */
+    public static State state(EntityType type, Map<Integer, Object> values) {
         if (OpenRow.isOpen(type)) {
             OpenRow row = OpenRow.of(values);
             return new State(
@@ -152,5 +159,22 @@ public final class VisibleChanges {
     /** The value of {@code elementId()} for a node. */
     public static String elementId(Schema schema, EntityKey.NodeKey node) {
         return schema.isOpen() ? node.key().getFirst().toString() : ElementIds.of(node);
+    }
+
+    /**
+     * The value of {@code elementId()}; empty for a row that is no entity, or an unknown
+     * relationship type.
+     */
+    public static Optional<String> findElementId(Schema schema, EntityKey key) {
+        if (!isEntity(key.type(), schema.isOpen())) {
+            return Optional.empty();
+        }
+        return switch (key) {
+            case EntityKey.NodeKey node -> Optional.of(elementId(schema, node));
+            case EntityKey.EdgeKey edge ->
+                    schema.isOpen()
+                            ? Optional.of(edge.key().getLast().toString())
+                            : schema.edge(edge.type()).map(type -> ElementIds.of(type, edge));
+        };
     }
 }

@@ -10,16 +10,15 @@ import dev.hedgerow.graph.Graph;
 import dev.hedgerow.graph.Graph.CatalogEntry;
 import dev.hedgerow.graph.ViewAddress;
 import dev.hedgerow.kernel.Environment;
-import dev.hedgerow.kernel.Failure;
-import dev.hedgerow.kernel.HedgerowException;
 import dev.hedgerow.kernel.Ids;
 import dev.hedgerow.kernel.OperationId;
 import dev.hedgerow.operations.Operations;
 import dev.hedgerow.schema.Schemas;
-import dev.hedgerow.store.Transaction;
+import dev.hedgerow.store.Reader;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Supplier;
 
 /**
  * A graph database in a directory, in this process. It owns the store, the queries and the
@@ -33,8 +32,7 @@ import java.util.Optional;
  * }
  * }
  *
- * <p>All failures are a {@link HedgerowException}, whose {@link HedgerowException#failure failure}
- * is one of a closed list. After {@link #close}, calls fail with SHUTTING_DOWN.
+ * <p>After {@link #close}, calls fail with SHUTTING_DOWN.
  */
 public final class Database implements AutoCloseable {
     private static final int PAGE = 1_000;
@@ -57,11 +55,16 @@ public final class Database implements AutoCloseable {
      * has all acknowledged commits, and needs no repair. {@code hedgerow up --data} can serve the
      * directory while no program has it open.
      *
-     * @throws HedgerowException LOCKED if it is open, in this process or another; WRONG_STATE for a
+     * @throws DatabaseException LOCKED if it is open, in this process or another; WRONG_STATE for a
      *     directory with other files, or that of a cluster or fleet; CORRUPT; INPUT_OUTPUT
      */
     public static Database open(Path directory, DatabaseOptions options) {
-        return new Database(Program.open(directory, options, Environment.system()));
+        return new Database(
+                ApiErrors.translate(() -> Program.open(directory, options, Environment.system())));
+    }
+
+    private <T> T call(Supplier<T> work) {
+        return ApiErrors.call(program, work);
     }
 
     Program program() {
@@ -72,7 +75,7 @@ public final class Database implements AutoCloseable {
      * Creates an open graph, which takes any labels and properties, and returns a session on its
      * branch main.
      *
-     * @throws HedgerowException ALREADY_EXISTS; INVALID_REQUEST for a name that is not allowed
+     * @throws DatabaseException ALREADY_EXISTS; INVALID_REQUEST for a name that is not allowed
      */
     public Session createGraph(String name) {
         return createGraph(name, Schemas.OPEN);
@@ -82,10 +85,10 @@ public final class Database implements AutoCloseable {
      * Creates a typed graph, and returns a session on its branch main.
      *
      * @param schema in the schema language: {@code node Town { code: String @key }}
-     * @throws HedgerowException ALREADY_EXISTS; SCHEMA_INVALID
+     * @throws DatabaseException ALREADY_EXISTS; SCHEMA_INVALID
      */
     public Session createGraph(String name, String schema) {
-        return program.call(() ->
+        return call(() ->
                 new Session(
                         program,
                         engine.graphs().open(program.createGraph(name, schema)),
@@ -97,10 +100,10 @@ public final class Database implements AutoCloseable {
      *
      * @param address {@code shop} for main, {@code shop@trial} for a branch or tag, {@code
      *     shop@co_…} for a commit, or {@code shop@2026-01-31T12:00:00Z} for main at a time
-     * @throws HedgerowException GRAPH_NOT_FOUND; BRANCH_NOT_FOUND; HISTORY_GONE
+     * @throws DatabaseException GRAPH_NOT_FOUND; BRANCH_NOT_FOUND; HISTORY_GONE
      */
     public Session session(String address) {
-        return program.call(() -> {
+        return call(() -> {
             var parsed = ViewAddress.OfGraph.parse(address);
             Graph graph = program.graph(parsed.graph());
             ViewAddress at = engine.past(graph, parsed.view());
@@ -112,7 +115,7 @@ public final class Database implements AutoCloseable {
 
     /** Returns the names of the graphs, sorted. */
     public List<String> graphs() {
-        return program.call(() ->
+        return call(() ->
                 new GraphPattern("*")
                         .scan(engine.graphs(), Access.OPERATOR, Optional.empty(), PAGE)
                         .map(CatalogEntry::name)
@@ -123,31 +126,31 @@ public final class Database implements AutoCloseable {
      * Deletes a graph. Its name is free at once, and it can be {@linkplain #undeleteGraph
      * undeleted} for seven days.
      *
-     * @throws HedgerowException GRAPH_NOT_FOUND; WRONG_STATE once a server has run on the directory
+     * @throws DatabaseException GRAPH_NOT_FOUND; WRONG_STATE once a server has run on the directory
      */
     public void deleteGraph(String name) {
-        var _ = program.call(() -> program.await(program.deleteGraph(program.graph(name).entry())));
+        var _ = call(() -> program.await(program.deleteGraph(program.graph(name).entry())));
     }
 
     /**
      * Brings a deleted graph back with its branches and history, and returns a session on main.
      *
      * @param nameOrId the id is needed if several deleted graphs had the name
-     * @throws HedgerowException GRAPH_NOT_FOUND; ALREADY_EXISTS if another graph has its name
+     * @throws DatabaseException GRAPH_NOT_FOUND; ALREADY_EXISTS if another graph has its name
      */
     public Session undeleteGraph(String nameOrId) {
         return session(
-                program.call(() ->
+                call(() ->
                         program.changeCatalog((tx, change) -> {
-                            CatalogEntry graph = deleted(tx, nameOrId);
+                            CatalogEntry graph = deleted(tx.snapshot(), nameOrId);
                             engine.deletion().undelete(tx, change, graph, graph.name());
                             return graph.id().value();
                         })));
     }
 
-    private CatalogEntry deleted(Transaction tx, String nameOrId) {
+    private CatalogEntry deleted(Reader reader, String nameOrId) {
         return engine.deletion()
-                .find(tx.snapshot(), Access.OPERATOR, _ -> true, nameOrId)
+                .find(reader, Access.OPERATOR, _ -> true, nameOrId)
                 .orElseThrow(() -> Program.missing(nameOrId));
     }
 
@@ -155,11 +158,11 @@ public final class Database implements AutoCloseable {
      * Removes the versions of a graph that no branch, tag or retention keeps, and rewrites its
      * files.
      *
-     * @throws HedgerowException GRAPH_NOT_FOUND
+     * @throws DatabaseException GRAPH_NOT_FOUND
      */
     public void compactGraph(String name) {
         var _ =
-                program.call(() ->
+                call(() ->
                         program.await(
                                 engine.operations()
                                         .enqueue(
@@ -174,10 +177,10 @@ public final class Database implements AutoCloseable {
      * interrupts continues at the next start.
      *
      * @param nameOrId a name means a deleted graph only if no graph has it now
-     * @throws HedgerowException GRAPH_NOT_FOUND; WRONG_STATE once a server has run on the directory
+     * @throws DatabaseException GRAPH_NOT_FOUND; WRONG_STATE once a server has run on the directory
      */
     public ErasureReport eraseGraph(String nameOrId) {
-        return program.call(() -> {
+        return call(() -> {
             Optional<CatalogEntry> live = program.find(nameOrId).map(Graph::entry);
             return report(
                     program.changeCatalog((tx, change) ->
@@ -185,21 +188,22 @@ public final class Database implements AutoCloseable {
                                     .purge(
                                             tx,
                                             change,
-                                            live.orElseGet(() -> deleted(tx, nameOrId)),
+                                            live.orElseGet(() -> deleted(tx.snapshot(), nameOrId)),
                                             program.origin())));
         });
     }
 
     /**
-     * Erases a node with its edges from every commit of every branch, and from all files. The
-     * erasure reads the whole history and rewrites the files of the graph.
+     * Erases a node with its relationships from every commit of every branch, and from all files.
+     * The erasure reads the whole history and rewrites the files of the graph.
      *
-     * @param node {@code NodeKey.of("Person", "ann")}; in an open graph {@code NodeKey.of("Node",
-     *     elementId)}
-     * @throws HedgerowException as {@link #eraseGraph}; ENTITY_NOT_FOUND
+     * @param type the node type; {@code "Node"} in an open graph
+     * @param key the values of the type's key; the element id in an open graph
+     * @throws DatabaseException as {@link #eraseGraph}; ENTITY_NOT_FOUND
      */
-    public ErasureReport eraseNode(String graph, EntityKey.NodeKey node) {
-        return program.call(() -> {
+    public ErasureReport eraseNode(String graph, String type, Object... key) {
+        var node = EntityKey.NodeKey.of(type, key);
+        return call(() -> {
             CatalogEntry entry = program.graph(graph).entry();
             String id = new Ids(engine.environment()).body();
             ErasureReport report =
@@ -209,8 +213,8 @@ public final class Database implements AutoCloseable {
                                             engine.erase()
                                                     .start(tx, entry, node, id, program.origin())));
             if (report.removed().getOrDefault("row versions", 0L) == 0) {
-                throw HedgerowException.of(
-                        Failure.ENTITY_NOT_FOUND,
+                throw new DatabaseException(
+                        ErrorCode.ENTITY_NOT_FOUND,
                         ("Nothing was erased: no commit of '%s' contains this node."
                                         + " In an open graph, use the node's elementId() as its key.")
                                 .formatted(graph));
@@ -227,11 +231,11 @@ public final class Database implements AutoCloseable {
      * Cancels running statements, rolls open transactions back, and releases the directory, also on
      * an interrupted thread. Background work continues at the next start. The call can be repeated.
      *
-     * @throws HedgerowException WRONG_STATE after 30 seconds, if a view from {@link Session#graph}
-     *     is still being read. The directory is released when that view is closed.
+     * @throws DatabaseException WRONG_STATE if a call is still reading after 30 seconds. The
+     *     directory is released when that read ends.
      */
     @Override
     public void close() {
-        program.close();
+        ApiErrors.run(program::close);
     }
 }

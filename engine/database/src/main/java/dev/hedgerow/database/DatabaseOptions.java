@@ -1,8 +1,6 @@
 package dev.hedgerow.database;
 
-import dev.hedgerow.kernel.Failure;
 import dev.hedgerow.kernel.HeapBudget;
-import dev.hedgerow.kernel.HedgerowException;
 import java.net.URI;
 import java.time.Duration;
 import java.util.List;
@@ -52,7 +50,9 @@ public record DatabaseOptions(
                     URI.create("https://huggingface.co"));
 
     /**
-     * @throws HedgerowException INVALID_CONFIGURATION for a value outside of its range
+     * Validates the options.
+     *
+     * @throws DatabaseException INVALID_CONFIGURATION for a value outside of its range
      */
     public DatabaseOptions {
         embeddingModels = List.copyOf(embeddingModels);
@@ -70,7 +70,7 @@ public record DatabaseOptions(
 
     private static void require(boolean holds, String rule) {
         if (!holds) {
-            throw HedgerowException.of(Failure.INVALID_CONFIGURATION, "The option " + rule);
+            throw new DatabaseException(ErrorCode.INVALID_CONFIGURATION, "The option " + rule);
         }
     }
 

@@ -1,5 +1,6 @@
 package dev.hedgerow.database;
 
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -7,9 +8,10 @@ import java.util.TreeMap;
 /**
  * The result of an erasure. The report names no key.
  *
+ * @param graph the name of the graph
  * @param erased what was erased
  * @param removed the numbers of removed versions by kind. They can omit an interrupted attempt.
- * @param members the nodes whose files were cleaned; empty for a node that runs alone
+ * @param members the cluster members whose files were cleaned; empty without a cluster
  * @param remaining where the data can still be
  */
 public record ErasureReport(
@@ -18,8 +20,9 @@ public record ErasureReport(
         Map<String, Long> removed,
         List<String> members,
         List<Copy> remaining) {
+    /** Copies the collections. */
     public ErasureReport {
-        removed = new TreeMap<>(removed);
+        removed = Collections.unmodifiableMap(new TreeMap<>(removed));
         members = List.copyOf(members);
         remaining = List.copyOf(remaining);
     }
@@ -28,6 +31,7 @@ public record ErasureReport(
      * A place that an erasure does not reach.
      *
      * @param kind such as {@code backup}
+     * @param detail which copy it is, for people
      */
     public record Copy(String kind, String detail) {}
 }

@@ -61,15 +61,16 @@ final class JavaValues {
                     LocalTime _,
                     OffsetTime _,
                     LocalDateTime _,
-                    ZonedDateTime _,
-                    DurationValue _,
-                    PointValue _,
-                    VectorValue _ ->
+                    ZonedDateTime _ ->
                     value;
+            case CypherDuration(long months, long days, long seconds, int nanoseconds) ->
+                    DurationValue.of(months, days, seconds, nanoseconds);
+            case Point point -> PointValue.checked(point.srid(), point.coordinates());
+            case FloatVector vector -> new VectorValue(vector.toArray());
             case Integer _, Short _, Byte _ -> ((Number) value).longValue();
             case BigInteger number -> number.longValueExact();
             case byte[] bytes -> new Blob(bytes.clone());
-            case Blob _ -> value;
+            case Bytes bytes -> new Blob(bytes.toArray());
             case Float number -> number.doubleValue();
             case Character _, UUID _ -> value.toString();
             case Instant time -> time.atZone(ZoneOffset.UTC);

@@ -1,34 +1,58 @@
 package dev.hedgerow.database;
 
-import dev.hedgerow.cypher.Counters;
-import dev.hedgerow.cypher.Notification;
-import dev.hedgerow.kernel.CommitTimestamp;
-import dev.hedgerow.kernel.Failure;
-import dev.hedgerow.kernel.HedgerowException;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Optional;
-import org.jspecify.annotations.Nullable;
 
 /**
  * The outcome of a statement. The result stays valid after its transaction has ended.
  *
- * @param rows empty if they were streamed
+ * @param columns the column names, in order
+ * @param rows the rows; empty if they were streamed
  * @param counters what the statement has created, deleted and set
- * @param commit the commit of a statement that has changed the graph outside of an explicit
+ * @param commit the commit id of a statement that has changed the graph outside of an explicit
  *     transaction
  * @param warnings about unknown names, hints, and what the schema makes impossible
- * @param plan the plan of {@code EXPLAIN} and {@code PROFILE}: step, details, estimate, and the
- *     measured rows and milliseconds
+ * @param plan the plan of {@code EXPLAIN} and {@code PROFILE}, with the columns {@code step},
+ *     {@code details} and {@code estimated}. A profile adds {@code rows} and {@code milliseconds}.
  */
 public record Result(
         List<String> columns,
         List<Row> rows,
         Counters counters,
-        Optional<CommitTimestamp> commit,
-        List<Notification> warnings,
-        List<List<@Nullable Object>> plan)
+        Optional<String> commit,
+        List<Warning> warnings,
+        List<Row> plan)
         implements Iterable<Row> {
+
+    /**
+     * The updates of a statement, counted as Neo4j does.
+     *
+     * @param nodesCreated the number of created nodes
+     * @param nodesDeleted the number of deleted nodes
+     * @param relationshipsCreated the number of created relationships
+     * @param relationshipsDeleted the number of deleted relationships
+     * @param propertiesSet the number of assignments, including those that keep the value
+     * @param labelsAdded the number of labels added to nodes
+     * @param labelsRemoved the number of labels removed from nodes
+     */
+    public record Counters(
+            long nodesCreated,
+            long nodesDeleted,
+            long relationshipsCreated,
+            long relationshipsDeleted,
+            long propertiesSet,
+            long labelsAdded,
+            long labelsRemoved) {}
+
+    /**
+     * A probable mistake in a statement.
+     *
+     * @param message the problem, for people
+     * @param line the line in the statement, starting at 1
+     * @param column the column in that line, starting at 1
+     */
+    public record Warning(String message, int line, int column) {}
 
     Result with(List<Row> all) {
         return new Result(columns, List.copyOf(all), counters, commit, warnings, plan);
@@ -37,12 +61,12 @@ public record Result(
     /**
      * Returns the only row.
      *
-     * @throws HedgerowException INVALID_REQUEST if there are none or several
+     * @throws DatabaseException INVALID_REQUEST if there are none or several
      */
     public Row single() {
         if (rows.size() != 1) {
-            throw HedgerowException.of(
-                    Failure.INVALID_REQUEST,
+            throw new DatabaseException(
+                    ErrorCode.INVALID_REQUEST,
                     "Expected exactly one row, got %,d: use rows()".formatted(rows.size()));
         }
         return rows.getFirst();

@@ -1,35 +1,37 @@
 package dev.hedgerow.database;
 
-import dev.hedgerow.cypher.DurationValue;
-import dev.hedgerow.cypher.NodeValue;
-import dev.hedgerow.cypher.PathValue;
-import dev.hedgerow.cypher.RelationshipValue;
 import dev.hedgerow.cypher.VectorValue;
-import dev.hedgerow.kernel.Failure;
-import dev.hedgerow.kernel.HedgerowException;
 import java.util.List;
-import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A row of a {@link Result}. Values are null, {@code Boolean}, {@code Long}, {@code Double}, {@code
- * BigDecimal}, {@code String}, {@code List}, {@code Map}, the types of {@code java.time}, and
- * {@link NodeValue}, {@link RelationshipValue}, {@link PathValue}, {@link DurationValue} and their
- * siblings. Nodes and relationships keep their graph version in memory. To recognize an entity in
- * another result, compare its {@code id()}.
+ * A row of a {@link Result}. A row and its values are immutable, and stay valid after the database
+ * is closed. A value is null, or one of:
+ *
+ * <ul>
+ *   <li>{@code Boolean}, {@code Long}, {@code Double}, {@code BigDecimal}, {@code String}
+ *   <li>{@code LocalDate}, {@code LocalTime}, {@code OffsetTime}, {@code LocalDateTime}, {@code
+ *       ZonedDateTime}, {@link CypherDuration}
+ *   <li>{@link Node}, {@link Relationship}, {@link GraphPath}, {@link Point}, {@link FloatVector},
+ *       {@link Bytes}
+ *   <li>a {@code List} of values, or a {@code Map} from strings to values
+ * </ul>
  *
  * <p>The typed methods fail with INVALID_REQUEST for an unknown column, for null, and for a value
  * of another type.
  *
- * @param values one for each column
+ * @param columns the column names
+ * @param values one value for each column
  */
 public record Row(List<String> columns, List<@Nullable Object> values) {
-    /** The value of a column, which can be null. */
+    /**
+     * Returns the value of a column, which can be null. An unknown column is an INVALID_REQUEST.
+     */
     public @Nullable Object get(String column) {
         int index = columns.indexOf(column);
         if (index < 0) {
-            throw HedgerowException.of(
-                    Failure.INVALID_REQUEST,
+            throw new DatabaseException(
+                    ErrorCode.INVALID_REQUEST,
                     "The result has no column '%s', only %s".formatted(column, columns));
         }
         return values.get(index);
@@ -39,8 +41,8 @@ public record Row(List<String> columns, List<@Nullable Object> values) {
     public <T> T get(String column, Class<T> type) {
         Object value = get(column);
         if (value == null || !type.isInstance(value)) {
-            throw HedgerowException.of(
-                    Failure.INVALID_REQUEST,
+            throw new DatabaseException(
+                    ErrorCode.INVALID_REQUEST,
                     "The column '%s' contains %s, expected %s"
                             .formatted(
                                     column,
@@ -52,10 +54,12 @@ public record Row(List<String> columns, List<@Nullable Object> values) {
         return type.cast(value);
     }
 
+    /** Returns the {@code STRING} in a column. */
     public String string(String column) {
         return get(column, String.class);
     }
 
+    /** Returns the {@code INTEGER} in a column. */
     public long integer(String column) {
         return get(column, Long.class);
     }
@@ -65,10 +69,12 @@ public record Row(List<String> columns, List<@Nullable Object> values) {
         return get(column, Number.class).doubleValue();
     }
 
+    /** Returns the {@code BOOLEAN} in a column. */
     public boolean bool(String column) {
         return get(column, Boolean.class);
     }
 
+    /** Returns the {@code LIST} in a column. */
     public List<?> list(String column) {
         return get(column, List.class);
     }
@@ -76,16 +82,16 @@ public record Row(List<String> columns, List<@Nullable Object> values) {
     /** Returns a vector of a typed graph, or a list of numbers, as its coordinates. */
     public float[] vector(String column) {
         float[] coordinates = VectorValue.coordinates(get(column));
-        return coordinates != null
-                ? coordinates
-                : Objects.requireNonNull(VectorValue.coordinates(get(column, VectorValue.class)));
+        return coordinates != null ? coordinates : get(column, FloatVector.class).toArray();
     }
 
-    public NodeValue node(String column) {
-        return get(column, NodeValue.class);
+    /** Returns the {@code NODE} in a column. */
+    public Node node(String column) {
+        return get(column, Node.class);
     }
 
-    public RelationshipValue relationship(String column) {
-        return get(column, RelationshipValue.class);
+    /** Returns the {@code RELATIONSHIP} in a column. */
+    public Relationship relationship(String column) {
+        return get(column, Relationship.class);
     }
 }

@@ -1,34 +1,23 @@
 package dev.hedgerow.database;
 
 import dev.hedgerow.cypher.Cancellation;
-import dev.hedgerow.database.host.ApplySchema;
 import dev.hedgerow.database.host.CheckedTransaction;
 import dev.hedgerow.database.host.Engine;
 import dev.hedgerow.database.host.HybridSearch;
 import dev.hedgerow.database.host.Program;
 import dev.hedgerow.database.host.RowSearch;
 import dev.hedgerow.graph.Branch;
-import dev.hedgerow.graph.Commit;
 import dev.hedgerow.graph.CreateBranch;
 import dev.hedgerow.graph.Graph;
 import dev.hedgerow.graph.GraphView;
-import dev.hedgerow.graph.MergeOutcome;
 import dev.hedgerow.graph.MergeRequest;
-import dev.hedgerow.graph.SchemaMigrationResult;
 import dev.hedgerow.graph.ViewAddress;
-import dev.hedgerow.graph.WriteOutcome;
-import dev.hedgerow.graph.WriteRequest;
-import dev.hedgerow.kernel.Failure;
-import dev.hedgerow.kernel.HedgerowException;
-import dev.hedgerow.schema.Schema;
 import dev.hedgerow.schema.Schemas;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
-import java.util.function.UnaryOperator;
-import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -36,15 +25,17 @@ import org.jspecify.annotations.Nullable;
  * A graph at one address: the head of a branch, or a commit, tag or time, which can only be read. A
  * session holds no resources, and needs no closing. Thread-safe.
  *
- * <p>Parameters are null, booleans, numbers, strings, {@code UUID}s (as strings), values of {@code
- * java.time}, and arrays, collections and maps of those. {@link Row} has the types of results. A
- * {@code byte[]} is a {@code Blob}. In a typed graph, a time has at most microseconds.
+ * <p>A parameter can be any value listed at {@link Row} except a node, relationship or path. Other
+ * boxed numbers, {@code UUID} (as a string), {@code Instant}, {@code OffsetDateTime}, {@code
+ * Duration}, {@code Period}, {@code byte[]}, and other arrays and collections (as lists) are
+ * converted. A typed graph stores times with microsecond precision.
+ *
+ * <p>A <i>version</i> is what follows {@code @} in an {@linkplain Database#session address}: a
+ * branch, tag, commit id or time, or an ancestor such as {@code main~2}. Loads, merges, reverts and
+ * migrations fail with BRANCH_NOT_FOUND unless the session is on a branch.
  */
 public final class Session {
     private static final int PAGE = 1_000;
-
-    /** The number of rows that a plan searches for obstacles. The migration checks all rows. */
-    private static final long SAMPLED_ROWS = 10_000;
 
     private final Program program;
     private final Engine engine;
@@ -84,7 +75,7 @@ public final class Session {
      * all earlier commits. A statement that writes is retried if another commit has changed what it
      * read. Commands such as {@code CREATE CONSTRAINT} return when their rule holds.
      *
-     * @throws HedgerowException CYPHER_INVALID; ROWS_INVALID if a constraint would be violated;
+     * @throws DatabaseException CYPHER_INVALID; ROWS_INVALID if a constraint would be violated;
      *     DEADLINE_EXCEEDED; LIMIT_EXCEEDED if the rows exceed the working memory, which {@link
      *     #stream} avoids
      */
@@ -112,7 +103,7 @@ public final class Session {
      * Begins a transaction at read committed, as in Neo4j: each statement sees the commits before
      * it, and a write locks what it changes until the end.
      */
-    public SessionTransaction begin() {
+    public Transaction begin() {
         return begin(false, false);
     }
 
@@ -121,11 +112,11 @@ public final class Session {
      * TRANSACTION_CONFLICT when another commit has changed what it has read. The caller should then
      * retry it.
      */
-    public SessionTransaction beginSerializable() {
+    public Transaction beginSerializable() {
         return begin(false, true);
     }
 
-    private SessionTransaction begin(boolean isAutoCommit, boolean isSerializable) {
+    private Transaction begin(boolean isAutoCommit, boolean isSerializable) {
         var settings =
                 new CheckedTransaction.Settings(
                         isAutoCommit,
@@ -135,60 +126,62 @@ public final class Session {
                         Optional.empty(),
                         new Cancellation());
         return call(() ->
-                new SessionTransaction(
+                new Transaction(
                         program, new CheckedTransaction(engine, program, graph, at, settings)));
     }
 
     /** Runs a call after checking that the graph still exists. */
     private <T> T call(Supplier<T> work) {
-        return program.call(() -> {
-            var _ = engine.graphs().entry(graph.id());
-            return work.get();
-        });
+        return ApiErrors.call(
+                program,
+                () -> {
+                    var _ = engine.graphs().entry(graph.id());
+                    return work.get();
+                });
     }
 
     /**
      * Runs a hybrid search: it searches all full-text indexes and all vectors that have a model,
      * and fuses the rankings.
      *
-     * @param limit the maximum number of hits, at least 1
-     * @throws HedgerowException INVALID_REQUEST if the graph has no such index, and is too large
+     * @throws DatabaseException INVALID_REQUEST if the graph has no such index, and is too large
      *     for a scan
      */
-    public RowSearch.RankedHits search(String text, int limit) {
-        return search(text, new float[0], limit);
+    public SearchResult search(Search search) {
+        return call(() -> {
+            RowSearch.RankedHits found =
+                    HybridSearch.run(
+                            engine.queries(),
+                            graph,
+                            at,
+                            search.request(program.timeout()),
+                            program.account());
+            return new SearchResult(
+                    found.hits().stream().map(Session::hit).toList(),
+                    found.missingVectors(),
+                    List.copyOf(found.warnings()));
+        });
+    }
+
+    private static SearchResult.Hit hit(RowSearch.Hit hit) {
+        return new SearchResult.Hit(
+                (Entity) new ResultValues().of(hit.entity()),
+                hit.score(),
+                hit.passage().map(RowSearch.Passage::text));
     }
 
     /**
-     * Searches like {@link #search(String, int)}, with a vector that the program has computed.
+     * Loads files of any size as one commit. During a large load, other writers of the branch fail
+     * with LOCKED.
      *
-     * @param text empty to search only by the vector
+     * @throws DatabaseException ROWS_INVALID with the {@linkplain DatabaseException#violations
+     *     violations}, also in a dry run; INPUT_OUTPUT; LOCKED; TOKEN_REUSED
      */
-    public RowSearch.RankedHits search(String text, float[] vector, int limit) {
-        if (text.isBlank() && vector.length == 0) {
-            throw HedgerowException.of(
-                    Failure.INVALID_REQUEST, "A search requires text or a vector");
-        }
-        List<Double> coordinates =
-                IntStream.range(0, vector.length).mapToObj(i -> (double) vector[i]).toList();
-        return search(
-                new RowSearch.RankRequest(
-                        text,
-                        new RowSearch.VectorSource(coordinates, Optional.empty()),
-                        new RowSearch.Weights(1, 1),
-                        List.of(),
-                        limit,
-                        true,
-                        program.timeout()));
+    public WriteResult load(Load load) {
+        return call(() -> writes().load(load));
     }
 
-    /** Searches like {@link #search(String, int)}, with weights, a model or selected types. */
-    public RowSearch.RankedHits search(RowSearch.RankRequest request) {
-        return call(
-                () -> HybridSearch.run(engine.queries(), graph, at, request, program.account()));
-    }
-
-    /** The schema at this address, in the schema language. */
+    /** Returns the schema at this address, in the schema language. */
     public String schema() {
         return call(() -> {
             try (GraphView view = graph.view(at)) {
@@ -200,10 +193,11 @@ public final class Session {
     /**
      * Returns the steps that {@link #applySchema} would take, each with the rows that prevent it.
      * The call writes nothing.
+     *
+     * @throws DatabaseException SCHEMA_INVALID if the schema cannot be parsed
      */
-    public List<SchemaMigrationResult.Assessment> planSchema(String schema) {
-        return call(() ->
-                graph.planSchema(branch(), Schemas.parse("schema", schema), SAMPLED_ROWS).steps());
+    public List<SchemaStep> planSchema(String schema) {
+        return call(() -> writes().planSchema(schema));
     }
 
     /**
@@ -212,37 +206,13 @@ public final class Session {
      *
      * @param schema the complete text, in the schema language. <b>Whatever the text omits is
      *     dropped:</b> start from {@link #schema}, and look at {@link #planSchema}.
-     * @throws HedgerowException SCHEMA_INVALID, with the rows that prevent the migration
+     * @throws DatabaseException SCHEMA_INVALID, with the rows that prevent the migration
      */
     public void applySchema(String schema) {
         var _ =
                 call(() -> {
-                    String branch = branch();
-                    Schema requested = Schemas.parse("schema", schema);
-                    return program.await(
-                            engine.store()
-                                    .transact(tx -> {
-                                        var plan =
-                                                graph.planSchema(branch, requested, SAMPLED_ROWS);
-                                        ApplySchema.requirePossible(
-                                                graph.entry().name(), plan.steps());
-                                        var request =
-                                                new ApplySchema.Request(
-                                                        graph.id().value(),
-                                                        branch,
-                                                        schema,
-                                                        0,
-                                                        ApplySchema.notAdditive(plan.steps()),
-                                                        false);
-                                        return engine.applySchema()
-                                                .start(
-                                                        tx,
-                                                        graph,
-                                                        request,
-                                                        requested,
-                                                        plan,
-                                                        program.origin());
-                                    }));
+                    writes().applySchema(schema);
+                    return schema;
                 });
     }
 
@@ -250,7 +220,7 @@ public final class Session {
      * Creates a branch that starts at this address, without copying rows, and returns a session on
      * it.
      *
-     * @throws HedgerowException ALREADY_EXISTS
+     * @throws DatabaseException ALREADY_EXISTS
      */
     public Session createBranch(String name) {
         var _ = call(() -> graph.createBranch(CreateBranch.of(name, actor()).from(at)));
@@ -261,18 +231,62 @@ public final class Session {
      * Gives the state at this address a permanent name: {@code db.session("shop@" + name)} reads
      * it.
      *
-     * @throws HedgerowException ALREADY_EXISTS
+     * @return the id of the tagged commit
+     * @throws DatabaseException ALREADY_EXISTS
      */
-    public Branch.Tag createTag(String name) {
+    public String createTag(String name) {
         return call(() -> {
             program.createTag(graph, name, at, message.orElse(""));
-            return graph.tag(name);
+            return graph.tag(name).commit().toString();
         });
     }
 
-    /** Returns the latest commits up to the session's branch, tag, commit or time, newest first. */
+    /** Returns the id of the newest commit at this address. */
+    public String head() {
+        return call(() -> graph.commit(at).toString());
+    }
+
+    /**
+     * Returns the commits up to this address, newest first, including those inherited from parent
+     * branches.
+     *
+     * @param limit the maximum number of commits, at least 1
+     */
     public List<Commit> log(int limit) {
-        return call(() -> graph.log(at, Optional.empty(), limit));
+        if (limit < 1) {
+            throw new DatabaseException(
+                    ErrorCode.INVALID_REQUEST, "The log limit must be at least 1, got " + limit);
+        }
+        return call(() ->
+                graph.log(at, Optional.empty(), limit).stream()
+                        .map(each ->
+                                VersionRecords.commit(each, graph.schema(each.schemaVersion())))
+                        .toList());
+    }
+
+    /**
+     * Returns the changes that lead from another version to this session's, in no particular order.
+     * The cost depends on the number of changes, not on the size of the graph.
+     *
+     * @throws DatabaseException BRANCH_NOT_FOUND; COMMIT_NOT_FOUND; HISTORY_GONE; LIMIT_EXCEEDED if
+     *     the changes exceed the working memory
+     */
+    public List<Change> diff(String from) {
+        return run(VersionRecords.DIFF, Map.of("from", from)).rows().stream()
+                .map(VersionRecords::change)
+                .toList();
+    }
+
+    /**
+     * Like {@link #diff(String)}, but passes the changes to a consumer on the calling thread
+     * instead of collecting them.
+     */
+    public void diff(String from, Consumer<Change> changes) {
+        var _ =
+                stream(
+                        VersionRecords.DIFF,
+                        Map.of("from", from),
+                        row -> changes.accept(VersionRecords.change(row)));
     }
 
     /** Returns the names of all branches of the graph, sorted. */
@@ -291,7 +305,7 @@ public final class Session {
      * Deletes a branch of the graph. Its open transactions fail. Its forks keep their rows and
      * history, and get its parent as theirs.
      *
-     * @throws HedgerowException BRANCH_NOT_FOUND; WRONG_STATE for main
+     * @throws DatabaseException BRANCH_NOT_FOUND; WRONG_STATE for main
      */
     public void deleteBranch(String name) {
         var _ =
@@ -306,35 +320,53 @@ public final class Session {
      * property. With conflicts or violated constraints, nothing is written and the outcome lists
      * them.
      *
-     * @throws HedgerowException BRANCH_NOT_FOUND
+     * @param from the source branch or tag
+     * @throws DatabaseException BRANCH_NOT_FOUND; HISTORY_GONE if the merge base is no longer
+     *     retained; WRONG_STATE if the schemas cannot be merged; LOCKED during a large load or
+     *     merge
      */
     public MergeOutcome merge(String from) {
-        return merge(from, UnaryOperator.identity());
+        return merge(from, MergeOptions.DEFAULT);
     }
 
     /**
-     * Merges like {@link #merge(String)}, with resolutions, a message or a condition.
+     * Merges like {@link #merge(String)}, with resolutions or conditions, or as a dry run.
      *
-     * @param options such as {@code request -> request.message("Add the prices")}
+     * @throws DatabaseException also INVALID_REQUEST for a resolution of a duplicate, or of a
+     *     conflict that no longer exists; TOKEN_REUSED
      */
-    public MergeOutcome merge(String from, UnaryOperator<MergeRequest> options) {
-        return call(() ->
-                engine.merge(
-                        program.origin(),
-                        program.account(),
-                        graph,
-                        options.apply(
-                                MergeRequest.of(from, branch(), actor())
-                                        .message(message.orElse(""))),
-                        _ -> program.requireOpen()));
+    public MergeOutcome merge(String from, MergeOptions options) {
+        return call(() -> writes().merge(MergeRequest.Source.BRANCH, from, options));
     }
 
     /**
-     * Returns the graph, for work that needs no Cypher: diffs, the history of a node, reverts and
-     * bulk loads. Close its views before you close the database.
+     * Undoes one commit with a new commit, like {@code git revert}. Later changes of the same
+     * values are conflicts.
+     *
+     * @throws DatabaseException COMMIT_NOT_FOUND; otherwise as {@link #merge(String, MergeOptions)}
      */
-    public Graph graph() {
-        return call(() -> graph);
+    public MergeOutcome revert(String commit, MergeOptions options) {
+        return call(() -> writes().merge(MergeRequest.Source.REVERT, commit, options));
+    }
+
+    /**
+     * Applies one commit of another branch to this one, like {@code git cherry-pick}.
+     *
+     * @throws DatabaseException as {@link #revert}
+     */
+    public MergeOutcome cherryPick(String commit, MergeOptions options) {
+        return call(() -> writes().merge(MergeRequest.Source.CHERRY_PICK, commit, options));
+    }
+
+    /**
+     * Restores an earlier version of this branch with a new commit. The earlier schema returns too,
+     * unless the schema has only grown since.
+     *
+     * @throws DatabaseException COMMIT_NOT_FOUND; HISTORY_GONE; INVALID_REQUEST if the version is
+     *     not in the branch's history; ROWS_INVALID; LOCKED
+     */
+    public WriteResult revertTo(String version) {
+        return call(() -> writes().revertTo(version));
     }
 
     /**
@@ -342,31 +374,24 @@ public final class Session {
      * have each created a node with the same unique value. This branch's node takes the id of the
      * other node and keeps its relationships, so that a merge can follow.
      */
-    public WriteOutcome.Committed unify(String into) {
-        return call(() ->
-                engine.unify(
-                        program.account(),
-                        graph,
-                        into,
-                        new WriteRequest(
-                                branch(),
-                                List.of(),
-                                Optional.empty(),
-                                message.orElse("Unify duplicates with " + into),
-                                actor(),
-                                Optional.empty())));
+    public WriteResult unify(String into) {
+        return call(() -> writes().unify(into));
+    }
+
+    Graph graph() {
+        return graph;
     }
 
     private String actor() {
         return program.origin().actor();
     }
 
-    private String branch() {
+    private BranchWrites writes() {
         if (at instanceof ViewAddress.Head(String branch) && graph.findBranch(branch).isPresent()) {
-            return branch;
+            return new BranchWrites(program, graph, branch, message.orElse(""));
         }
-        throw HedgerowException.of(
-                Failure.BRANCH_NOT_FOUND,
+        throw new DatabaseException(
+                ErrorCode.BRANCH_NOT_FOUND,
                 "'%s' is not a branch, so it cannot be changed".formatted(this));
     }
 

@@ -2,7 +2,6 @@ package dev.hedgerow.database;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.hedgerow.graph.MergeOutcome;
 import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.Test;

@@ -6,12 +6,10 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.offset;
 
 import dev.hedgerow.database.host.Program;
-import dev.hedgerow.graph.EntityKey;
 import dev.hedgerow.harness.Eventually;
 import dev.hedgerow.harness.Seeds;
 import dev.hedgerow.kernel.Clock;
 import dev.hedgerow.kernel.Environment;
-import dev.hedgerow.kernel.Failure;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
@@ -331,7 +329,7 @@ final class GraphDataScienceTest {
         for (Session each : List.of(main, branch)) {
             each.run(PROJECT);
         }
-        String commit = branch.log(1).getFirst().id().toString();
+        String commit = branch.log(1).getFirst().id();
         branch.run("CREATE (:P)");
 
         assertThat(rows(branch, listed)).isEqualTo("[[%s, g@b, 7]]", commit);
@@ -347,7 +345,7 @@ final class GraphDataScienceTest {
         Session session = small(false);
         session.run(PROJECT);
         assertThat(held()).isPositive();
-        var _ = db.eraseNode("g", new EntityKey.NodeKey("P", List.of(5L)));
+        var _ = db.eraseNode("g", "P", 5L);
         assertThat(rows(session, "RETURN gds.graph.exists('g')")).isEqualTo("[[false]]");
 
         session.run(PROJECT);
@@ -365,7 +363,7 @@ final class GraphDataScienceTest {
         Session session = reopened(DatabaseOptions.DEFAULT.withWorkingBytes(16 << 20));
 
         assertFails(
-                Failure.LIMIT_EXCEEDED,
+                ErrorCode.LIMIT_EXCEEDED,
                 () ->
                         IntStream.range(0, 200)
                                 .forEach(i ->
@@ -378,7 +376,7 @@ final class GraphDataScienceTest {
                 "CALL gds.graph.list() YIELD graphName AS name CALL gds.graph.drop(name) YIELD graphName RETURN 1");
         assertThat(held()).isZero();
         assertFails(
-                Failure.LIMIT_EXCEEDED,
+                ErrorCode.LIMIT_EXCEEDED,
                 () ->
                         session.run(
                                 "UNWIND range(1, 3000000) AS i RETURN gds.graph.project('g', 1, 2)"));
@@ -438,7 +436,7 @@ final class GraphDataScienceTest {
             session.run(PROJECT);
         }
         CompletableFuture<?> waiter;
-        try (SessionTransaction holder = session.begin()) {
+        try (Transaction holder = session.begin()) {
             holder.run("MATCH (p:P) SET p.n = 1");
             waiter =
                     CompletableFuture.runAsync(

@@ -13,7 +13,6 @@ import dev.hedgerow.harness.Repository;
 import dev.hedgerow.harness.Scale;
 import dev.hedgerow.harness.SystemTier;
 import dev.hedgerow.kernel.Environment;
-import dev.hedgerow.kernel.Failure;
 import dev.hedgerow.kernel.Threads;
 import java.io.IOException;
 import java.lang.management.ManagementFactory;
@@ -69,7 +68,7 @@ final class LifeCycleTest {
                 for (int i = 0; i < commits; i++) {
                     acknowledged = Long.parseLong(lines.readLine());
                 }
-                assertFails(Failure.LOCKED, () -> Database.open(folder.resolve("data")));
+                assertFails(ErrorCode.LOCKED, () -> Database.open(folder.resolve("data")));
             } finally {
                 writer.destroyForcibly().waitFor();
             }
@@ -91,7 +90,7 @@ final class LifeCycleTest {
     @Test
     void directoryOpensOnlyOnceAndARefusalKeepsItsLock() throws Exception {
         try (Database db = Database.open(folder.resolve("data"))) {
-            assertFails(Failure.LOCKED, () -> Database.open(folder.resolve("data/../data")));
+            assertFails(ErrorCode.LOCKED, () -> Database.open(folder.resolve("data/../data")));
 
             // another process fails at the lock of the directory, before it touches the store
             assertThat(output(java(Writer.class.getName(), "data")))
@@ -122,7 +121,7 @@ final class LifeCycleTest {
     void directoryWithOtherFilesIsLeftAlone() throws IOException {
         Files.writeString(folder.resolve("notes.txt"), "mine");
 
-        assertFails(Failure.WRONG_STATE, () -> Database.open(folder));
+        assertFails(ErrorCode.WRONG_STATE, () -> Database.open(folder));
 
         assertThat(folder.toFile().list()).containsExactly("notes.txt");
     }
@@ -131,14 +130,14 @@ final class LifeCycleTest {
     void closeEndsARunningQueryAndRollsTransactionsBack() throws Exception {
         Database db = Database.open(folder);
         Session shop = db.createGraph("shop");
-        SessionTransaction open = shop.begin();
+        Transaction open = shop.begin();
         open.run("CREATE (:Uncommitted)");
         var isRunning = new CountDownLatch(1);
         try (var threads = Executors.newSingleThreadExecutor()) {
             var query =
                     threads.submit(() ->
                             assertFails(
-                                    Failure.SHUTTING_DOWN,
+                                    ErrorCode.SHUTTING_DOWN,
                                     () ->
                                             shop.stream(
                                                     "UNWIND range(1, 1000000) AS a UNWIND range(1, 1000000) AS b RETURN a",
@@ -150,8 +149,8 @@ final class LifeCycleTest {
 
             query.get();
         }
-        assertFails(Failure.SHUTTING_DOWN, open::commit);
-        assertFails(Failure.SHUTTING_DOWN, () -> shop.run("RETURN 1"));
+        assertFails(ErrorCode.SHUTTING_DOWN, open::commit);
+        assertFails(ErrorCode.SHUTTING_DOWN, () -> shop.run("RETURN 1"));
         db.close();
         try (Database again = Database.open(folder)) {
             assertThat(again.session("shop").run("MATCH (n) RETURN n").rows()).isEmpty();
@@ -163,7 +162,7 @@ final class LifeCycleTest {
         try (Database db = Database.open(folder)) {
             db.createGraph("shop");
             Thread.currentThread().interrupt();
-            assertFails(Failure.CANCELLED, () -> db.eraseGraph("shop"));
+            assertFails(ErrorCode.CANCELLED, () -> db.eraseGraph("shop"));
         }
         try (Database db = Database.open(folder)) {
             assertThat(Thread.interrupted()).isTrue();
@@ -181,7 +180,7 @@ final class LifeCycleTest {
             assertThat(view.nodes(view.schema().node("Item").orElseThrow()).iterator().next())
                     .isNotNull();
 
-            assertFails(Failure.WRONG_STATE, db::close);
+            assertFails(ErrorCode.WRONG_STATE, db::close);
         }
         db.close();
 

@@ -2,20 +2,19 @@ package dev.hedgerow.database;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.hedgerow.cypher.NodeValue;
-import dev.hedgerow.cypher.RelationshipValue;
 import dev.hedgerow.cypher.tck.ClientScenario;
 import dev.hedgerow.cypher.tck.Scenario;
 import dev.hedgerow.cypher.tck.TestSuite;
 import dev.hedgerow.cypher.tck.ValueText;
 import dev.hedgerow.harness.LongTier;
-import dev.hedgerow.kernel.HedgerowException;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -34,7 +33,10 @@ final class OpenCypherEmbeddedTest {
             return new ClientScenario.Answer(
                     result.columns(),
                     result.rows().stream()
-                            .map(row -> row.values().stream().map(ValueText::of).toList())
+                            .map(row ->
+                                    row.values().stream()
+                                            .map(OpenCypherEmbeddedTest::text)
+                                            .toList())
                             .toList());
         }
 
@@ -42,23 +44,62 @@ final class OpenCypherEmbeddedTest {
         public List<ClientScenario.Entity> entities() {
             var all = new ArrayList<ClientScenario.Entity>();
             for (Row row : session.run("MATCH (e) RETURN e")) {
-                NodeValue node = row.node("e");
+                Node node = row.node("e");
                 all.add(
                         new ClientScenario.Entity(
-                                node.id(), true, node.labels(), node.properties()));
+                                node.elementId(), true, node.labels(), node.properties()));
             }
             for (Row row : session.run("MATCH ()-[e]->() RETURN e")) {
-                RelationshipValue edge = row.relationship("e");
-                all.add(new ClientScenario.Entity(edge.id(), false, List.of(), edge.properties()));
+                Relationship edge = row.relationship("e");
+                all.add(
+                        new ClientScenario.Entity(
+                                edge.elementId(), false, List.of(), edge.properties()));
             }
             return all;
         }
 
         @Override
         public boolean isError(RuntimeException failure, String type) {
-            return failure instanceof HedgerowException known
+            return failure instanceof DatabaseException known
                     && type.equals(known.context().get("type"));
         }
+    }
+
+    /** Formats public values as {@link ValueText} formats those of the engine. */
+    private static String text(@Nullable Object value) {
+        return switch (value) {
+            case List<?> list ->
+                    list.stream().map(OpenCypherEmbeddedTest::text).toList().toString();
+            case Map<?, ?> map ->
+                    new TreeMap<>(map)
+                            .entrySet().stream()
+                                    .map(each -> each.getKey() + ": " + text(each.getValue()))
+                                    .collect(Collectors.joining(", ", "{", "}"));
+            case Node node -> "(" + text(node.labels(), node) + ")";
+            case Relationship relationship ->
+                    "[" + text(Set.of(relationship.type()), relationship) + "]";
+            case GraphPath(var nodes, var relationships) -> {
+                var path = new StringBuilder("<" + text(nodes.getFirst()));
+                for (int i = 0; i < relationships.size(); i++) {
+                    boolean isForward =
+                            relationships.get(i).startId().equals(nodes.get(i).elementId());
+                    path.append(isForward ? "-" : "<-")
+                            .append(text(relationships.get(i)))
+                            .append(isForward ? "->" : "-")
+                            .append(text(nodes.get(i + 1)));
+                }
+                yield path + ">";
+            }
+            case null, default -> ValueText.of(value);
+        };
+    }
+
+    private static String text(Set<String> labels, Entity entity) {
+        String names =
+                labels.stream().sorted().map(each -> ":" + each).collect(Collectors.joining());
+        return entity.properties().isEmpty()
+                ? names
+                : (names + " " + text(entity.properties())).strip();
     }
 
     @Test

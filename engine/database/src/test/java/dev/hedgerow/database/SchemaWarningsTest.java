@@ -2,7 +2,6 @@ package dev.hedgerow.database;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.hedgerow.cypher.Notification;
 import java.nio.file.Path;
 import java.time.LocalDate;
 import java.time.LocalDateTime;
@@ -58,7 +57,7 @@ final class SchemaWarningsTest {
     }
 
     private static List<String> warnings(Result result) {
-        return result.warnings().stream().map(Notification::message).toList();
+        return result.warnings().stream().map(Result.Warning::message).toList();
     }
 
     @ParameterizedTest

@@ -5,18 +5,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.hedgerow.cypher.Cancellation;
-import dev.hedgerow.cypher.DurationValue;
-import dev.hedgerow.cypher.NodeValue;
 import dev.hedgerow.database.host.Access;
 import dev.hedgerow.database.host.CheckedTransaction;
-import dev.hedgerow.graph.Commit;
-import dev.hedgerow.graph.EntityKey;
-import dev.hedgerow.graph.MergeOutcome;
-import dev.hedgerow.graph.MergeRequest;
 import dev.hedgerow.graph.ViewAddress;
-import dev.hedgerow.kernel.CommitTimestamp;
-import dev.hedgerow.kernel.Failure;
-import dev.hedgerow.schema.Blob;
 import java.io.IOException;
 import java.lang.reflect.InvocationHandler;
 import java.lang.reflect.Proxy;
@@ -72,14 +63,14 @@ final class SessionTest {
         Result first = shop.run("CREATE (:Customer {id: $id})", Map.of("id", 7));
 
         assertThat(first.counters().nodesCreated()).isEqualTo(1);
-        assertThat(first.commit()).contains(shop.graph().head("main"));
-        assertFails(Failure.ROWS_INVALID, () -> shop.run("CREATE (:Customer {id: 7})"));
+        assertThat(first.commit()).contains(shop.head());
+        assertFails(ErrorCode.ROWS_INVALID, () -> shop.run("CREATE (:Customer {id: 7})"));
     }
 
     @Test
     void branchIsIsolatedUntilItsMergeAndThePastStaysReadable() {
         Session main = db.createGraph("shop");
-        CommitTimestamp first = main.run("CREATE (:Item {price: 1})").commit().orElseThrow();
+        String first = main.run("CREATE (:Item {price: 1})").commit().orElseThrow();
         Session trial = main.createBranch("trial");
         trial.run("CREATE (:Item {price: 2})");
         assertThat(count(main)).isEqualTo(1);
@@ -89,12 +80,12 @@ final class SessionTest {
         assertThat(count(db.session("shop@main"))).isEqualTo(2);
         Session past = db.session("shop@" + first);
         assertThat(count(past)).isEqualTo(1);
-        assertFails(Failure.INVALID_REQUEST, () -> past.run("CREATE ()"));
-        assertFails(Failure.BRANCH_NOT_FOUND, () -> past.merge("trial"));
+        assertFails(ErrorCode.INVALID_REQUEST, () -> past.run("CREATE ()"));
+        assertFails(ErrorCode.BRANCH_NOT_FOUND, () -> past.merge("trial"));
         main.deleteBranch("trial");
         assertThat(main.branches()).containsExactly("main");
-        assertFails(Failure.BRANCH_NOT_FOUND, () -> count(trial));
-        assertFails(Failure.BRANCH_NOT_FOUND, () -> db.session("shop@trial"));
+        assertFails(ErrorCode.BRANCH_NOT_FOUND, () -> count(trial));
+        assertFails(ErrorCode.BRANCH_NOT_FOUND, () -> db.session("shop@trial"));
     }
 
     @Test
@@ -105,10 +96,7 @@ final class SessionTest {
         main.run("MATCH (i) SET i.price = 3");
 
         assertThat(main.merge("trial")).isInstanceOf(MergeOutcome.Conflicts.class);
-        assertThat(
-                        main.merge(
-                                "trial",
-                                request -> request.otherwise(new MergeRequest.Resolution.Theirs())))
+        assertThat(main.merge("trial", MergeOptions.DEFAULT.resolveAll(Conflict.Side.THEIRS)))
                 .isInstanceOf(MergeOutcome.Merged.class);
 
         assertThat(main.run("MATCH (i) RETURN i.price AS p").single().integer("p")).isEqualTo(2);
@@ -122,12 +110,12 @@ final class SessionTest {
             assertThat(tx.run("MATCH (a:A) RETURN a").rows()).hasSize(1);
             assertThat(count(shop)).isZero();
             assertThat(tx.commit()).isPresent();
-            assertFails(Failure.WRONG_STATE, () -> tx.run("CREATE (:B)"));
+            assertFails(ErrorCode.WRONG_STATE, () -> tx.run("CREATE (:B)"));
         }
         try (var tx = shop.begin()) {
             tx.run("CREATE (:C)");
-            assertFails(Failure.CYPHER_INVALID, () -> tx.run("RETURN 1 / 0"));
-            assertFails(Failure.WRONG_STATE, tx::commit);
+            assertFails(ErrorCode.CYPHER_INVALID, () -> tx.run("RETURN 1 / 0"));
+            assertFails(ErrorCode.WRONG_STATE, tx::commit);
         }
         try (var tx = shop.begin()) {
             tx.run("CREATE (:D)");
@@ -144,7 +132,7 @@ final class SessionTest {
             shop.run("CREATE (:A)");
 
             assertFails(
-                    Failure.TRANSACTION_CONFLICT,
+                    ErrorCode.TRANSACTION_CONFLICT,
                     () -> {
                         tx.run("CREATE (:B)");
                         tx.commit();
@@ -169,7 +157,7 @@ final class SessionTest {
                         "took",
                         Duration.ofMillis(1500));
 
-        NodeValue node =
+        Node node =
                 shop.run("CREATE (n $values) RETURN n", Map.of("values", values))
                         .single()
                         .node("n");
@@ -186,8 +174,8 @@ final class SessionTest {
                                 "at",
                                 Instant.EPOCH.atZone(ZoneOffset.UTC),
                                 "took",
-                                DurationValue.of(0, 0, 1, 500_000_000)));
-        assertFails(Failure.INVALID_REQUEST, () -> shop.run("RETURN $p", Map.of("p", folder)));
+                                new CypherDuration(0, 0, 1, 500_000_000)));
+        assertFails(ErrorCode.INVALID_REQUEST, () -> shop.run("RETURN $p", Map.of("p", folder)));
     }
 
     @Test
@@ -198,7 +186,7 @@ final class SessionTest {
         String many = "UNWIND range(1, 1000000) AS i RETURN i";
         var sum = new AtomicLong();
 
-        assertFails(Failure.LIMIT_EXCEEDED, () -> shop.run(many));
+        assertFails(ErrorCode.LIMIT_EXCEEDED, () -> shop.run(many));
         shop.stream(many, Map.of(), row -> sum.addAndGet(row.integer("i")));
 
         assertThat(sum).hasValue(500_000_500_000L);
@@ -210,7 +198,7 @@ final class SessionTest {
         shop.run("CREATE (:Item {id: 1})");
 
         assertFails(
-                Failure.SCHEMA_INVALID,
+                ErrorCode.SCHEMA_INVALID,
                 () -> shop.applySchema("node Item { id: I64 @key  name: String }"));
         shop.applySchema("node Item { id: I64 @key  name: String?  price: F64? @index }");
 
@@ -223,8 +211,8 @@ final class SessionTest {
         notes.run("CREATE FULLTEXT INDEX words FOR (n:Note) ON EACH [n.text]");
         notes.run("CREATE (:Note {text: 'a hawthorn hedge'}), (:Note {text: 'a stone wall'})");
 
-        assertThat(notes.search("hawthorn", 5).hits())
-                .extracting(hit -> ((NodeValue) hit.entity()).property("text"))
+        assertThat(notes.search(Search.of("hawthorn", 5)).hits())
+                .extracting(hit -> hit.entity().property("text"))
                 .containsExactly("a hawthorn hedge");
     }
 
@@ -237,7 +225,7 @@ final class SessionTest {
         db.deleteGraph("shop");
 
         assertThat(db.graphs()).containsExactly("other");
-        assertFails(Failure.GRAPH_NOT_FOUND, () -> count(shop));
+        assertFails(ErrorCode.GRAPH_NOT_FOUND, () -> count(shop));
         assertThat(count(db.undeleteGraph("shop"))).isEqualTo(1);
         db.compactGraph("shop");
         assertThat(count(shop)).isEqualTo(1);
@@ -256,10 +244,7 @@ final class SessionTest {
         shop.createBranch("trial");
         assertThat(filesWith(SECRET)).isNotEmpty();
 
-        ErasureReport report =
-                isWhole
-                        ? db.eraseGraph("shop")
-                        : db.eraseNode("shop", EntityKey.NodeKey.of("Node", id));
+        ErasureReport report = isWhole ? db.eraseGraph("shop") : db.eraseNode("shop", "Node", id);
 
         assertThat(report.graph()).isEqualTo("shop");
         if (isWhole) {
@@ -304,8 +289,6 @@ final class SessionTest {
         Row one = db.createGraph("one").run(create).single();
         Row other = db.createGraph("other").run(create).single();
 
-        assertThat(one.node("n").number()).isEqualTo(other.node("n").number());
-
         assertThat(one.node("n")).isNotEqualTo(other.node("n"));
         assertThat(one.relationship("r")).isNotEqualTo(other.relationship("r"));
     }
@@ -314,7 +297,7 @@ final class SessionTest {
     void nameCannotPassForTheIdOfAnotherGraph() {
         String id = db.createGraph("victim").graph().id().value();
 
-        assertFails(Failure.INVALID_REQUEST, () -> db.createGraph(id));
+        assertFails(ErrorCode.INVALID_REQUEST, () -> db.createGraph(id));
     }
 
     @Test
@@ -322,10 +305,8 @@ final class SessionTest {
         db.createGraph("shop").run("CREATE ()");
 
         assertFails(
-                Failure.ENTITY_NOT_FOUND,
-                () ->
-                        db.eraseNode(
-                                "shop", EntityKey.NodeKey.of("Node", new UUID(1, 2).toString())));
+                ErrorCode.ENTITY_NOT_FOUND,
+                () -> db.eraseNode("shop", "Node", new UUID(1, 2).toString()));
     }
 
     @Test
@@ -380,9 +361,9 @@ final class SessionTest {
 
         Row row = notes.run("MATCH (n {id: 1}) RETURN n.raw AS raw, n.v AS v").single();
 
-        assertThat(row.get("raw", Blob.class).bytes()).containsExactly(1, 2);
-        assertThat(notes.search("", row.vector("v"), 1).hits())
-                .extracting(hit -> ((NodeValue) hit.entity()).property("id"))
+        assertThat(row.get("raw", Bytes.class).toArray()).containsExactly(1, 2);
+        assertThat(notes.search(Search.of("", 1).vector(row.vector("v"))).hits())
+                .extracting(hit -> hit.entity().property("id"))
                 .containsExactly(1L);
     }
 

@@ -1,6 +1,5 @@
 package dev.hedgerow.database;
 
-import dev.hedgerow.kernel.HedgerowException;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -36,8 +35,8 @@ final class SmallDiskQueries {
         try {
             graph.run(cypher);
             System.out.println(name + ": ok");
-        } catch (HedgerowException e) {
-            System.out.println(name + ": " + e.failure());
+        } catch (DatabaseException e) {
+            System.out.println(name + ": " + e.code());
         }
     }
 }

@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
-import dev.hedgerow.graph.EntityKey;
 import dev.hedgerow.harness.SystemTier;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -91,9 +90,8 @@ class SpillTest {
                     if (files.isEmpty()) {
                         files.add(spillFiles());
                         var _ =
-                                CompletableFuture.supplyAsync(() ->
-                                                db.eraseNode(
-                                                        "shop", EntityKey.NodeKey.of("Node", ann)))
+                                CompletableFuture.supplyAsync(
+                                                () -> db.eraseNode("shop", "Node", ann))
                                         .join();
                         files.add(spillFiles());
                     }

@@ -3,12 +3,10 @@ package dev.hedgerow.database;
 import static dev.hedgerow.database.Failures.assertFails;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.hedgerow.graph.EntityKey;
 import dev.hedgerow.graph.MergeRequest;
 import dev.hedgerow.graph.ViewAddress;
 import dev.hedgerow.harness.Scale;
 import dev.hedgerow.harness.Seeds;
-import dev.hedgerow.kernel.Failure;
 import dev.hedgerow.query.Queries;
 import dev.hedgerow.query.QueryRequest;
 import java.nio.file.Path;
@@ -132,7 +130,7 @@ final class VersionProceduresTest {
             } else {
                 write(session, random, isOpen);
             }
-            versions.put(session.log(1).getFirst().id().toString(), state(session));
+            versions.put(session.log(1).getFirst().id(), state(session));
         }
         List<String> commits = List.copyOf(versions.keySet());
         for (int pair = 0; pair < Scale.of(500, 60); pair++) {
@@ -193,7 +191,7 @@ final class VersionProceduresTest {
                 .isEqualTo("[[updated, 0.0, 1.0, heavier], [created, null, 0.0, null]]");
         Row ids =
                 main.run("MATCH (a)-[r]->() RETURN elementId(a) AS a, elementId(r) AS r").single();
-        String last = main.log(1).getFirst().id().toString();
+        String last = main.log(1).getFirst().id();
         main.run("MATCH (p:P {k: 1}) DETACH DELETE p");
         String counted =
                 "CALL hedgerow.history('%s') YIELD change WITH collect(change) AS kinds RETURN size(kinds), kinds[0], kinds[-1]";
@@ -206,7 +204,7 @@ final class VersionProceduresTest {
         assertThat(rows(main, counted.formatted("nothing"))).isEqualTo("[[0, null, null]]");
         assertThat(main.run("CALL hedgerow.log()").rows())
                 .extracting(row -> row.string("commit"))
-                .isEqualTo(main.log(99).stream().map(each -> each.id().toString()).toList());
+                .isEqualTo(main.log(99).stream().map(each -> each.id()).toList());
     }
 
     @ParameterizedTest
@@ -256,7 +254,7 @@ final class VersionProceduresTest {
         main.run("CREATE (:P {k: 1, tags: ['secret']})-[:R]->(:P {k: 2})");
         main.createTag("full");
         main.run("MATCH (p:P {k: 1}) DETACH DELETE p");
-        var _ = db.eraseNode("g", EntityKey.NodeKey.of("P", 1L));
+        var _ = db.eraseNode("g", "P", 1L);
         assertThat(
                         rows(
                                 main,
@@ -309,7 +307,8 @@ final class VersionProceduresTest {
         main.deleteBranch("dev");
         main.createBranch("dev");
         assertFails(
-                Failure.TRANSACTION_CONFLICT, () -> queries.hasRows(main.graph(), merged, check));
+                ErrorCode.TRANSACTION_CONFLICT,
+                () -> ApiErrors.translate(() -> queries.hasRows(main.graph(), merged, check)));
     }
 
     private static int keysRead(Session session, String from, String to, int changes) {
@@ -341,8 +340,8 @@ final class VersionProceduresTest {
         }
         Session dev = db.session("g@dev");
         dev.run("MATCH (p) SET p.n = 1");
-        assertFails(Failure.ALREADY_EXISTS, () -> main.run("CALL hedgerow.branch.create('dev')"));
-        assertFails(Failure.ALREADY_EXISTS, () -> dev.run("CALL hedgerow.tag.create('v1')"));
+        assertFails(ErrorCode.ALREADY_EXISTS, () -> main.run("CALL hedgerow.branch.create('dev')"));
+        assertFails(ErrorCode.ALREADY_EXISTS, () -> dev.run("CALL hedgerow.tag.create('v1')"));
         assertThat(rows(dev, "CALL hedgerow.changes() YIELD changed RETURN changed"))
                 .isEqualTo("[[[n]]]");
         assertThat(rows(main, "CALL hedgerow.merge('dev', {dryRun: true}) YIELD outcome"))
@@ -382,23 +381,23 @@ final class VersionProceduresTest {
                         "CALL hedgerow.merge('d' + toString(rand()))",
                         "CALL hedgerow.merge(1)",
                         "CALL hedgerow.merge()")
-                .forEach(cypher -> assertFails(Failure.CYPHER_INVALID, () -> main.run(cypher)));
+                .forEach(cypher -> assertFails(ErrorCode.CYPHER_INVALID, () -> main.run(cypher)));
         Stream.of(
                         "CALL hedgerow.merge('dev', {take: 'ours'})",
                         "CALL hedgerow.merge('dev', {dryRun: 1})",
                         "CALL hedgerow.branch.create('x', {ttl: 5})",
                         "CALL hedgerow.reviews()")
-                .forEach(cypher -> assertFails(Failure.INVALID_REQUEST, () -> main.run(cypher)));
+                .forEach(cypher -> assertFails(ErrorCode.INVALID_REQUEST, () -> main.run(cypher)));
         assertFails(
-                Failure.PRECONDITION_FAILED,
+                ErrorCode.PRECONDITION_FAILED,
                 () ->
                         main.run(
                                 "CALL hedgerow.merge('dev', {ifFrom: $old})",
-                                Map.of("old", main.graph().head("main").toString())));
-        assertFails(Failure.BRANCH_NOT_FOUND, () -> main.run("CALL hedgerow.diff('nothing')"));
+                                Map.of("old", main.head())));
+        assertFails(ErrorCode.BRANCH_NOT_FOUND, () -> main.run("CALL hedgerow.diff('nothing')"));
         try (var transaction = main.begin()) {
             transaction.run("RETURN 1");
-            assertFails(Failure.INVALID_REQUEST, () -> transaction.run(merge));
+            assertFails(ErrorCode.INVALID_REQUEST, () -> transaction.run(merge));
         }
         main.run("EXPLAIN " + merge);
         assertThat(main.log(9)).hasSize(1);

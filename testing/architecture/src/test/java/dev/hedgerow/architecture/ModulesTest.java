@@ -137,7 +137,6 @@ final class ModulesTest {
                             "uploads",
                             Set.of(
                                     "kernel",
-                                    "embeddings",
                                     "store",
                                     "operations",
                                     "cells",

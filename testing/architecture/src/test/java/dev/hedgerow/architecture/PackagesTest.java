@@ -68,7 +68,7 @@ final class PackagesTest {
 
     /**
      * Each public type of a root package is used by another module, or occurs in a signature of
-     * such a type.
+     * such a type. The embedded API is used by programs, and {@link JavaSurfaceTest} lists it.
      */
     @ArchTest
     static void rootPackagesHoldOnlyWhatOtherModulesUse(JavaClasses classes) {
@@ -78,7 +78,8 @@ final class PackagesTest {
         for (JavaClass type : classes) {
             if (isOffered(type)) {
                 unused.add(topLevel(type));
-                if (isUsedByAnotherModule(type) && reached.add(type)) {
+                boolean isApi = type.getPackageName().equals("dev.hedgerow.database");
+                if ((isApi || isUsedByAnotherModule(type)) && reached.add(type)) {
                     queue.add(type);
                 }
             }

@@ -31,7 +31,8 @@ public final class RawValues {
                 : of(value);
     }
 
-    private static @Nullable Object of(@Nullable Object value) {
+    /** The raw value for a property of unknown type. */
+    public static @Nullable Object of(@Nullable Object value) {
         return switch (value) {
             case ZonedDateTime time -> time.toInstant().toString();
             case Temporal time -> time.toString();

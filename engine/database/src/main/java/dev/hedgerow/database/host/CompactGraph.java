@@ -28,7 +28,7 @@ public final class CompactGraph implements OperationType<CompactGraph.Request> {
     public record Request(String graph) {}
 
     /**
-     * The result, with the approximate bytes on the disk of the node that ran it.
+     * The result, with the approximate bytes on the disk of the server that ran it.
      *
      * @param skipped members that did not answer; their garbage collection does the work later
      */

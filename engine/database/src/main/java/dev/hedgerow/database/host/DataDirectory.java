@@ -28,7 +28,9 @@ import java.util.logging.Level;
 import java.util.logging.Logger;
 import java.util.stream.Stream;
 
-/** Opens a data directory for a program. Its layout is that of a node, which can serve it later. */
+/**
+ * Opens a data directory for a program. Its layout is that of a server, which can serve it later.
+ */
 final class DataDirectory {
     private static final Placements.Limits GRAPHS = new Placements.Limits(10_000, 10_000, 100);
 
@@ -159,7 +161,7 @@ final class DataDirectory {
             throw refused(data, "is from an older server: start 'hedgerow up' on it once");
         }
         Identity identity = Identity.next(data, store, environment, _ -> false);
-        // A node uses the same directory, so that an erasure by either reaches the files of both.
+        // A server uses the same directory, so that an erasure by either reaches the files of both.
         Path files = identity.files(data);
         Path uploads = data.resolve("uploads");
         DurableFiles.delete(uploads);

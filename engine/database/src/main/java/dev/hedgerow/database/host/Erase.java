@@ -128,7 +128,7 @@ public final class Erase implements OperationType<Erase.Request> {
                 .map(Operation::id);
     }
 
-    /** Starts to erase a node with its edges from every commit and every file. */
+    /** Starts to erase a node with its relationships from every commit and every file. */
     public OperationId start(
             Transaction tx, CatalogEntry graph, EntityKey.NodeKey node, String id, Origin origin) {
         return start(tx, graph, erasure -> erasure.plan(tx, node), id, origin);

@@ -91,16 +91,16 @@ public interface GraphPart {
         return Optional.empty();
     }
 
-    /** The settings of a node that the part depends on. A move checks them at its destination. */
+    /** The settings of a server that the part depends on. A move checks them at its destination. */
     default Optional<Needs> needs() {
         return Optional.empty();
     }
 
-    /** What a graph uses of the settings of its nodes, as texts without secrets. */
+    /** What a graph uses of the settings of its servers, as texts without secrets. */
     interface Needs {
         List<String> of(Reader reader, CatalogEntry graph);
 
-        /** What this node lacks for it, such as {@code HOST in webhook-hosts}. */
+        /** What this server lacks for it, such as {@code HOST in webhook-hosts}. */
         Optional<String> lack(String need);
     }
 

@@ -22,14 +22,14 @@ import java.util.Optional;
 import java.util.function.Predicate;
 
 /**
- * The identity of this node. It is in the file {@code identity} of the data folder, because all
- * nodes of a cluster have the same store. The incarnation grows with each start.
+ * The identity of this server. It is in the file {@code identity} of the data directory, because
+ * all servers of a cluster have the same store. The incarnation grows with each start.
  *
- * <p>The store has the identity of the node that created it. A data folder from a backup has no
- * file, and its node continues as that one, unless its cluster has removed it.
+ * <p>The store has the identity of the server that created it. A data directory from a backup has
+ * no file, and its server continues as that one, unless its cluster has removed it.
  *
  * @param incarnation 0 until a process has opened the store
- * @param epoch of the volume, written after the store has it; 0 if no node has recorded one
+ * @param epoch of the volume, written after the store has it; 0 if no server has recorded one
  */
 public record Identity(InstanceId instance, VolumeId volume, long incarnation, long epoch) {
     private static final Subspace NODE = new Subspace(21, "node");
@@ -105,7 +105,7 @@ public record Identity(InstanceId instance, VolumeId volume, long incarnation, l
         }
     }
 
-    /** Creates the identity of a new node, which joins a cluster. */
+    /** Creates the identity of a new server, which joins a cluster. */
     public static Identity create(Path data, Environment environment) {
         return read(data)
                 .orElseGet(() -> {

@@ -91,7 +91,7 @@ public final class LeasedTransactions {
      * Begins a lease.
      *
      * @param key names the transaction and its owner
-     * @throws HedgerowException OVERLOADED if the account, its tenant or the node has too many
+     * @throws HedgerowException OVERLOADED if the account, its tenant or the server has too many
      */
     public void begin(
             String key,

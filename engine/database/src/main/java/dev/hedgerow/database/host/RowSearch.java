@@ -31,7 +31,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Finds rows by property values: those of one type, of all types that implement an interface, or of
- * all endpoint pairs of an edge type. This class also holds the records of a ranked search.
+ * all endpoint pairs of a relationship type. This class also holds the records of a ranked search.
  */
 public final class RowSearch {
     private RowSearch() {}
@@ -39,7 +39,7 @@ public final class RowSearch {
     /**
      * A search by property values.
      *
-     * @param type a node type, an edge type or an interface
+     * @param type a node type, a relationship type or an interface
      * @param values unparsed values as in a loaded row, by property name; null finds rows without a
      *     value
      * @param after the last row of the previous page
@@ -66,7 +66,7 @@ public final class RowSearch {
     }
 
     /**
-     * A page of rows, ordered by type and key. The rows are either all nodes or all edges.
+     * A page of rows, ordered by type and key. The rows are either all nodes or all relationships.
      *
      * @param graph the graph's name
      * @param next the position of the next page; empty on the last page
@@ -231,8 +231,9 @@ public final class RowSearch {
     }
 
     /**
-     * Omits the edge types that lack a requested property, since declarations of one edge type can
-     * differ. If no type remains, it returns all, so that the search reports the unknown property.
+     * Omits the relationship types that lack a requested property, since declarations of one
+     * relationship type can differ. If no type remains, it returns all, so that the search reports
+     * the unknown property.
      */
     public static List<EntityType> withProperties(
             List<EntityType> types, Map<String, @Nullable Object> values) {
@@ -250,7 +251,7 @@ public final class RowSearch {
 
     /**
      * Returns the node type with this name, the types that implement this interface, or else the
-     * endpoint pairs of this edge type.
+     * endpoint pairs of this relationship type.
      */
     public static List<EntityType> named(Schema schema, String name) {
         Optional<InterfaceType> shared = schema.interfaceType(name);
@@ -260,7 +261,9 @@ public final class RowSearch {
         return schema.node(name).map(List::<EntityType>of).orElseGet(() -> edgeTypes(schema, name));
     }
 
-    /** Returns the endpoint pairs, at least one, of a declared or qualified edge type name. */
+    /**
+     * Returns the endpoint pairs, at least one, of a declared or qualified relationship type name.
+     */
     public static List<EntityType> edgeTypes(Schema schema, String name) {
         List<EntityType> pairs = List.copyOf(schema.edges(name));
         if (!pairs.isEmpty()) {

@@ -16,8 +16,8 @@ public final class TypeCounts {
     private TypeCounts() {}
 
     /**
-     * The number of nodes or edges that readers of an address see, for each type of its view, in
-     * the order of the schema.
+     * The number of nodes or relationships that readers of an address see, for each type of its
+     * view, in the order of the schema.
      */
     public static Map<String, Long> of(
             Releases releases, Graph graph, ViewAddress at, GraphView view) {

@@ -6,7 +6,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.hedgerow.database.Database;
-import dev.hedgerow.graph.EntityKey;
 import dev.hedgerow.harness.SystemTier;
 import dev.hedgerow.server.live.FedGraph;
 import dev.hedgerow.server.live.GraphTour;
@@ -118,7 +117,7 @@ final class GraphPartsTest {
             assertThatThrownBy(() -> db.deleteGraph("shop")).hasMessageContaining("reviews");
             assertThatThrownBy(() -> db.eraseGraph("shop"))
                     .hasMessageContaining("in embedded mode: a server has used");
-            assertThatThrownBy(() -> db.eraseNode("shop", EntityKey.NodeKey.of("Node", "x")))
+            assertThatThrownBy(() -> db.eraseNode("shop", "Node", "x"))
                     .hasMessageContaining("in embedded mode: a server has used");
         }
         try (var server = new LiveServer(folder)) {
