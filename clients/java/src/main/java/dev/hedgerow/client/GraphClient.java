@@ -51,7 +51,6 @@ import dev.hedgerow.api.Row;
 import dev.hedgerow.api.RowEndpoints;
 import dev.hedgerow.api.RowEndpoints.DiffRequest;
 import dev.hedgerow.api.RowEndpoints.FeedRequest;
-import dev.hedgerow.api.RowEndpoints.FindInGraph;
 import dev.hedgerow.api.RowEndpoints.MutateRequest;
 import dev.hedgerow.api.RowEndpoints.NodeHistoryRequest;
 import dev.hedgerow.api.RowEndpoints.SearchInGraph;
@@ -192,12 +191,6 @@ public final class GraphClient {
         return transport.call(
                 RowEndpoints.NODE_HISTORY,
                 new NodeHistoryRequest(graph, type, key, Optional.of(branch), page));
-    }
-
-    /** A page of rows by values of their properties. */
-    public FindResult.Page find(FindResult.FindRequest requested) {
-        return transport.call(
-                RowEndpoints.FIND, new FindInGraph(graph, Optional.empty(), requested));
     }
 
     /** The nodes and relationships that best match some words, or their meaning. */

@@ -45,6 +45,8 @@ final class EndpointsTest {
                             "RENEW_TRANSACTION",
                             "COMMIT_TRANSACTION",
                             "ROLL_BACK_TRANSACTION"),
+                    "the command line reads and writes rows with Cypher",
+                    List.of("FIND", "MUTATE", "SHOW_NODE"),
                     "agents use them through MCP",
                     List.of("CHECK_MERGE", "FORGET", "RECALL"),
                     "for other programs: servers, probes, Prometheus, generators, consumers of changes",
