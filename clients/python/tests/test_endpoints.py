@@ -25,7 +25,7 @@ WITHOUT_METHOD = {
     "an operator's task, which has a command": """
         changeLeader changeRetention checksumMember createJoinToken listInstances
         listRanges listVolumes moveRange removeMember renameGraph retryOperation showLock version
-        backUpLocally
+        backUpLocally listRunningQueries
         deleteOidc setOidc showOidc
     """,
     "programs use tables through boto3": "useTables createKey listKeys revokeKey",

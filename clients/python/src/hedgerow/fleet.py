@@ -103,7 +103,7 @@ class Fleet:
     ) -> PlacementExplanation:
         """Which cell would get a new graph, and why the others would not."""
         answer = self._get(
-            "placements", name, "explanation", tier=tier, zone=zone, cell=cell, parent=parent
+            "placement-explanations", name, tier=tier, zone=zone, cell=cell, parent=parent
         )
         return build(PlacementExplanation, answer)
 

@@ -1345,25 +1345,25 @@ export interface InstancePage {
     silentCells?: string[];
 }
 
-/** What a member gives to a new node. */
+/** What a member gives to a new server. */
 export interface JoinAnswer {
     /** The id of the cluster */
     cluster: string;
     /** The certificate of the cluster's authority, in Base64 */
     authority: string;
-    /** Of the new node, in Base64 */
+    /** Of the new server, in Base64 */
     certificate: string;
     /** The ids of the voting members with their addresses */
     members: Record<string, string>;
 }
 
-/** The request of a new node to a member. */
+/** The request of a new server to a member. */
 export interface JoinRequest {
     /** The id of the join token */
     token: string;
-    /** The id that the new node has chosen */
+    /** The id that the new server has chosen */
     node: string;
-    /** At which other nodes reach it, `HOST:PORT` */
+    /** At which other servers reach it, `HOST:PORT` */
     address: string;
     /** For its certificate, in Base64 */
     publicKey: string;
@@ -2054,9 +2054,9 @@ export interface ProposedTable {
     /** The names of the files */
     files: string[];
     rows: number;
-    /** The node type or edge type of the rows */
+    /** The node type or relationship type of the rows */
     type: string;
-    /** The types at the ends of an edge; empty for nodes */
+    /** The types at the ends of a relationship; empty for nodes */
     ends: string[];
     /** The properties that identify a row */
     key: string[];
@@ -2087,7 +2087,7 @@ export interface ProposedTableColumn {
 /** A column whose values name nodes. */
 export interface ProposedTableReference {
     column: string;
-    /** The type of the edge */
+    /** The type of the relationship */
     edge: string;
     /** The node type; `Type.property` if the values are not its keys */
     target: string;
@@ -3517,7 +3517,7 @@ export interface Volume {
     sizeBytes?: number;
     usedBytes?: number;
     id: string;
-    state: "available" | "attaching" | "attached" | "retired";
+    state: "available" | "attached" | "retired";
     zone: string;
     tier: string;
     graphs: number;

@@ -101,21 +101,21 @@ public interface FleetEndpoints {
     /** Shows which cell would get a new graph of this name, and why the others would not. */
     Endpoint<ExplainPlacementRequest, Cell.Explanation> EXPLAIN_PLACEMENT =
             Endpoint.get(
-                    "/v1/placements/{graph}/explanation",
+                    "/v1/placement-explanations/{name}",
                     ExplainPlacementRequest.class,
                     Cell.Explanation.class);
 
     /**
      * The request of {@link #EXPLAIN_PLACEMENT}.
      *
-     * @param graph the name of the new graph
+     * @param name the name of the new graph
      * @param tier place the graph in a cell of this tier; default: standard
      * @param zone place the graph in a cell that has a server in this availability zone
      * @param cell place the graph in this cell
      * @param parent place it as a subgraph, in the cell of this graph
      */
     record ExplainPlacementRequest(
-            String graph,
+            String name,
             Optional<String> tier,
             Optional<String> zone,
             Optional<String> cell,

@@ -368,7 +368,7 @@ final class CellResource {
                 cells.directory()
                         .explain(
                                 call.principal().tenant(),
-                                request.graph(),
+                                request.name(),
                                 new Requirements(
                                         request.tier(),
                                         request.zone(),

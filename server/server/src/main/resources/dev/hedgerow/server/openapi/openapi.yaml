@@ -1940,14 +1940,14 @@ paths:
       responses:
         "200": {description: Success, content: {"application/json": {schema: {$ref: "#/components/schemas/Placement"}}}}
         default: {$ref: "#/components/responses/problem"}
-  /v1/placements/{name}/explanation:
+  /v1/placements/{graph}/explanation:
     get:
       tags: [Fleet]
       operationId: explainPlacement
       x-stability: preview
       description: "Shows which cell would get a new graph of this name, and why the others would not."
       parameters:
-        - {name: name, in: path, required: true, schema: {type: string}}
+        - {name: graph, in: path, required: true, description: "The name or id of a graph", schema: {type: string}}
         - {name: tier, in: query, description: "Place the graph in a cell of this tier; default: standard", schema: {type: string}}
         - {name: zone, in: query, description: "Place the graph in a cell that has a server in this availability zone", schema: {type: string}}
         - {name: cell, in: query, description: "Place the graph in this cell", schema: {type: string}}
@@ -3762,22 +3762,22 @@ components:
         next: {type: string, description: "The position of the next page, empty on the last one"}
         silentCells: {type: array, items: {type: string}, description: "The cells that did not answer, so their instances are missing"}
     JoinAnswer:
-      description: "What a member gives to a new node."
+      description: "What a member gives to a new server."
       type: object
       required: [cluster, authority, certificate, members]
       properties:
         cluster: {type: string, description: "The id of the cluster"}
         authority: {type: string, format: byte, description: "The certificate of the cluster's authority, in Base64"}
-        certificate: {type: string, format: byte, description: "Of the new node, in Base64"}
+        certificate: {type: string, format: byte, description: "Of the new server, in Base64"}
         members: {type: object, additionalProperties: {type: string}, description: "The ids of the voting members with their addresses"}
     JoinRequest:
-      description: "The request of a new node to a member."
+      description: "The request of a new server to a member."
       type: object
       required: [token, node, address, publicKey, signature]
       properties:
         token: {type: string, description: "The id of the join token"}
-        node: {type: string, description: "The id that the new node has chosen"}
-        address: {type: string, description: "At which other nodes reach it, `HOST:PORT`"}
+        node: {type: string, description: "The id that the new server has chosen"}
+        address: {type: string, description: "At which other servers reach it, `HOST:PORT`"}
         publicKey: {type: string, format: byte, description: "For its certificate, in Base64"}
         signature: {type: string, format: byte, description: "Of the other fields with the secret of the token, in Base64"}
       additionalProperties: false
@@ -4377,8 +4377,8 @@ components:
       properties:
         files: {type: array, items: {type: string}, description: "The names of the files"}
         rows: {type: integer}
-        type: {type: string, description: "The node type or edge type of the rows"}
-        ends: {type: array, items: {type: string}, description: "The types at the ends of an edge; empty for nodes"}
+        type: {type: string, description: "The node type or relationship type of the rows"}
+        ends: {type: array, items: {type: string}, description: "The types at the ends of a relationship; empty for nodes"}
         key: {type: array, items: {type: string}, description: "The properties that identify a row"}
         properties: {type: integer, description: "The number of properties"}
         columns: {type: array, items: {$ref: "#/components/schemas/ProposedTableColumn"}, description: "The columns that become properties"}
@@ -4401,7 +4401,7 @@ components:
       required: [column, edge, target, rows, matches]
       properties:
         column: {type: string}
-        edge: {type: string, description: "The type of the edge"}
+        edge: {type: string, description: "The type of the relationship"}
         target: {type: string, description: "The node type; `Type.property` if the values are not its keys"}
         rows: {type: integer, description: "The number of rows with a value"}
         matches: {type: integer, description: "The number of values that have a node in the files or in the graph"}
@@ -5625,7 +5625,7 @@ components:
         sizeBytes: {type: integer, description: "Absent while the usage is unknown, as `usedBytes`"}
         usedBytes: {type: integer}
         id: {type: string}
-        state: {type: string, enum: [available, attaching, attached, retired]}
+        state: {type: string, enum: [available, attached, retired]}
         zone: {type: string}
         tier: {type: string}
         graphs: {type: integer}

@@ -651,7 +651,7 @@ class OpenapiLiveTest {
         }
 
         private void fleet() {
-            recorded("explainPlacement", server.get("/v1/placements/next/explanation?zone=mars"));
+            recorded("explainPlacement", server.get("/v1/placement-explanations/next?zone=mars"));
             recorded(
                     "putTier",
                     server.ask(

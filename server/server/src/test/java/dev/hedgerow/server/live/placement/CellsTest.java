@@ -384,7 +384,7 @@ class CellsTest {
                 .filteredOn(route ->
                         route.path()
                                 .matches(
-                                        "/v1/(allocations|cells|fleet|tenants|tiers/|cluster(?!/join)|ranges|backup|keys|tables|instances|volumes).*"))
+                                        "/v1/(placement-explanations|cells|fleet|tenants|tiers/|cluster(?!/join)|ranges|backup|keys|tables|instances|volumes).*"))
                 .hasSizeGreaterThan(20)
                 .allSatisfy(route -> {
                     String name = route.method() + " " + route.path();
@@ -417,7 +417,7 @@ class CellsTest {
                 Map.of("slots", 1, "graphBytes", 20_000, "queryBytes", 2 << 20));
         fleet.add("tiny", "small");
 
-        var explained = west.get("/v1/placements/zoned/explanation?zone=east");
+        var explained = west.get("/v1/placement-explanations/zoned?zone=east");
         assertThat(explained.body()).contains("its tier is small", "no server in the zone east");
         fleet.create("zoned", Map.of("zone", "east"));
         assertThat(fleet.cellOf("zoned")).isEqualTo(explained.text("chosen")).isEqualTo("east");
