@@ -21,7 +21,7 @@ public record Result(
         List<Row> rows,
         Counters counters,
         Optional<String> commit,
-        List<Warning> warnings,
+        List<Notification> warnings,
         List<Row> plan)
         implements Iterable<Row> {
 
@@ -52,7 +52,7 @@ public record Result(
      * @param line the line in the statement, starting at 1
      * @param column the column in that line, starting at 1
      */
-    public record Warning(String message, int line, int column) {}
+    public record Notification(String message, int line, int column) {}
 
     Result with(List<Row> all) {
         return new Result(columns, List.copyOf(all), counters, commit, warnings, plan);

@@ -121,7 +121,8 @@ public final class Transaction implements AutoCloseable {
                         counters.labelsRemoved()),
                 transaction.committed().map(Object::toString),
                 stream.warnings().stream()
-                        .map(each -> new Result.Warning(each.message(), each.line(), each.column()))
+                        .map(each ->
+                                new Result.Notification(each.message(), each.line(), each.column()))
                         .toList(),
                 summary.plan().stream()
                         .map(step -> values.row(PLAN_COLUMNS.subList(0, step.size()), step))

@@ -57,7 +57,7 @@ final class SchemaWarningsTest {
     }
 
     private static List<String> warnings(Result result) {
-        return result.warnings().stream().map(Result.Warning::message).toList();
+        return result.warnings().stream().map(Result.Notification::message).toList();
     }
 
     @ParameterizedTest
