@@ -262,8 +262,8 @@ class CommandsTest {
 
     @Test
     void K8_clusterVerifyFindsAMemberWithOtherData() {
-        String member = "{\"node\":\"%s\",\"address\":\"%s:1\",\"role\":\"voter\"}";
-        String checksum = "{\"node\":\"%s\",\"at\":\"co_1\",\"rows\":7,\"crc\":\"%s\"}";
+        String member = "{\"id\":\"%s\",\"address\":\"%s:1\",\"role\":\"voter\"}";
+        String checksum = "{\"member\":\"%s\",\"at\":\"co_1\",\"rows\":7,\"crc\":\"%s\"}";
         String members = member.formatted("a", "a") + "," + member.formatted("b", "b");
         node.answers("/v1/cluster", "{\"id\":\"c\",\"members\":[%s]}".formatted(members));
         node.answers("/v1/cluster/members/a/checksum", checksum.formatted("a", "01"));
@@ -460,15 +460,14 @@ class CommandsTest {
     }
 
     @Test
-    void schemaFileIsAnArgumentOrAnOption() throws IOException {
+    void schemaFileIsARequiredArgument() throws IOException {
         Path schema = Files.writeString(home.resolve("shop.pg"), "node A { a: String }");
         node.answers("{\"graph\": \"g\", \"branch\": \"main\", \"steps\": [], \"refusals\": []}");
 
         assertThat(run("schema", "plan", "g", schema.toString())).isZero();
-        assertThat(run("schema", "plan", "g", schema.toString())).isZero();
         assertThat(run("schema", "apply", "g", schema.toString())).isZero();
         assertThat(run("schema", "apply", "g")).isEqualTo(2);
-        assertThat(err()).contains("Name one schema file");
+        assertThat(err()).contains("Missing required parameter: 'FILE.pg'");
     }
 
     @Test
