@@ -40,7 +40,7 @@ import tools.jackson.dataformat.yaml.YAMLMapper;
 @SystemTier
 class OpenapiLiveTest {
     private static final Set<String> METHODS = Set.of("get", "post", "put", "delete", "patch");
-    private static final Pattern ONLY = Pattern.compile("only: (.*)$");
+    private static final Pattern ONLY = Pattern.compile("expected one of: (.*)");
 
     @TempDir static Path folder;
     private static LiveServer server;
