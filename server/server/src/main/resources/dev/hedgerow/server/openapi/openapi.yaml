@@ -1940,14 +1940,14 @@ paths:
       responses:
         "200": {description: Success, content: {"application/json": {schema: {$ref: "#/components/schemas/Placement"}}}}
         default: {$ref: "#/components/responses/problem"}
-  /v1/placements/{graph}/explanation:
+  /v1/placement-explanations/{name}:
     get:
       tags: [Fleet]
       operationId: explainPlacement
       x-stability: preview
       description: "Shows which cell would get a new graph of this name, and why the others would not."
       parameters:
-        - {name: graph, in: path, required: true, description: "The name or id of a graph", schema: {type: string}}
+        - {name: name, in: path, required: true, description: "The name of the new graph", schema: {type: string}}
         - {name: tier, in: query, description: "Place the graph in a cell of this tier; default: standard", schema: {type: string}}
         - {name: zone, in: query, description: "Place the graph in a cell that has a server in this availability zone", schema: {type: string}}
         - {name: cell, in: query, description: "Place the graph in this cell", schema: {type: string}}
