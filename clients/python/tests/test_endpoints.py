@@ -67,7 +67,7 @@ def methods() -> Iterator[set[str]]:
         module = ast.parse(file.read_text(encoding="utf-8"))
         classes = [each for each in module.body if isinstance(each, ast.ClassDef)]
         inherited = functions(graph_base.body) if "graph" in file.name else {}
-        for own in (functions(each.body) for each in (module, *classes)):
+        for own in (functions(module.body), *(functions(each.body) for each in classes)):
             visible = functions(module.body) | inherited | own
             private = shared | {name: each for name, each in visible.items() if name[0] == "_"}
             base = words(own["__init__"], private) if "__init__" in own else set()
