@@ -244,7 +244,7 @@ final class BoundariesTest {
             noClasses()
                     .that()
                     .haveNameNotMatching(
-                            "dev.hedgerow.(server.node.Logs([$].*)?|database.host.DataDirectory|simulation.LogLevels|bench.cluster.MemberMain)")
+                            "dev.hedgerow.(server.runtime.Logs([$].*)?|database.host.DataDirectory|simulation.LogLevels|bench.cluster.MemberMain)")
                     .should()
                     .dependOnClassesThat()
                     .resideInAnyPackage("java.util.logging..", "org.slf4j..")
