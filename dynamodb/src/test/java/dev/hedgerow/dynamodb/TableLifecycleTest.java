@@ -32,7 +32,7 @@ final class TableLifecycleTest {
     }
 
     @Test
-    void T9_deletionOfATableGoesOnWhereADeadNodeLeftIt() {
+    void T9_deletionOfATableGoesOnWhereADeadServerLeftIt() {
         for (int i = 0; i < 100; i++) {
             testTables.ok(
                     "PutItem",
@@ -62,7 +62,7 @@ final class TableLifecycleTest {
     }
 
     @Test
-    void T9_deletionGoesOnWhereverTheNodeDiedAndTheNameIsTakenUntilThen() {
+    void T9_deletionGoesOnWhereverTheServerDiedAndTheNameIsTakenUntilThen() {
         for (int death = 1; death < 12; death++) {
             for (int i = 0; i < 100; i++) {
                 testTables.ok(

@@ -52,7 +52,7 @@ public final class TestTables implements AutoCloseable {
     public final Store store;
     private final UnaryOperator<Store> before;
     private final InstanceId instance = new Ids(environment).instance();
-    private final List<Node> nodes = new ArrayList<>();
+    private final List<Node> servers = new ArrayList<>();
     private final SyncAndAsyncTables ways = new SyncAndAsyncTables();
 
     TestTables() {
@@ -78,8 +78,8 @@ public final class TestTables implements AutoCloseable {
                         operations, tables.operationTypes(), WORKERS, Failpoints.none());
     }
 
-    private Node node() {
-        return nodes.getLast();
+    private Node server() {
+        return servers.getLast();
     }
 
     /** A table with a string {@code pk} as its partition key and a number as its sort key. */
@@ -118,7 +118,7 @@ public final class TestTables implements AutoCloseable {
 
     ApiResponse answer(String operation, String json, Permission permission) {
         byte[] body = json.replace('\'', '"').getBytes(StandardCharsets.UTF_8);
-        return ways.ask(node().tables, operation, body, permission);
+        return ways.ask(server().tables, operation, body, permission);
     }
 
     /** The body of a response that must be successful. */
@@ -157,28 +157,28 @@ public final class TestTables implements AutoCloseable {
     }
 
     Operations operations() {
-        return node().operations;
+        return server().operations;
     }
 
     Tables tables() {
-        return node().tables;
+        return server().tables;
     }
 
     /** Ends the process: its calls no longer reach the store, and its operations have no runner. */
     public void die() {
         end();
-        nodes.add(new Node());
+        servers.add(new Node());
     }
 
     private void end() {
-        node().processStore.end();
-        node().runner.stop(Duration.ZERO);
+        server().processStore.end();
+        server().runner.stop(Duration.ZERO);
     }
 
     /** Ends the process when its operations start the nth write. They write nothing afterwards. */
     public void dieAtWrite(int nth) {
         awaitQuiet();
-        node().processStore.endAt(nth);
+        server().processStore.endAt(nth);
     }
 
     /**
@@ -202,23 +202,23 @@ public final class TestTables implements AutoCloseable {
 
     /** Lets the process continue. Returns whether it has not ended. */
     public boolean live() {
-        node().processStore.endAt(Integer.MAX_VALUE);
+        server().processStore.endAt(Integer.MAX_VALUE);
         return !isDead();
     }
 
     public boolean isDead() {
-        return node().processStore.ended;
+        return server().processStore.ended;
     }
 
     /** Starts another process. */
     public void start() {
-        if (!nodes.isEmpty() && isDead()) {
+        if (!servers.isEmpty() && isDead()) {
             end();
-            nodes.add(new Node());
-        } else if (nodes.isEmpty()) {
-            nodes.add(new Node());
+            servers.add(new Node());
+        } else if (servers.isEmpty()) {
+            servers.add(new Node());
         }
-        node().runner.start(instance, nodes.size());
+        server().runner.start(instance, servers.size());
     }
 
     /** Advances real time too, on which the retention depends. Nothing can run meanwhile. */
@@ -281,8 +281,8 @@ public final class TestTables implements AutoCloseable {
 
     @Override
     public void close() {
-        nodes.forEach(node -> node.processStore.end());
-        nodes.forEach(node -> node.runner.stop(Duration.ZERO));
+        servers.forEach(server -> server.processStore.end());
+        servers.forEach(server -> server.runner.stop(Duration.ZERO));
         store.close();
     }
 

@@ -83,7 +83,7 @@ final class UpdateTableTest {
     }
 
     @Test
-    void T9_backfillGoesOnWhereverTheNodeDied() {
+    void T9_backfillGoesOnWhereverTheServerDied() {
         fill(200);
         for (int death = 1; ; death++) {
             testTables.dieAtWrite(death);
@@ -121,7 +121,7 @@ final class UpdateTableTest {
     }
 
     @Test
-    void T9_deletionOfAnIndexTakesItsRowsWhereverTheNodeDied() {
+    void T9_deletionOfAnIndexTakesItsRowsWhereverTheServerDied() {
         fill(100);
         for (int death = 1; death < 10; death++) {
             testTables.ok("UpdateTable", CREATE);

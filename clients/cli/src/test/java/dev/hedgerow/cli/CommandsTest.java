@@ -29,11 +29,11 @@ class CommandsTest {
     private static final String NO_OPERATIONS = "{\"operations\": []}";
 
     @TempDir Path home;
-    private final AnsweringServer node = new AnsweringServer();
+    private final AnsweringServer server = new AnsweringServer();
 
     @AfterEach
     void stop() {
-        node.close();
+        server.close();
     }
 
     private int run(String... arguments) {
@@ -43,15 +43,15 @@ class CommandsTest {
     private int run(Map<String, String> more, String... arguments) {
         Map<String, String> environment = new HashMap<>(more);
         environment.put("HOME", home.toString());
-        return node.run(environment, arguments);
+        return server.run(environment, arguments);
     }
 
     private String out() {
-        return node.out();
+        return server.out();
     }
 
     private String err() {
-        return node.err();
+        return server.err();
     }
 
     @ParameterizedTest
@@ -60,8 +60,8 @@ class CommandsTest {
             // these errors are retried for a while
             names = {"NOT_READY", "SHUTTING_DOWN", "OVERLOADED"})
     void everyFailureHasTheExitCodeOfItsKind(Failure failure) {
-        node.status(400);
-        node.answers(
+        server.status(400);
+        server.answers(
                 "/v1/graphs/g", "{\"code\": \"%s\", \"detail\": \"d\"}".formatted(failure.code()));
         int expected =
                 switch (failure.kind()) {
@@ -82,25 +82,25 @@ class CommandsTest {
     @Test
     void refusedLoginHasEndedUnlessAPasswordWasWrong() {
         var _ =
-                new SavedLogin(node.url(), "hg_old", Long.MAX_VALUE, Optional.empty())
+                new SavedLogin(server.url(), "hg_old", Long.MAX_VALUE, Optional.empty())
                         .save(home.resolve(".hedgerow/login.json"));
         String refusal = "{\"code\": \"unauthenticated\", \"detail\": \"d\", \"context\": {%s}}";
 
-        node.status(401);
-        node.answers("/v1/graphs/g", refusal.formatted(""));
-        node.answers("/v1/graphs/h", refusal.formatted("\"credential\": \"password\""));
+        server.status(401);
+        server.answers("/v1/graphs/g", refusal.formatted(""));
+        server.answers("/v1/graphs/h", refusal.formatted("\"credential\": \"password\""));
 
         assertThat(run("graph", "show", "h")).isEqualTo(6);
         assertThat(err()).isEqualTo("hedgerow: d\n");
         assertThat(run("graph", "show", "g")).isEqualTo(6);
         assertThat(err())
-                .contains("Your sign-in has ended: use 'hedgerow auth login " + node.url());
+                .contains("Your sign-in has ended: use 'hedgerow auth login " + server.url());
     }
 
     @Test
     void deletionOfAUserPrintsItsIdAndAnEmptyAuditLogIsNotSilent() {
-        node.answers("/v1/users/mia", "{\"name\": \"mia\", \"id\": \"us_1\"}");
-        node.answers("/v1/audit", "{\"entries\": [], \"cursor\": \"\", \"more\": false}");
+        server.answers("/v1/users/mia", "{\"name\": \"mia\", \"id\": \"us_1\"}");
+        server.answers("/v1/audit", "{\"entries\": [], \"cursor\": \"\", \"more\": false}");
 
         assertThat(run("auth", "user", "delete", "mia")).isZero();
         assertThat(out()).contains("hedgerow audit --user us_1");
@@ -110,8 +110,8 @@ class CommandsTest {
 
     @Test
     void failureAsJsonHasCodeAndPlaces() {
-        node.status(404);
-        node.answers(
+        server.status(404);
+        server.answers(
                 "/v1/graphs/g", "{\"code\": \"graph_not_found\", \"detail\": \"There is none\"}");
 
         assertThat(run("graph", "show", "g", "--output", "json")).isEqualTo(3);
@@ -120,7 +120,7 @@ class CommandsTest {
 
     @Test
     void tokenIsMadeWithItsScopeAndShownAlone() {
-        node.answers(
+        server.answers(
                 "/v1/tokens",
                 """
                 {"id": "to_1", "token": "hg_secret", "name": "agent", "tenant": "default",
@@ -145,7 +145,7 @@ class CommandsTest {
         assertThat(code).isZero();
         assertThat(out()).isEqualTo("hg_secret\n");
         assertThat(err()).contains("to_1", "to write flights, branches agent/*", "shown only now");
-        assertThat(node.asked().getFirst())
+        assertThat(server.asked().getFirst())
                 .contains(
                         "\"right\":\"write\"",
                         "\"graphs\":[\"flights\"]",
@@ -158,7 +158,7 @@ class CommandsTest {
 
     @Test
     void keyIsMadeForSomeTablesAndPrintedAsAShellWantsIt() {
-        node.answers(
+        server.answers(
                 "/v1/keys",
                 """
                 {"id": "AK1", "secret": "s", "name": "ada", "tables": ["shop-*"],
@@ -181,7 +181,7 @@ class CommandsTest {
         assertThat(code).isZero();
         assertThat(out()).isEqualTo("AWS_ACCESS_KEY_ID=AK1\nAWS_SECRET_ACCESS_KEY=s\n");
         assertThat(err()).contains("AK1 for ada, write on shop-*", "shown only now");
-        assertThat(node.asked().getFirst())
+        assertThat(server.asked().getFirst())
                 .contains(
                         "\"tables\":[\"shop-*\"]",
                         "\"actions\":[\"write\"]",
@@ -190,7 +190,7 @@ class CommandsTest {
 
     @Test
     void scanReadsAllPagesAndPrintsOneItemOnEachLine() {
-        node.answers("{\"Items\": [{\"id\": {\"S\": \"a\"}}]}");
+        server.answers("{\"Items\": [{\"id\": {\"S\": \"a\"}}]}");
 
         assertThat(
                         run(
@@ -204,14 +204,14 @@ class CommandsTest {
                 .isZero();
         assertThat(out()).isEqualTo("{\"id\":{\"S\":\"a\"}}\n");
         assertThat(err()).contains("1 item of items");
-        assertThat(node.asked().getLast())
+        assertThat(server.asked().getLast())
                 .startsWith("POST /v1/tables/Scan ")
                 .contains("\"FilterExpression\":\"n > :n\"", "{\":n\":{\"N\":\"1\"}}");
     }
 
     @Test
     void itemThatIsNotThereIsAnExitCode() {
-        node.answers("{}");
+        server.answers("{}");
 
         assertThat(run("table", "get", "items", "{\"id\":{\"S\":\"a\"}}")).isEqualTo(3);
         assertThat(err()).contains("items has no such item");
@@ -221,33 +221,33 @@ class CommandsTest {
         assertThat(run("table", "delete", "items", "--whole")).isEqualTo(2);
         assertThat(err()).contains("deletes items and all its items", "--yes");
         assertThat(run("table", "delete", "items", "--whole", "--yes")).isZero();
-        assertThat(node.asked().getLast()).startsWith("POST /v1/tables/DeleteTable ");
+        assertThat(server.asked().getLast()).startsWith("POST /v1/tables/DeleteTable ");
     }
 
     @Test
     void currentGraphIsSetOnceAndWrittenAsAPoint() {
         String commits = "{\"graph\": \"flights\", \"branch\": \"dev\", \"commits\": []}";
-        node.answers("/v1/graphs/flights/log", commits);
+        server.answers("/v1/graphs/flights/log", commits);
         assertThat(run("log", ".")).isEqualTo(2);
         assertThat(err()).contains("There is no current graph", "hedgerow use GRAPH");
 
         assertThat(run("use", "flights@dev")).isZero();
         assertThat(run("log", ".")).isZero();
-        assertThat(node.asked().getLast()).startsWith("GET /v1/graphs/flights/log?on=dev");
+        assertThat(server.asked().getLast()).startsWith("GET /v1/graphs/flights/log?on=dev");
         assertThat(run("log", ".@main")).isZero();
-        assertThat(node.asked().getLast()).startsWith("GET /v1/graphs/flights/log?on=main");
-        node.answers("/v1/graphs/other/log", commits);
+        assertThat(server.asked().getLast()).startsWith("GET /v1/graphs/flights/log?on=main");
+        server.answers("/v1/graphs/other/log", commits);
         assertThat(run(Map.of("HEDGEROW_GRAPH", "other"), "log", ".")).isZero();
-        assertThat(node.asked().getLast()).startsWith("GET /v1/graphs/other/log");
-        node.forget();
+        assertThat(server.asked().getLast()).startsWith("GET /v1/graphs/other/log");
+        server.forget();
         assertThat(run("use")).isZero();
         assertThat(out()).isEqualTo("The current graph is flights@dev; write it '.'\n");
         assertThat(Files.exists(home.resolve(".hedgerow/graph"))).isTrue();
     }
 
     @Test
-    void currentGraphBelongsToItsNode() {
-        node.answers("{\"graph\": \"flights\", \"branch\": \"main\", \"commits\": []}");
+    void currentGraphBelongsToItsServer() {
+        server.answers("{\"graph\": \"flights\", \"branch\": \"main\", \"commits\": []}");
         assertThat(run("use", "flights")).isZero();
         try (var other = new AnsweringServer()) {
             Map<String, String> environment = Map.of("HOME", home.toString());
@@ -265,20 +265,20 @@ class CommandsTest {
         String member = "{\"id\":\"%s\",\"address\":\"%s:1\",\"role\":\"voter\"}";
         String checksum = "{\"member\":\"%s\",\"at\":\"co_1\",\"rows\":7,\"crc\":\"%s\"}";
         String members = member.formatted("a", "a") + "," + member.formatted("b", "b");
-        node.answers("/v1/cluster", "{\"id\":\"c\",\"members\":[%s]}".formatted(members));
-        node.answers("/v1/cluster/members/a/checksum", checksum.formatted("a", "01"));
-        node.answers("/v1/cluster/members/b/checksum", checksum.formatted("b", "01"));
+        server.answers("/v1/cluster", "{\"id\":\"c\",\"members\":[%s]}".formatted(members));
+        server.answers("/v1/cluster/members/a/checksum", checksum.formatted("a", "01"));
+        server.answers("/v1/cluster/members/b/checksum", checksum.formatted("b", "01"));
         assertThat(run("cluster", "verify")).isZero();
-        assertThat(node.asked()).last().asString().contains("b/checksum?at=co_1");
+        assertThat(server.asked()).last().asString().contains("b/checksum?at=co_1");
 
-        node.answers("/v1/cluster/members/b/checksum", checksum.formatted("b", "02"));
+        server.answers("/v1/cluster/members/b/checksum", checksum.formatted("b", "02"));
         assertThat(run("cluster", "verify")).isEqualTo(1);
-        assertThat(node.out()).contains("do not have the same data");
+        assertThat(server.out()).contains("do not have the same data");
     }
 
     @Test
     void doctorSaysWhatIsWrongAndWhatToDo() {
-        node.answers(
+        server.answers(
                 "/v1/ranges",
                 """
                 {"ranges": [], "groups": [{"group": 0, "term": 1, "committed": 9, "replicas": [
@@ -286,19 +286,19 @@ class CommandsTest {
                   {"member": "in_2", "address": "b:1", "role": "voter", "behind": 0, "clockOffsetMillis": -60000},
                   {"member": "in_3", "address": "c:1", "role": "voter"}]}]}\
                 """);
-        node.answers("/v1/version", "{\"version\": \"9\"}");
-        node.answers("/readyz", "{\"status\": \"ready\", \"checks\": []}");
-        node.answers(
+        server.answers("/v1/version", "{\"version\": \"9\"}");
+        server.answers("/readyz", "{\"status\": \"ready\", \"checks\": []}");
+        server.answers(
                 "/v1/tokens/self",
                 "{\"name\": \"admin\", \"tenant\": \"default\", \"right\": \"administer\"}");
-        node.answers(
+        server.answers(
                 "/v1/graphs",
                 """
                 {"graphs": [{"id": "gr_1", "name": "flights", "createdAt": "2026-01-01T00:00:00Z",
                              "freshness": {"state": "behind", "commits": 2, "lagMs": 90000}}]}\
                 """);
-        node.answers("/v1/operations", NO_OPERATIONS);
-        node.answers(
+        server.answers("/v1/operations", NO_OPERATIONS);
+        server.answers(
                 "/v1/volumes",
                 """
                 {"volumes": [{"id": "vo_1", "state": "attached", "sizeBytes": 100000000000,
@@ -307,7 +307,7 @@ class CommandsTest {
                               "graphs": 0, "slots": 50}]}\
                 """);
 
-        node.answers(
+        server.answers(
                 "/v1/archive",
                 """
                 {"location": "/a", "keys": ["k2"], "neededKeys": ["k1", "k2"], "plaintext": false,
@@ -327,16 +327,16 @@ class CommandsTest {
     }
 
     private void answerAsToAScopedToken() {
-        node.answers("/v1/ranges", 403, "{\"code\": \"forbidden\", \"detail\": \"no\"}");
-        node.answers("/v1/version", "{\"version\": \"development\"}");
-        node.answers("/readyz", "{\"status\": \"ready\", \"checks\": []}");
-        node.answers(
+        server.answers("/v1/ranges", 403, "{\"code\": \"forbidden\", \"detail\": \"no\"}");
+        server.answers("/v1/version", "{\"version\": \"development\"}");
+        server.answers("/readyz", "{\"status\": \"ready\", \"checks\": []}");
+        server.answers(
                 "/v1/tokens/self",
                 "{\"name\": \"ada\", \"tenant\": \"default\", \"right\": \"read\", \"graphs\": [\"a\"]}");
-        node.answers("/v1/graphs", "{\"graphs\": []}");
-        node.answers("/v1/operations", NO_OPERATIONS);
-        node.answers("/v1/archive", 403, "{\"code\": \"forbidden\", \"detail\": \"no\"}");
-        node.answers("/v1/volumes", 403, "{\"code\": \"forbidden\", \"detail\": \"no\"}");
+        server.answers("/v1/graphs", "{\"graphs\": []}");
+        server.answers("/v1/operations", NO_OPERATIONS);
+        server.answers("/v1/archive", 403, "{\"code\": \"forbidden\", \"detail\": \"no\"}");
+        server.answers("/v1/volumes", 403, "{\"code\": \"forbidden\", \"detail\": \"no\"}");
     }
 
     @Test
@@ -355,7 +355,7 @@ class CommandsTest {
                         operation.formatted(2, 0, "failed", "a"),
                         operation.formatted(1, 0, "failed", "b"),
                         operation.formatted(0, otherCell, "failed", "a"));
-        node.answers("/v1/operations", "{\"operations\": %s}".formatted(newestFirst));
+        server.answers("/v1/operations", "{\"operations\": %s}".formatted(newestFirst));
 
         assertThat(run("doctor")).isZero();
         assertThat(out()).contains("op_04", "op_01", "op_00").doesNotContain("op_02");
@@ -371,7 +371,7 @@ class CommandsTest {
 
     @Test
     void exportOntoAFullDiskNamesItsFile() {
-        node.answers("/v1/graphs/g/export", "{}\n".repeat(10_000));
+        server.answers("/v1/graphs/g/export", "{}\n".repeat(10_000));
 
         assertThat(run("export", "g", "--to", "/dev/full")).isEqualTo(1);
         assertThat(err())
@@ -382,7 +382,7 @@ class CommandsTest {
     void shellCanCompleteCommands() {
         assertThat(run("completion", "bash")).isZero();
         assertThat(out()).contains("complete -F", "warm", "--min-commit");
-        node.forget();
+        server.forget();
         assertThat(run("completion", "zsh")).isZero();
         assertThat(out()).startsWith("autoload -U +X compinit").contains("bashcompinit");
         assertThat(run("completion", "fish")).isEqualTo(2);
@@ -399,13 +399,13 @@ class CommandsTest {
                 "help"
             })
     void outputOntoAFullDiskFails(String command) throws IOException {
-        node.answers("/v1/graphs/g/export", "{}\n".repeat(10_000));
-        node.answers("/v1/graphs/g/query", "{\"columns\": [], \"rows\": [], \"statistics\": {}}");
-        node.answers("/v1/graphs/g/log", "{\"commits\": []}");
-        node.answers("/v1/operations", NO_OPERATIONS);
+        server.answers("/v1/graphs/g/export", "{}\n".repeat(10_000));
+        server.answers("/v1/graphs/g/query", "{\"columns\": [], \"rows\": [], \"statistics\": {}}");
+        server.answers("/v1/graphs/g/log", "{\"commits\": []}");
+        server.answers("/v1/operations", NO_OPERATIONS);
 
         try (var full = new FileOutputStream("/dev/full")) {
-            assertThat(node.run(full, Map.of(), command.split(" "))).isEqualTo(1);
+            assertThat(server.run(full, Map.of(), command.split(" "))).isEqualTo(1);
         }
         assertThat(err())
                 .contains("hedgerow: The output could not be written: No space left on device");
@@ -415,38 +415,38 @@ class CommandsTest {
     void schemaIsAppliedWithoutATerminalOnlyWithYes() throws IOException {
         String schema =
                 Files.writeString(home.resolve("shop.pg"), "node A { a: String }").toString();
-        node.answers(
+        server.answers(
                 """
                 {"graph": "g", "branch": "main", "version": 1, "result": 2, "steps": ["add A"], "refusals": []}\
                 """);
-        node.answers(
+        server.answers(
                 "/v1/schema/plan",
                 """
                 {"plans": [{"steps": ["add A"], "refusals": [], "graphs": ["g"]}]}\
                 """);
 
         for (String graphs : List.of("g", "g*")) {
-            node.forget();
+            server.forget();
             assertThat(run("schema", "apply", graphs, schema)).isEqualTo(2);
             assertThat(out()).contains("add A");
             assertThat(err()).contains("Nothing was changed: add --yes");
         }
-        assertThat(node.asked()).noneMatch(request -> request.contains("/apply"));
+        assertThat(server.asked()).noneMatch(request -> request.contains("/apply"));
 
         assertThat(run("schema", "apply", "g", schema, "--yes")).isZero();
-        assertThat(node.asked().getLast()).startsWith("POST /v1/graphs/g/schema/apply");
+        assertThat(server.asked().getLast()).startsWith("POST /v1/graphs/g/schema/apply");
     }
 
     @Test
     void checksRunAtOneCommitAndAFailureSetsTheExitCode() {
-        node.answers(
+        server.answers(
                 "/v1/graphs/g/stored-queries",
                 """
                 {"graph": "g", "commit": "co_1", "queries": [
                  {"name": "priced", "kind": "check", "cypher": "RETURN 1", "parameters": {}, "commit": "co_0"},
                  {"name": "total", "kind": "watched", "cypher": "RETURN 2", "parameters": {}, "commit": "co_0"}]}\
                 """);
-        node.answers(
+        server.answers(
                 """
                 {"graph": "g", "at": "co_1", "commit": "co_1", "columns": [{"name": "sku", "type": "STRING"}],
                  "rows": [["tea"]], "truncated": false, "statistics": {"rows": 1}}\
@@ -455,14 +455,14 @@ class CommandsTest {
         assertThat(run("check", "run", "g@dev")).isEqualTo(4);
 
         assertThat(out()).isEqualTo("FAILED  priced\n  sku\n  tea\n");
-        assertThat(node.asked().getLast())
+        assertThat(server.asked().getLast())
                 .contains("/stored-queries/priced/run", "\"at\":\"co_1\"");
     }
 
     @Test
     void schemaFileIsARequiredArgument() throws IOException {
         Path schema = Files.writeString(home.resolve("shop.pg"), "node A { a: String }");
-        node.answers("{\"graph\": \"g\", \"branch\": \"main\", \"steps\": [], \"refusals\": []}");
+        server.answers("{\"graph\": \"g\", \"branch\": \"main\", \"steps\": [], \"refusals\": []}");
 
         assertThat(run("schema", "plan", "g", schema.toString())).isZero();
         assertThat(run("schema", "apply", "g", schema.toString())).isZero();
@@ -473,7 +473,7 @@ class CommandsTest {
     @Test
     void planOfManyGraphsIsGroupedOverAllPages() throws IOException {
         Path schema = Files.writeString(home.resolve("shop.pg"), "node A { a: String }");
-        node.answers(
+        server.answers(
                 "/v1/schema/plan",
                 """
                 {"plans": [
@@ -492,7 +492,7 @@ class CommandsTest {
 
     @Test
     void freshnessOfAllGraphsBeginsWithTheWorst() {
-        node.answers(
+        server.answers(
                 "/v1/graphs",
                 """
                 {"graphs": [{"name": "a", "freshness": {"state": "fresh"}},
@@ -507,7 +507,7 @@ class CommandsTest {
 
     @Test
     void operationsNameTheirGraphs() {
-        node.answers(
+        server.answers(
                 "/v1/operations",
                 """
                 {"operations": [{"id": "op_1", "kind": "warm", "state": "running",
@@ -524,8 +524,8 @@ class CommandsTest {
 
     @Test
     void mergeWithConflictsSaysHowToSettleThem() {
-        node.status(409);
-        node.answers(
+        server.status(409);
+        server.answers(
                 """
                 {"code": "merge_conflict", "detail": "1 conflict; nothing was merged",
                  "conflicts": [{"entity": "A[2]", "kind": "property", "property": "u",
@@ -539,7 +539,7 @@ class CommandsTest {
 
     @Test
     void mergePreviewNamesChangesOfTheSchema() {
-        node.answers(
+        server.answers(
                 """
                 {"graph": "g", "from": "dev", "into": "main", "fromCommit": "co_2", "intoCommit": "co_1",
                  "counts": {}, "changes": [], "schema": ["add A.b: I32?"], "conflicts": [],
@@ -553,10 +553,10 @@ class CommandsTest {
     }
 
     @Test
-    void stoppedNodeIsNamedByItsFolder() {
+    void stoppedServerIsNamedByItsFolder() {
         String data = home.resolve("data").toString();
 
-        assertThat(node.run(Map.of("HEDGEROW_URL", ""), "status", "--data", data)).isEqualTo(7);
+        assertThat(server.run(Map.of("HEDGEROW_URL", ""), "status", "--data", data)).isEqualTo(7);
         assertThat(err())
                 .contains(
                         "No server is running on the data directory " + data, "hedgerow up --data");
@@ -589,7 +589,7 @@ class CommandsTest {
                 .hasSizeGreaterThanOrEqualTo(5)
                 .doesNotHaveDuplicates()
                 .allSatisfy(page -> {
-                    node.forget();
+                    server.forget();
                     assertThat(run("help", page)).isZero();
                     assertThat(out()).startsWith("# ");
                 });

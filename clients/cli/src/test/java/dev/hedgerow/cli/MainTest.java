@@ -23,23 +23,23 @@ class MainTest {
                     "Return", "Revoke", "Run", "Serve", "Set", "Show", "Sign", "Start", "Undo",
                     "Wake", "Write");
 
-    private final AnsweringServer node = new AnsweringServer();
+    private final AnsweringServer server = new AnsweringServer();
 
     @AfterEach
     void stop() {
-        node.close();
+        server.close();
     }
 
     private int run(String... arguments) {
-        return node.run(Map.of(), arguments);
+        return server.run(Map.of(), arguments);
     }
 
     private String out() {
-        return node.out();
+        return server.out();
     }
 
     private String err() {
-        return node.err();
+        return server.err();
     }
 
     @Test
@@ -89,12 +89,12 @@ class MainTest {
 
     @Test
     void reconcileRepairsOnlyWhenConfirmed() {
-        node.status(403);
-        node.answers("{\"code\": \"forbidden\", \"detail\": \"no\"}");
+        server.status(403);
+        server.answers("{\"code\": \"forbidden\", \"detail\": \"no\"}");
         Map.of("", true, " --dry-run", true, " --dry-run --yes", true, " --yes", false)
                 .forEach((options, dryRun) -> {
                     assertThat(run(("fleet reconcile" + options).split(" "))).isNotZero();
-                    assertThat(node.asked().getLast()).contains("\"dryRun\":" + dryRun);
+                    assertThat(server.asked().getLast()).contains("\"dryRun\":" + dryRun);
                 });
     }
 
@@ -122,7 +122,7 @@ class MainTest {
                         "help query --all",
                         "leave out")
                 .forEach((command, message) -> {
-                    node.forget();
+                    server.forget();
                     assertThat(run(command.split(" "))).as(command).isEqualTo(2);
                     assertThat(err()).contains(message);
                 });
@@ -164,7 +164,7 @@ class MainTest {
                 Stream.concat(Stream.of("help --all"), nouns.stream().map("help "::concat))
                         .map(words -> words.split(" "))
                         .toList()) {
-            node.forget();
+            server.forget();
             assertThat(run(arguments)).isZero();
             assertThat(descriptions()).hasSizeGreaterThan(2);
             all.addAll(descriptions());
@@ -178,7 +178,7 @@ class MainTest {
 
     @Test
     void answerIsATableOrJson() {
-        node.answers(
+        server.answers(
                 """
                 {"graph": "g", "at": "main", "commit": "co_1",
                  "columns": [{"name": "a", "type": "STRING"}, {"name": "n", "type": "INTEGER"}],
@@ -187,19 +187,19 @@ class MainTest {
 
         assertThat(run("query", "g@closing", "RETURN 1", "-p", "n=3", "-p", "s=t")).isZero();
         assertThat(out()).startsWith("a   n\nx   1\n   22\n2 rows at co_1");
-        assertThat(node.asked().getLast())
+        assertThat(server.asked().getLast())
                 .startsWith(
                         "POST /v1/graphs/g/query {\"cypher\":\"RETURN 1\",\"parameters\":"
                                 + "{\"n\":3,\"s\":\"t\"},\"at\":\"closing\",\"id\":\"");
-        node.forget();
+        server.forget();
         assertThat(run("query", "g", "RETURN 1", "-o", "json")).isZero();
         assertThat(out()).contains("\"commit\" : \"co_1\"");
     }
 
     @Test
     void problemIsOneSentenceItsPlacesAndAnExitCode() {
-        node.status(422);
-        node.answers(
+        server.status(422);
+        server.answers(
                 """
                 {"code": "rows_invalid", "detail": "1 row is not valid", "status": 422,
                  "violations": [{"place": "row 1", "problem": "no iata", "fix": "add it"}]}\
@@ -212,8 +212,8 @@ class MainTest {
 
     @Test
     void problemWithOnePlaceIsPrintedOnce() {
-        node.status(422);
-        node.answers(
+        server.status(422);
+        server.answers(
                 """
                 {"code": "cypher_invalid", "detail": "1:8: no (fix it)",
                  "violations": [{"place": "1:8", "problem": "no", "fix": "fix it"}]}\
@@ -225,8 +225,8 @@ class MainTest {
 
     @Test
     void problemWithManyPlacesListsEachOnce() {
-        node.status(422);
-        node.answers(
+        server.status(422);
+        server.answers(
                 """
                 {"code": "rows_invalid", "detail": "2 problems in the rows: a:1: no (fix)",
                  "violations": [{"place": "a:1", "problem": "no", "fix": "fix"},
@@ -242,13 +242,13 @@ class MainTest {
     void helpExplainsACommandAtAnyDepth() {
         assertThat(run("help")).isZero();
         assertThat(out()).contains("Getting started:", "merge");
-        node.forget();
+        server.forget();
         assertThat(run("help", "query")).isZero();
         assertThat(out()).contains("hedgerow query", "--min-commit");
-        node.forget();
+        server.forget();
         assertThat(run("help", "graph", "create")).isZero();
         assertThat(out()).contains("hedgerow graph create", "FILE.pg");
-        node.forget();
+        server.forget();
         assertThat(run("help", "up")).isZero();
         assertThat(out()).contains("hedgerow up --help");
         assertThat(run("help", "graph", "crate")).isEqualTo(2);
@@ -259,27 +259,27 @@ class MainTest {
     void invalidUsageIsExplained() {
         assertThat(run("load", "g")).isEqualTo(2);
         assertThat(err()).startsWith("hedgerow: There is nothing to load");
-        node.forget();
+        server.forget();
         assertThat(run("qery", "g")).isEqualTo(2);
         assertThat(err())
                 .startsWith(
                         "hedgerow: 'qery' is not a command of 'hedgerow': did you mean 'query'?")
                 .doesNotContain("Exception");
-        node.forget();
+        server.forget();
         assertThat(run("hlep")).isEqualTo(2);
         assertThat(err()).contains("did you mean 'help'?");
-        node.forget();
+        server.forget();
         assertThat(run("--verbose", "hlep", "load")).isEqualTo(2);
         assertThat(err())
                 .startsWith("hedgerow: 'hlep' is not a command of 'hedgerow': did you mean 'help'?")
                 .contains("See 'hedgerow --help'");
-        node.forget();
+        server.forget();
         assertThat(run("log", "g", "--limt", "3")).isEqualTo(2);
         assertThat(err()).contains("'--limt' is not an option", "did you mean '--limit'?");
-        node.forget();
+        server.forget();
         assertThat(run("load", "g", "--node", "Airport")).isEqualTo(2);
         assertThat(err()).contains("expected Type=FILE.csv");
-        node.forget();
+        server.forget();
 
         assertThat(run("log", "@main")).isEqualTo(2);
         assertThat(err()).startsWith("hedgerow: '@main' names no graph");
@@ -289,7 +289,7 @@ class MainTest {
     void missingFileIsNotFound() {
         assertThat(run("graph", "create", "g", "no-such.pg")).isEqualTo(3);
         assertThat(err()).isEqualTo("hedgerow: There is no file no-such.pg\n");
-        node.forget();
+        server.forget();
         assertThat(run("load", "g", "--node", "A=no-such.csv")).isEqualTo(3);
         assertThat(err())
                 .isEqualTo(
@@ -299,7 +299,7 @@ class MainTest {
     @Test
     void deletingAGraphWithoutATerminalWantsYes() {
         assertThat(run("graph", "delete", "g")).isEqualTo(2);
-        assertThat(node.asked()).isEmpty();
+        assertThat(server.asked()).isEmpty();
         assertThat(err()).contains("--yes");
     }
 
@@ -307,14 +307,14 @@ class MainTest {
     @Test
     void deletingABranchWithoutATerminalWantsYes() {
         assertThat(run("branch", "delete", "g", "dev")).isEqualTo(2);
-        assertThat(node.asked()).isEmpty();
+        assertThat(server.asked()).isEmpty();
         assertThat(err()).contains("This deletes dev and the commits that no fork has", "--yes");
         assertThat(run("branch", "delete", "g", "dev", "--yes")).isZero();
     }
 
     @Test
-    void nodeThatIsNotThereIsUnavailable() {
-        node.close();
+    void serverThatIsNotThereIsUnavailable() {
+        server.close();
 
         assertThat(run("status")).isEqualTo(7);
         assertThat(err()).startsWith("hedgerow: No server answers at http://127.0.0.1:");

@@ -95,7 +95,7 @@ public record Address(List<URI> urls, Optional<String> token, TrustedCertificate
                 new TrustedCertificates(
                         set(environment, "HEDGEROW_CA").map(Path::of),
                         running.stream()
-                                .flatMap(node -> node.certificate().stream())
+                                .flatMap(server -> server.certificate().stream())
                                 .map(Path::of)
                                 .toList());
         if (named.isPresent()) {
@@ -104,9 +104,9 @@ public record Address(List<URI> urls, Optional<String> token, TrustedCertificate
                     urls,
                     token.or(() ->
                             running.stream()
-                                    .filter(node -> urls.contains(URI.create(node.url())))
+                                    .filter(server -> urls.contains(URI.create(server.url())))
                                     .findFirst()
-                                    .flatMap(node -> tokenOf(node, running))),
+                                    .flatMap(server -> tokenOf(server, running))),
                     trust);
         }
         Address local = local(withTokens(running), addressOptions.data(), token);
@@ -119,13 +119,15 @@ public record Address(List<URI> urls, Optional<String> token, TrustedCertificate
      */
     private static List<RunningServer> withTokens(List<RunningServer> running) {
         List<RunningServer> found =
-                running.stream().filter(node -> tokenIn(Path.of(node.data())).isPresent()).toList();
+                running.stream()
+                        .filter(server -> tokenIn(Path.of(server.data())).isPresent())
+                        .toList();
         return found.isEmpty() ? running : found;
     }
 
-    private static Optional<String> tokenOf(RunningServer node, List<RunningServer> running) {
+    private static Optional<String> tokenOf(RunningServer server, List<RunningServer> running) {
         List<RunningServer> control = withTokens(running);
-        return tokenIn(Path.of(node.data()))
+        return tokenIn(Path.of(server.data()))
                 .or(() ->
                         tokenIn(Path.of(control.getFirst().data()))
                                 .filter(_ -> control.size() == 1 || isCluster(control)));
@@ -135,7 +137,7 @@ public record Address(List<URI> urls, Optional<String> token, TrustedCertificate
             List<RunningServer> running, Optional<Path> data, Optional<String> token) {
         if (running.size() > 1 && isCluster(running)) {
             return new Address(
-                    running.stream().map(node -> url(node.url())).toList(),
+                    running.stream().map(server -> url(server.url())).toList(),
                     token.or(() -> tokenIn(Path.of(running.getFirst().data()))));
         }
         if (running.size() > 1) {
@@ -155,14 +157,14 @@ public record Address(List<URI> urls, Optional<String> token, TrustedCertificate
         if (running.isEmpty()) {
             return new Address(DEFAULT_URL, token);
         }
-        RunningServer node = running.getFirst();
-        return new Address(url(node.url()), token.or(() -> tokenIn(Path.of(node.data()))));
+        RunningServer server = running.getFirst();
+        return new Address(url(server.url()), token.or(() -> tokenIn(Path.of(server.data()))));
     }
 
-    private static boolean isCluster(List<RunningServer> nodes) {
-        Optional<String> cluster = nodes.getFirst().cluster();
+    private static boolean isCluster(List<RunningServer> servers) {
+        Optional<String> cluster = servers.getFirst().cluster();
         return cluster.isPresent()
-                && nodes.stream().allMatch(node -> node.cluster().equals(cluster));
+                && servers.stream().allMatch(server -> server.cluster().equals(cluster));
     }
 
     /** The administrator's token of a data directory, if this user can read it. */

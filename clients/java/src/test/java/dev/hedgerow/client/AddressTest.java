@@ -16,7 +16,7 @@ class AddressTest {
     @TempDir Path home;
 
     @Test
-    void environmentNamesTheNode() {
+    void environmentNamesTheServer() {
         var environment =
                 Map.of(
                         "HEDGEROW_URL", "http://10.0.0.1:7/",
@@ -30,7 +30,7 @@ class AddressTest {
     }
 
     @Test
-    void nodeThatRunsHereIsFoundWithItsToken() throws IOException {
+    void serverThatRunsHereIsFoundWithItsToken() throws IOException {
         Path data = running("1", "http://127.0.0.1:5", ProcessHandle.current().pid());
         Files.writeString(data.resolve("token"), "s3cret\n");
 
@@ -52,7 +52,7 @@ class AddressTest {
     }
 
     @Test
-    void severalLocalNodesNeedAnAddress() throws IOException {
+    void severalLocalServersNeedAnAddress() throws IOException {
         running("1", "http://127.0.0.1:5", ProcessHandle.current().pid());
         running("2", "http://127.0.0.1:6", ProcessHandle.current().parent().orElseThrow().pid());
 
@@ -62,7 +62,7 @@ class AddressTest {
     }
 
     @Test
-    void dataFolderNamesItsNode() throws IOException {
+    void dataFolderNamesItsServer() throws IOException {
         running("1", "http://127.0.0.1:5", ProcessHandle.current().pid());
         Path data =
                 running(
@@ -119,8 +119,8 @@ class AddressTest {
         String text =
                 "{\"url\": \"%s\", \"data\": \"%s\", \"pid\": %d, \"startedAt\": \"x\"}"
                         .formatted(url, data, pid);
-        Path nodes = Files.createDirectories(home.resolve(".hedgerow/servers"));
-        Files.writeString(nodes.resolve(pid + ".json"), text);
+        Path servers = Files.createDirectories(home.resolve(".hedgerow/servers"));
+        Files.writeString(servers.resolve(pid + ".json"), text);
         Files.writeString(data.resolve("server.json"), text);
         return data;
     }

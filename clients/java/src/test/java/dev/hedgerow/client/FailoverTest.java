@@ -59,7 +59,7 @@ class FailoverTest {
     }
 
     @Test
-    void callLeavesANodeThatAnswersNothing() throws IOException {
+    void callLeavesAServerThatAnswersNothing() throws IOException {
         second.then(200, JSON, WRITTEN);
         // as for a stopped process, the kernel accepts the connections
         try (var stopped = new ServerSocket(0, 8, InetAddress.getLoopbackAddress())) {
@@ -71,7 +71,7 @@ class FailoverTest {
     }
 
     @Test
-    void callLeavesANodeThatStopsInItsResponse() {
+    void callLeavesAServerThatStopsInItsResponse() {
         first.stopsInResponse().then(200, JSON, "{");
         second.then(200, JSON, WRITTEN);
 
@@ -81,7 +81,7 @@ class FailoverTest {
     }
 
     @Test
-    void slowCallStaysOnANodeThatAnswersHealthChecks() {
+    void slowCallStaysOnAServerThatAnswersHealthChecks() {
         first.slow().then(200, JSON, WRITTEN);
 
         assertThat(load().commit()).isEqualTo("co_1");
@@ -89,7 +89,7 @@ class FailoverTest {
     }
 
     @Test
-    void loadOfALostNodeBeginsAgainAndWaitsForItsLock() {
+    void loadOfALostServerBeginsAgainAndWaitsForItsLock() {
         first.then(200, EVENTS, PROGRESS).then(200, JSON, WRITTEN);
         second.then(200, EVENTS, "event: problem\ndata: %s\n\n".formatted(LOCKED));
 

@@ -44,18 +44,18 @@ class HedgerowTest {
             """;
 
     @TempDir Path folder;
-    private FakeServer fakeNode;
-    private HedgerowClient node;
+    private FakeServer fakeServer;
+    private HedgerowClient server;
 
     @BeforeEach
     void start() throws IOException {
-        fakeNode = new FakeServer();
-        node = at(fakeNode.url());
+        fakeServer = new FakeServer();
+        server = at(fakeServer.url());
     }
 
     @AfterEach
     void stop() {
-        fakeNode.close();
+        fakeServer.close();
     }
 
     private static HedgerowClient at(URI url) {
@@ -65,15 +65,15 @@ class HedgerowTest {
 
     @Test
     void writeCarriesTokenAndKeyAndSaysWhatItCounted() {
-        fakeNode.then(200, JSON, WRITTEN);
+        fakeServer.then(200, JSON, WRITTEN);
         Row row = Row.upsert("Airport", Map.of("iata", "ABE"));
 
         WriteResult writeResult =
-                node.graph("flights").mutate("main", List.of(row), Optional.empty());
+                server.graph("flights").mutate("main", List.of(row), Optional.empty());
 
         assertThat(writeResult.counts().get("Airport")).isEqualTo(new Counts(2, 0, 1));
         assertThat(writeResult.diff()).isEmpty();
-        FakeServer.Call call = fakeNode.calls.getFirst();
+        FakeServer.Call call = fakeServer.calls.getFirst();
         assertThat(call.line()).isEqualTo("POST /v1/graphs/flights/mutate");
         assertThat(call.token()).isEqualTo("Bearer secret");
         assertThat(call.key()).hasSize(26);
@@ -85,74 +85,78 @@ class HedgerowTest {
 
     @Test
     void closedClientSendsNothingAndDoesNotRetry() {
-        node.close();
+        server.close();
 
-        assertThatThrownBy(() -> node.graph("flights").mutate("main", List.of(), Optional.empty()))
+        assertThatThrownBy(
+                        () -> server.graph("flights").mutate("main", List.of(), Optional.empty()))
                 .isInstanceOf(ClientException.class)
                 .hasMessageContaining("The client is closed");
-        assertThat(fakeNode.calls).isEmpty();
+        assertThat(fakeServer.calls).isEmpty();
     }
 
     @Test
     void lostConnectionRepeatsTheWriteWithTheSameKey() {
-        fakeNode.then(200, JSON, WRITTEN).then(0, JSON, "").then(200, JSON, WRITTEN);
+        fakeServer.then(200, JSON, WRITTEN).then(0, JSON, "").then(200, JSON, WRITTEN);
         List<Row> rows = List.of(Row.delete("Airport", Map.of("iata", "ABE")));
-        node.graph("flights").mutate("main", rows, Optional.empty());
+        server.graph("flights").mutate("main", rows, Optional.empty());
 
-        node.graph("flights").mutate("main", rows, Optional.empty());
+        server.graph("flights").mutate("main", rows, Optional.empty());
 
-        assertThat(fakeNode.calls).hasSize(3);
-        assertThat(fakeNode.calls.get(1).key())
-                .isEqualTo(fakeNode.calls.get(2).key())
-                .isNotEqualTo(fakeNode.calls.get(0).key());
+        assertThat(fakeServer.calls).hasSize(3);
+        assertThat(fakeServer.calls.get(1).key())
+                .isEqualTo(fakeServer.calls.get(2).key())
+                .isNotEqualTo(fakeServer.calls.get(0).key());
     }
 
     @Test
     void writeWithAnUnknownOutcomeIsRepeatedWithTheSameKey() {
-        fakeNode.then(500, "application/problem+json", "{\"code\": \"outcome_unknown\"}")
+        fakeServer
+                .then(500, "application/problem+json", "{\"code\": \"outcome_unknown\"}")
                 .then(200, JSON, WRITTEN);
 
-        node.graph("flights").mutate("main", List.of(), Optional.empty());
+        server.graph("flights").mutate("main", List.of(), Optional.empty());
 
-        assertThat(fakeNode.calls)
+        assertThat(fakeServer.calls)
                 .extracting(FakeServer.Call::key)
                 .hasSize(2)
-                .containsOnly(fakeNode.calls.getFirst().key());
+                .containsOnly(fakeServer.calls.getFirst().key());
     }
 
     @Test
-    void writeThatFindsAFullDiskIsRepeatedOnTheOtherNodesOfACluster() {
+    void writeThatFindsAFullDiskIsRepeatedOnTheOtherServersOfACluster() {
         String full = "{\"code\": \"disk_full\"}";
         List<Row> none = List.of();
-        fakeNode.then(503, "application/problem+json", full)
+        fakeServer
+                .then(503, "application/problem+json", full)
                 .then(503, "application/problem+json", full)
                 .then(200, JSON, WRITTEN);
 
-        assertThatThrownBy(() -> node.graph("flights").mutate("main", none, Optional.empty()))
+        assertThatThrownBy(() -> server.graph("flights").mutate("main", none, Optional.empty()))
                 .hasFieldOrPropertyWithValue("code", "disk_full");
         Address cluster =
                 new Address(
-                        List.of(fakeNode.url(), fakeNode.url()),
+                        List.of(fakeServer.url(), fakeServer.url()),
                         Optional.of("secret"),
                         TrustedCertificates.PUBLIC);
         HedgerowClient.connect(cluster, Environment.system(), Duration.ofSeconds(5))
                 .graph("flights")
                 .mutate("main", none, Optional.empty());
 
-        assertThat(fakeNode.calls).hasSize(3);
+        assertThat(fakeServer.calls).hasSize(3);
     }
 
     @Test
-    void requestIsRetriedWhileTheNodeShutsDown() {
-        fakeNode.then(503, "application/problem+json", "{\"code\": \"shutting_down\"}")
+    void requestIsRetriedWhileTheServerShutsDown() {
+        fakeServer
+                .then(503, "application/problem+json", "{\"code\": \"shutting_down\"}")
                 .then(200, JSON, "{\"graphs\": []}");
 
-        assertThat(node.graphs().list(Optional.empty(), Optional.empty()).graphs()).isEmpty();
+        assertThat(server.graphs().list(Optional.empty(), Optional.empty()).graphs()).isEmpty();
     }
 
     @Test
     void problemKeepsItsCodeSentencePlacesAndExitCode() {
-        fakeNode.then(
+        fakeServer.then(
                 422,
                 "application/problem+json",
                 """
@@ -163,7 +167,7 @@ class HedgerowTest {
 
         var failure =
                 catchThrowableOfType(
-                        ClientException.class, () -> node.graphs().create("flights", "node"));
+                        ClientException.class, () -> server.graphs().create("flights", "node"));
 
         assertThat(failure.failure()).contains(Failure.SCHEMA_INVALID);
         assertThat(failure.kind().exitCode()).isEqualTo(5);
@@ -173,33 +177,33 @@ class HedgerowTest {
 
     @Test
     void unknownCodeIsTreatedByItsStatus() {
-        fakeNode.then(409, JSON, "{\"code\": \"from_the_future\", \"detail\": \"d\"}");
+        fakeServer.then(409, JSON, "{\"code\": \"from_the_future\", \"detail\": \"d\"}");
 
         var failure =
-                catchThrowableOfType(ClientException.class, () -> node.graphs().show("flights"));
+                catchThrowableOfType(ClientException.class, () -> server.graphs().show("flights"));
 
         assertThat(failure.failure()).isEmpty();
         assertThat(failure.kind()).isEqualTo(Failure.Kind.CONFLICT);
     }
 
     @Test
-    void otherServerIsReportedAsNoNode() {
-        fakeNode.then(404, "text/html", "<html>");
+    void otherServerIsReportedAsNoServer() {
+        fakeServer.then(404, "text/html", "<html>");
 
         var failure =
                 catchThrowableOfType(
-                        ClientException.class, () -> node.call(ServerEndpoints.VERSION));
+                        ClientException.class, () -> server.call(ServerEndpoints.VERSION));
 
         assertThat(failure.detail()).contains("points to a Hedgerow server");
     }
 
     @Test
     void refusedFirstConnectionIsNotWaitedFor() {
-        fakeNode.close();
+        fakeServer.close();
 
         var failure =
                 catchThrowableOfType(
-                        ClientException.class, () -> node.call(ServerEndpoints.VERSION));
+                        ClientException.class, () -> server.call(ServerEndpoints.VERSION));
 
         assertThat(failure.kind()).isEqualTo(Failure.Kind.UNAVAILABLE);
         assertThat(failure.detail()).contains("hedgerow up");
@@ -207,7 +211,7 @@ class HedgerowTest {
 
     @Test
     void absentFieldsAreEmpty() {
-        fakeNode.then(
+        fakeServer.then(
                 200,
                 JSON,
                 """
@@ -215,7 +219,7 @@ class HedgerowTest {
                  "createdAt": "2026-01-01T00:00:00Z", "branch": "main", "commit": "co_1"}\
                 """);
 
-        Graph graph = node.graphs().show("flights");
+        Graph graph = server.graphs().show("flights");
 
         assertThat(graph.freshness()).isEmpty();
         assertThat(graph.counts()).isEmpty();
@@ -223,7 +227,7 @@ class HedgerowTest {
 
     @Test
     void rowsOfAnAnswerMayHoldNull() {
-        fakeNode.then(
+        fakeServer.then(
                 200,
                 JSON,
                 """
@@ -233,10 +237,10 @@ class HedgerowTest {
                 """);
 
         QueryResult queryResult =
-                node.graph("g").query(Query.builder("RETURN 1").minCommit("co_1").build());
+                server.graph("g").query(Query.builder("RETURN 1").minCommit("co_1").build());
 
         assertThat(queryResult.rows().get(1).getFirst()).isNull();
-        assertThat(fakeNode.calls.getFirst().body())
+        assertThat(fakeServer.calls.getFirst().body())
                 .isEqualTo("{\"cypher\":\"RETURN 1\",\"minCommit\":\"co_1\"}");
     }
 
@@ -244,21 +248,21 @@ class HedgerowTest {
     void loadSendsTheFormAndHearsOfProgress() throws IOException {
         Path file = folder.resolve("airports.csv");
         Files.writeString(file, "iata\nABE\n");
-        fakeNode.then(
+        fakeServer.then(
                 200,
                 "text/event-stream",
                 "event: progress\ndata: {\"done\": 1}\n\n: beat\n\nevent: written\ndata: "
                         + WRITTEN.replace("\n", " ")
                         + "\n\n");
         List<Long> done = new ArrayList<>();
-        List<String> nodes = List.of("Airport=" + file + ":iata=code");
-        Load load = new Load("main", nodes, List.of(), List.of(), "first", "key-1");
+        List<String> servers = List.of("Airport=" + file + ":iata=code");
+        Load load = new Load("main", servers, List.of(), List.of(), "first", "key-1");
 
-        WriteResult writeResult = node.graph("flights").load(load, hears(done));
+        WriteResult writeResult = server.graph("flights").load(load, hears(done));
 
         assertThat(writeResult.commit()).isEqualTo("co_1");
         assertThat(done).containsExactly(1L);
-        FakeServer.Call call = fakeNode.calls.getFirst();
+        FakeServer.Call call = fakeServer.calls.getFirst();
         assertThat(call.key()).isEqualTo("key-1");
         assertThat(call.type()).startsWith("multipart/form-data; boundary=");
         assertThat(call.body())
@@ -274,7 +278,7 @@ class HedgerowTest {
     void pipeIsSentAsAFile() throws IOException, InterruptedException {
         Path pipe = folder.resolve("pipe");
         assertThat(new ProcessBuilder("mkfifo", pipe.toString()).start().waitFor()).isZero();
-        fakeNode.then(200, "application/json", WRITTEN);
+        fakeServer.then(200, "application/json", WRITTEN);
         Thread.startVirtualThread(() -> {
             try {
                 Files.writeString(pipe, "iata\nABE\n");
@@ -284,9 +288,9 @@ class HedgerowTest {
         });
         Load load = new Load("main", List.of("Airport=" + pipe), List.of(), List.of(), "", null);
 
-        node.graph("flights").load(load, hears(new ArrayList<>()));
+        server.graph("flights").load(load, hears(new ArrayList<>()));
 
-        assertThat(fakeNode.calls.getFirst().body())
+        assertThat(fakeServer.calls.getFirst().body())
                 .contains("filename=\"" + pipe + "\"")
                 .contains("\r\n\r\niata\nABE\n\r\n--");
     }
@@ -298,13 +302,13 @@ class HedgerowTest {
             packed.write("iata\nABE\n".getBytes(StandardCharsets.UTF_8));
         }
         Path broken = Files.writeString(folder.resolve("broken.gz"), "iata\nABE\n");
-        fakeNode.then(200, "application/json", WRITTEN);
+        fakeServer.then(200, "application/json", WRITTEN);
 
-        node.graph("flights").load(nodes(file), hears(new ArrayList<>()));
+        server.graph("flights").load(servers(file), hears(new ArrayList<>()));
 
-        assertThat(fakeNode.calls.getFirst().body()).contains("\r\n\r\niata\nABE\n\r\n--");
-        assertThatThrownBy(
-                        () -> node.graph("flights").load(nodes(broken), hears(new ArrayList<>())))
+        assertThat(fakeServer.calls.getFirst().body()).contains("\r\n\r\niata\nABE\n\r\n--");
+        assertThatThrownBy(() ->
+                        server.graph("flights").load(servers(broken), hears(new ArrayList<>())))
                 .hasMessageContaining("broken.gz is not a gzip file");
     }
 
@@ -312,17 +316,17 @@ class HedgerowTest {
     void dashLoadsTheStandardInput() {
         InputStream before = System.in;
         System.setIn(new ByteArrayInputStream("iata\nABE\n".getBytes(StandardCharsets.UTF_8)));
-        fakeNode.then(200, "application/json", WRITTEN);
+        fakeServer.then(200, "application/json", WRITTEN);
         try {
-            node.graph("flights").load(nodes(Path.of("-")), hears(new ArrayList<>()));
+            server.graph("flights").load(servers(Path.of("-")), hears(new ArrayList<>()));
         } finally {
             System.setIn(before);
         }
 
-        assertThat(fakeNode.calls.getFirst().body()).contains("\r\n\r\niata\nABE\n\r\n--");
+        assertThat(fakeServer.calls.getFirst().body()).contains("\r\n\r\niata\nABE\n\r\n--");
     }
 
-    private static Load nodes(Path file) {
+    private static Load servers(Path file) {
         return new Load("main", List.of("Airport=" + file), List.of(), List.of(), "", null);
     }
 
@@ -342,11 +346,12 @@ class HedgerowTest {
 
     @Test
     void watchingConnectsAgainUntilTheOperationHasEnded() {
-        fakeNode.then(200, "text/event-stream", event("running"))
+        fakeServer
+                .then(200, "text/event-stream", event("running"))
                 .then(200, "text/event-stream", event("running") + event("succeeded"));
         List<String> states = new ArrayList<>();
 
-        Operation ended = node.operations().watch("op_1", o -> states.add(o.state()));
+        Operation ended = server.operations().watch("op_1", o -> states.add(o.state()));
 
         assertThat(ended.succeeded()).isTrue();
         assertThat(states).containsExactly("running", "running", "succeeded");
@@ -358,13 +363,13 @@ class HedgerowTest {
 
     @Test
     void exportThatBreaksOffWithAProblemFails() {
-        fakeNode.then(
+        fakeServer.then(
                 200,
                 "application/x-ndjson",
                 "{\"type\":\"A\"}\n{\"problem\": {\"code\": \"corrupt\", \"detail\": \"d\"}}\n"
                         .replace("\"problem\": {", "\"problem\":{"));
 
-        try (Export export = node.graph("g").export(Optional.empty())) {
+        try (Export export = server.graph("g").export(Optional.empty())) {
             assertThat(export.commit()).isEqualTo("co_0000000000001");
             assertThat(export.next()).contains("{\"type\":\"A\"}");
             var failure = catchThrowableOfType(ClientException.class, export::next);

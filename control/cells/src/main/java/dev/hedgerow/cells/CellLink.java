@@ -154,13 +154,13 @@ public final class CellLink {
      * @throws HedgerowException UNAVAILABLE if the cell is unknown, removed, or has no server yet
      */
     public Topology.Peer peer(int cell) {
-        Predicate<Topology.Peer> hasNodes = peer -> !peer.members().isEmpty();
+        Predicate<Topology.Peer> hasServers = peer -> !peer.members().isEmpty();
         return topology.peer(cell)
-                .filter(hasNodes)
+                .filter(hasServers)
                 .or(() ->
                         cell == Cell.CONTROL && !isControl()
                                 ? Optional.empty()
-                                : refresh().peer(cell).filter(hasNodes))
+                                : refresh().peer(cell).filter(hasServers))
                 .orElseThrow(() ->
                         HedgerowException.of(
                                 Failure.UNAVAILABLE,

@@ -122,11 +122,11 @@ public final class Membership {
         var _ =
                 FanOut.ask(
                         environment.threads(),
-                        nodes(link.refresh().peers().stream()),
-                        node ->
+                        members(link.refresh().peers().stream()),
+                        member ->
                                 link.call(
-                                        node.getKey(),
-                                        node.getValue(),
+                                        member.getKey(),
+                                        member.getValue(),
                                         Directory.PING.name(),
                                         ping,
                                         CellLink.SHORT));
@@ -134,7 +134,8 @@ public final class Membership {
     }
 
     /** The members of those cells that are not the control cell. */
-    private static List<Map.Entry<Topology.Peer, Cell.Member>> nodes(Stream<Topology.Peer> peers) {
+    private static List<Map.Entry<Topology.Peer, Cell.Member>> members(
+            Stream<Topology.Peer> peers) {
         return peers.filter(peer -> peer.number() != Cell.CONTROL)
                 .flatMap(peer -> peer.members().stream().map(member -> Map.entry(peer, member)))
                 .toList();
@@ -450,16 +451,16 @@ public final class Membership {
     public void announce(Predicate<CellStatus> receivers) {
         Topology known = link.refresh();
         try (var now = store.snapshot()) {
-            var nodes =
-                    nodes(
+            var members =
+                    members(
                             cells.statuses(now).stream()
                                     .filter(receivers)
                                     .flatMap(each -> known.peer(each.cell().number()).stream()));
             var _ =
                     FanOut.ask(
                             environment.threads(),
-                            nodes,
-                            node -> announce(node.getKey(), node.getValue()));
+                            members,
+                            member -> announce(member.getKey(), member.getValue()));
         }
     }
 

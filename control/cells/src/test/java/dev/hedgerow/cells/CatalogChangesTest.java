@@ -201,7 +201,7 @@ class CatalogChangesTest {
     @Test
     void F11_damagedRowIsAnErrorAndNotAMissingGraph() {
         Key row = PlacementRows.key(fleet.apply(1, fleet.creation("shop")).graph());
-        Directory directory = fleet.nodes.get(1).directory();
+        Directory directory = fleet.servers.get(1).directory();
 
         fleet.registry(tx -> {
             tx.put(row, new byte[] {1, 2, 3});
@@ -326,7 +326,7 @@ class CatalogChangesTest {
 
     @Test
     void runningStoreLearnsThatItsCellWasRestoredElsewhere() {
-        Membership former = fleet.nodes.get(1).membership();
+        Membership former = fleet.servers.get(1).membership();
         fleet.wire =
                 method -> {
                     if (method.equals(Directory.PING.name())) {

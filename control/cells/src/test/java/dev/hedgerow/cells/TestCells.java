@@ -33,7 +33,7 @@ final class TestCells implements AutoCloseable, CellNetwork {
     private final Environment system = Environment.system();
     final Ids ids = new Ids(system);
     final List<Store> stores = new ArrayList<>();
-    final List<Cells> nodes = new ArrayList<>();
+    final List<Cells> servers = new ArrayList<>();
 
     /** Gets the method before a request arrives, and with " answer" before its answer does. */
     volatile Consumer<String> wire = _ -> {};
@@ -66,16 +66,16 @@ final class TestCells implements AutoCloseable, CellNetwork {
     }
 
     private void open(Store store) {
-        nodes.add(Cells.open(store, this, LIMITS, system));
-        beat(nodes.size() - 1, EMPTY);
+        servers.add(Cells.open(store, this, LIMITS, system));
+        beat(servers.size() - 1, EMPTY);
     }
 
     void restart(int cell) {
-        nodes.set(cell, Cells.open(stores.get(cell), this, LIMITS, system));
+        servers.set(cell, Cells.open(stores.get(cell), this, LIMITS, system));
     }
 
     void beat(int cell, Cell.Load load) {
-        nodes.get(cell)
+        servers.get(cell)
                 .membership()
                 .beat(
                         Optional.of(
@@ -95,7 +95,7 @@ final class TestCells implements AutoCloseable, CellNetwork {
     }
 
     Cells control() {
-        return nodes.getFirst();
+        return servers.getFirst();
     }
 
     <T> T registry(Function<Transaction, T> work) {
@@ -111,7 +111,7 @@ final class TestCells implements AutoCloseable, CellNetwork {
             Duration timeout) {
         wire.accept(method);
         byte[] answer =
-                nodes.get(peer.number()).link().receive(peer.ticket(), method, () -> request);
+                servers.get(peer.number()).link().receive(peer.ticket(), method, () -> request);
         wire.accept(method + " answer");
         return answer;
     }
@@ -126,7 +126,7 @@ final class TestCells implements AutoCloseable, CellNetwork {
 
     /** Changes the catalog of a cell. */
     Intent apply(int cell, Intent intent) {
-        try (var change = nodes.get(cell).catalog().begin()) {
+        try (var change = servers.get(cell).catalog().begin()) {
             return stores.get(cell)
                     .transact(tx -> {
                         change.record(tx, intent);

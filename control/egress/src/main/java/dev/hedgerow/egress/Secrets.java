@@ -29,8 +29,8 @@ public final class Secrets {
     private final SecureRandom random = new SecureRandom();
     private final SecretKey key;
 
-    public Secrets(byte[] nodeSecret) {
-        this(nodeSecret, "credentials");
+    public Secrets(byte[] serverSecret) {
+        this(serverSecret, "credentials");
     }
 
     Secrets(byte[] secret, String purpose) {

@@ -53,8 +53,8 @@ public final class Fleet {
      *
      * @throws dev.hedgerow.kernel.HedgerowException STALE_EPOCH if a newer incarnation has joined
      */
-    public Instance ready(Instance node) {
-        return instanceLifecycle.ready(node);
+    public Instance ready(Instance server) {
+        return instanceLifecycle.ready(server);
     }
 
     /**
@@ -62,8 +62,8 @@ public final class Fleet {
      *
      * @throws dev.hedgerow.kernel.HedgerowException STALE_EPOCH if a newer incarnation has joined
      */
-    public Instance heartbeat(Instance node) {
-        return instanceLifecycle.heartbeat(node);
+    public Instance heartbeat(Instance server) {
+        return instanceLifecycle.heartbeat(server);
     }
 
     /**
@@ -75,15 +75,15 @@ public final class Fleet {
      * @param deposed runs once, on the heartbeat thread, when a newer incarnation has joined
      */
     public Heartbeat startHeartbeat(
-            Instance node,
+            Instance server,
             Supplier<List<InstanceId>> heard,
             Supplier<VolumeSpace> space,
             Runnable deposed) {
-        return new Heartbeat(this, environment, node, heard, space, deposed);
+        return new Heartbeat(this, environment, server, heard, space, deposed);
     }
 
-    void renew(Instance node, List<InstanceId> heard) {
-        var _ = instanceLifecycle.heartbeat(node, heard, SILENCE.dividedBy(2));
+    void renew(Instance server, List<InstanceId> heard) {
+        var _ = instanceLifecycle.heartbeat(server, heard, SILENCE.dividedBy(2));
     }
 
     /** Marks every instance without a heartbeat in this time as lost. */
@@ -118,8 +118,8 @@ public final class Fleet {
         return InstanceRows.find(reader, id);
     }
 
-    void reportSpace(Instance node, VolumeSpace space) {
-        instanceLifecycle.reportSpace(node, space);
+    void reportSpace(Instance server, VolumeSpace space) {
+        instanceLifecycle.reportSpace(server, space);
     }
 
     /** Returns the disk usage of a volume, from its instance's start or last heartbeat. */

@@ -18,7 +18,7 @@ import java.util.function.Supplier;
 public final class Heartbeat implements AutoCloseable {
     private final Fleet fleet;
     private final Clock clock;
-    private final Instance node;
+    private final Instance server;
     private final Supplier<List<InstanceId>> heard;
     private final Supplier<VolumeSpace> space;
     private final Runnable deposed;
@@ -29,25 +29,25 @@ public final class Heartbeat implements AutoCloseable {
     Heartbeat(
             Fleet fleet,
             Environment environment,
-            Instance node,
+            Instance server,
             Supplier<List<InstanceId>> heard,
             Supplier<VolumeSpace> space,
             Runnable deposed) {
         this.fleet = fleet;
         this.clock = environment.clock();
-        this.node = node;
+        this.server = server;
         this.heard = heard;
         this.space = space;
         this.deposed = deposed;
         // The thread is dedicated, because measuring a disk may block in native code.
-        environment.threads().startDedicated("presence-" + node.id(), this::beats);
+        environment.threads().startDedicated("presence-" + server.id(), this::beats);
     }
 
     private void beats() {
         do {
             try {
-                fleet.renew(node, heard.get());
-                fleet.reportSpace(node, space.get());
+                fleet.renew(server, heard.get());
+                fleet.reportSpace(server, space.get());
                 fleet.markUnresponsive(Fleet.SILENCE);
             } catch (HedgerowException e) {
                 if (e.failure() == Failure.STALE_EPOCH) {

@@ -20,12 +20,12 @@ import org.junit.jupiter.api.Test;
 @AlsoReplicated
 class AttachTest {
     private TestFleet testFleet;
-    private Instance node;
+    private Instance server;
 
     @BeforeEach
     void open() {
         testFleet = new TestFleet();
-        node = testFleet.join();
+        server = testFleet.join();
     }
 
     @AfterEach
@@ -36,51 +36,51 @@ class AttachTest {
 
     @Test
     void F7_restartRaisesBothEpochsAndFencesTheOldProcess() {
-        VolumeId volume = TestFleet.volumeOf(node.id());
+        VolumeId volume = TestFleet.volumeOf(server.id());
         assertThat(testFleet.fleet.volume(volume)).isEqualTo(attachedRow(volume));
         assertThat(testFleet.fleet.space(volume)).contains(TestFleet.SPACE);
 
         testFleet.crash(1);
-        Instance again = testFleet.join(node.id(), volume, 1, false);
-        testFleet.register(node.id(), again.spec(), again.incarnation());
+        Instance again = testFleet.join(server.id(), volume, 1, false);
+        testFleet.register(server.id(), again.spec(), again.incarnation());
 
         assertThat(again.epoch()).isEqualTo(2);
         assertThat(testFleet.fleet.volume(volume).epoch()).isEqualTo(2);
-        refused(Failure.STALE_EPOCH, () -> testFleet.fleet.heartbeat(node));
+        refused(Failure.STALE_EPOCH, () -> testFleet.fleet.heartbeat(server));
     }
 
     @Test
     void F7_volumeOfAnotherInstanceIsOnlyTakenOverByRetiringIt() {
-        VolumeId volume = TestFleet.volumeOf(node.id());
+        VolumeId volume = TestFleet.volumeOf(server.id());
         InstanceId other = testFleet.ids.instance();
 
         assertThat(refused(Failure.LOCKED, () -> testFleet.join(other, volume, 1, false)))
-                .contains(node.id().value());
+                .contains(server.id().value());
         refused(Failure.INSTANCE_NOT_FOUND, () -> testFleet.fleet.instance(other));
         testFleet.join(other, volume, 1, true);
 
         assertThat(testFleet.fleet.volume(volume).instance()).contains(other);
         assertThat(testFleet.fleet.volume(volume).epoch()).isEqualTo(2);
-        refused(Failure.WRONG_STATE, () -> testFleet.join(node.id()));
+        refused(Failure.WRONG_STATE, () -> testFleet.join(server.id()));
     }
 
     @Test
     void storeThatIsOlderThanItsDirectoryIsRejectedEveryTime() {
-        VolumeId volume = TestFleet.volumeOf(node.id());
+        VolumeId volume = TestFleet.volumeOf(server.id());
         for (int attempt = 0; attempt < 3; attempt++) {
-            refused(Failure.STALE_EPOCH, () -> testFleet.join(node.id(), volume, 2, false));
+            refused(Failure.STALE_EPOCH, () -> testFleet.join(server.id(), volume, 2, false));
         }
-        assertThat(testFleet.fleet.instance(node.id()).epoch()).isEqualTo(node.epoch());
+        assertThat(testFleet.fleet.instance(server.id()).epoch()).isEqualTo(server.epoch());
     }
 
     @Test
     void F2_severalVolumesOfAnInstanceAreReported() {
-        VolumeId first = TestFleet.volumeOf(node.id());
-        assertThat(testFleet.fleet.volumesOf(node.id()))
+        VolumeId first = TestFleet.volumeOf(server.id());
+        assertThat(testFleet.fleet.volumesOf(server.id()))
                 .containsExactly(testFleet.fleet.volume(first));
         assertThat(testFleet.fleet.discrepancies()).isEmpty();
         VolumeId second = testFleet.ids.volume();
-        testFleet.join(node.id(), second, 0, false);
+        testFleet.join(server.id(), second, 0, false);
         assertThat(testFleet.fleet.discrepancies())
                 .singleElement()
                 .asString()
@@ -91,7 +91,7 @@ class AttachTest {
     void F2_volumesOfAnInstanceAreAllPages() {
         List<VolumeId> ids =
                 Stream.concat(
-                                Stream.of(TestFleet.volumeOf(node.id())),
+                                Stream.of(TestFleet.volumeOf(server.id())),
                                 Stream.generate(testFleet.ids::volume))
                         .limit(1100)
                         .toList();
@@ -100,7 +100,7 @@ class AttachTest {
             return ids.size();
         });
 
-        assertThat(testFleet.fleet.volumesOf(node.id()))
+        assertThat(testFleet.fleet.volumesOf(server.id()))
                 .extracting(Volume::id)
                 .containsExactlyElementsOf(ids.stream().sorted().toList());
         assertThat(testFleet.fleet.volumesOf(testFleet.ids.instance())).isEmpty();
@@ -116,7 +116,7 @@ class AttachTest {
                 id,
                 new VolumeSpec("here", "local", "local"),
                 VolumeState.ATTACHED,
-                Optional.of(node.id()),
+                Optional.of(server.id()),
                 1);
     }
 }

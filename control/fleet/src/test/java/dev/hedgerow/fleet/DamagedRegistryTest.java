@@ -21,14 +21,14 @@ import org.junit.jupiter.api.Test;
 @AlsoReplicated
 final class DamagedRegistryTest {
     private TestFleet testFleet;
-    private Instance node;
+    private Instance server;
     private VolumeId volume;
 
     @BeforeEach
     void open() {
         testFleet = new TestFleet();
-        node = testFleet.join();
-        volume = TestFleet.volumeOf(node.id());
+        server = testFleet.join();
+        volume = TestFleet.volumeOf(server.id());
     }
 
     @AfterEach
@@ -42,7 +42,7 @@ final class DamagedRegistryTest {
         var broken = new Fleet(failing(testFleet.store), testFleet.environment);
 
         refused(Failure.UNAVAILABLE, () -> broken.volume(volume));
-        refused(Failure.UNAVAILABLE, () -> broken.volumesOf(node.id()));
+        refused(Failure.UNAVAILABLE, () -> broken.volumesOf(server.id()));
     }
 
     /** A store whose transactions cannot read. */

@@ -69,13 +69,13 @@ class JoinTest {
     @Test
     void heartbeatContinuesUntilANewerIncarnationJoins() throws InterruptedException {
         InstanceId id = testFleet.ids.instance();
-        Instance node = testFleet.join(id);
+        Instance server = testFleet.join(id);
         Instance newer = testFleet.register(id, TestFleet.spec("b:2"), "newer");
         var deposed = new CountDownLatch(1);
 
         try (var _ =
                 testFleet.fleet.startHeartbeat(
-                        node, List::of, () -> TestFleet.SPACE, deposed::countDown)) {
+                        server, List::of, () -> TestFleet.SPACE, deposed::countDown)) {
             deposed.await();
         }
         var never = new CountDownLatch(1);
@@ -97,14 +97,14 @@ class JoinTest {
 
     @Test
     void retiredInstanceHasNoVolumesAndCannotJoinAgain() {
-        Instance node = testFleet.join();
-        VolumeId volume = TestFleet.volumeOf(node.id());
+        Instance server = testFleet.join();
+        VolumeId volume = TestFleet.volumeOf(server.id());
 
-        testFleet.fleet.retire(node.id());
-        testFleet.fleet.retire(node.id());
+        testFleet.fleet.retire(server.id());
+        testFleet.fleet.retire(server.id());
 
         assertThat(testFleet.fleet.volume(volume).state()).isEqualTo(VolumeState.RETIRED);
-        refused(Failure.WRONG_STATE, () -> testFleet.join(node.id()));
+        refused(Failure.WRONG_STATE, () -> testFleet.join(server.id()));
     }
 
     @Test

@@ -39,7 +39,7 @@ final class TestCloud implements AutoCloseable, CellNetwork, Provider, Machines.
     private final Environment system = Environment.system();
     private final Ids ids = new Ids(system);
     private final List<Store> stores = new ArrayList<>();
-    private final List<Cells> nodes = new ArrayList<>();
+    private final List<Cells> servers = new ArrayList<>();
     private final List<Cell.Member> members = new ArrayList<>();
     private final Map<InstanceId, Machine> machines = new ConcurrentHashMap<>();
     private final Map<VolumeId, Disk> disks = new ConcurrentHashMap<>();
@@ -80,7 +80,7 @@ final class TestCloud implements AutoCloseable, CellNetwork, Provider, Machines.
             members.add(
                     new Cell.Member(
                             instance.value(), "url" + number, "zone", List.of(volume.value())));
-            nodes.add(Cells.open(store, this, new Placements.Limits(1, 1, 1), system));
+            servers.add(Cells.open(store, this, new Placements.Limits(1, 1, 1), system));
             beat(number);
         }
         IntStream.range(0, spares).forEach(_ -> register(ids.instance(), Optional.empty(), false));
@@ -93,7 +93,7 @@ final class TestCloud implements AutoCloseable, CellNetwork, Provider, Machines.
     }
 
     Cells control() {
-        return nodes.getFirst();
+        return servers.getFirst();
     }
 
     <T> T registry(Function<Transaction, T> work) {
@@ -105,7 +105,7 @@ final class TestCloud implements AutoCloseable, CellNetwork, Provider, Machines.
     }
 
     private void beat(int cell) {
-        nodes.get(cell)
+        servers.get(cell)
                 .membership()
                 .beat(
                         Optional.of(
@@ -131,7 +131,7 @@ final class TestCloud implements AutoCloseable, CellNetwork, Provider, Machines.
         if (unreachable.contains(peer.number())) {
             throw HedgerowException.of(Failure.UNAVAILABLE, "no connection");
         }
-        return nodes.get(peer.number()).link().receive(peer.ticket(), method, () -> request);
+        return servers.get(peer.number()).link().receive(peer.ticket(), method, () -> request);
     }
 
     @Override

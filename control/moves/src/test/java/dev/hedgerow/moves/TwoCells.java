@@ -49,7 +49,7 @@ final class TwoCells {
 
     private TwoCells(SimulatedWorld world) {
         this.world = world;
-        machine = world.node("cells");
+        machine = world.server("cells");
         source = new Cell(0);
         destination = new Cell(1);
         source.create(GRAPH);

@@ -49,7 +49,7 @@ final class Fixture implements AutoCloseable {
     /** The first elements of keys that follow from records. */
     private static final List<Integer> INDEXES = List.of(4, 5, 6, 7, 9, 10, 11, 13, 14, 15, 16);
 
-    final SimulatedServer node;
+    final SimulatedServer server;
     final Clock clock;
     final Environment environment;
     final MemoryDisk disk;
@@ -58,9 +58,9 @@ final class Fixture implements AutoCloseable {
     final Schedules schedules;
     private final List<OperationsRunner> runners = new ArrayList<>();
 
-    private Fixture(SimulatedServer node) {
-        this.node = node;
-        environment = node.environment();
+    private Fixture(SimulatedServer server) {
+        this.server = server;
+        environment = server.environment();
         clock = environment.clock();
         disk = new MemoryDisk(clock);
         store = TestStores.open(disk, environment);
@@ -83,7 +83,7 @@ final class Fixture implements AutoCloseable {
         for (long seed : Seeds.range(Scale.of(seeds, seeds))) {
             var played = new SimulatedWorld(seed);
             played.play(() -> {
-                try (var fixture = new Fixture(played.node("node"))) {
+                try (var fixture = new Fixture(played.server("node"))) {
                     testBody.play(fixture);
                     fixture.checkIndexes();
                 } catch (InterruptedException e) {
@@ -172,7 +172,7 @@ final class Fixture implements AutoCloseable {
 
     /** Advances the clocks while no thread runs. */
     void jump(Duration time) {
-        node.suspended(time);
+        server.suspended(time);
     }
 
     /** Adds to a counter in another subspace, as the effect of an operation. */

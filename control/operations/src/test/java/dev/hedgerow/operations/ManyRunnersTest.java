@@ -44,7 +44,7 @@ class ManyRunnersTest {
     }
 
     /** A type whose operations need a volume that one server has. */
-    private record LocalType(String node, List<String> ran, String volumes)
+    private record LocalType(String server, List<String> ran, String volumes)
             implements OperationType<TestRequest> {
         @Override
         public String kind() {
@@ -68,12 +68,12 @@ class ManyRunnersTest {
 
         @Override
         public void run(TestRequest request, Steps steps) {
-            ran.add(node + request.targets());
+            ran.add(server + request.targets());
         }
     }
 
     @Test
-    void operationThatNeedsAVolumeRunsOnlyOnTheNodeThatHasIt() {
+    void operationThatNeedsAVolumeRunsOnlyOnTheServerThatHasIt() {
         Fixture.play(fixture -> {
             var ran = new CopyOnWriteArrayList<String>();
             var first = new LocalType("one", ran, "a b");
@@ -101,24 +101,24 @@ class ManyRunnersTest {
                                         steps.commit(
                                                 "note", tx -> note(tx, testRequest, steps.id()));
                                     });
-                    List<InstanceId> nodes =
+                    List<InstanceId> servers =
                             List.of(fixture.instance(), fixture.instance(), fixture.instance());
                     List<OperationsRunner> runners = new ArrayList<>();
-                    for (InstanceId node : nodes) {
-                        runners.add(fixture.runner(node, 1, 3, Failpoints.none(), type));
+                    for (InstanceId server : servers) {
+                        runners.add(fixture.runner(server, 1, 3, Failpoints.none(), type));
                     }
                     var random = fixture.environment.random();
                     List<OperationId> ids = new ArrayList<>();
                     for (int i = 0; i < OPERATIONS; i++) {
                         ids.add(fixture.enqueue(type, targets(random)));
                         if (i % 20 == 19) {
-                            int node = random.nextInt(nodes.size());
-                            fixture.kill(runners.get(node));
+                            int server = random.nextInt(servers.size());
+                            fixture.kill(runners.get(server));
                             int incarnation = i + 2;
                             runners.set(
-                                    node,
+                                    server,
                                     fixture.runner(
-                                            nodes.get(node),
+                                            servers.get(server),
                                             incarnation,
                                             3,
                                             Failpoints.none(),

@@ -449,14 +449,14 @@ class OutcomesTest {
             var _ = before.stop(Duration.ofSeconds(1));
             Duration error = good.retention().plusDays(1);
             Instant start = fixture.store.time();
-            fixture.node.jump(error);
+            fixture.server.jump(error);
             // a replica learns the time with a read
             while (fixture.store.time().isBefore(start.plus(error))) {
                 fixture.clock.sleep(Duration.ofSeconds(1));
                 fixture.store.catchUp();
                 fixture.jump(Duration.ofMinutes(11));
             }
-            fixture.node.jump(error.negated());
+            fixture.server.jump(error.negated());
             fixture.clock.sleep(Duration.ofSeconds(1));
             fixture.runner(good);
             fixture.clock.sleep(Duration.ofSeconds(10));

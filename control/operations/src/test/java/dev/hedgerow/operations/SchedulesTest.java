@@ -33,7 +33,7 @@ class SchedulesTest {
     }
 
     @Test
-    void eachRunCreatesOneOperationOnAnyNumberOfNodes() {
+    void eachRunCreatesOneOperationOnAnyNumberOfServers() {
         Fixture.play(fixture -> {
             fixture.runner(QUICK);
             fixture.runner(QUICK);

@@ -322,7 +322,7 @@ class TakeoverTest {
     }
 
     @Test
-    void attachedOperationKeepsItsLeaseAndFailsWithItsNode() {
+    void attachedOperationKeepsItsLeaseAndFailsWithItsServer() {
         Fixture.play(fixture -> {
             fixture.runner();
             OperationsRunner own = fixture.runner();

@@ -83,10 +83,10 @@ final class ConcurrentUpdatesTest {
     private final Graphs graphs = new Graphs(store, environment);
     private final Graph graph =
             graphs.create(new CreateGraph("default", "club", SCHEMA, "club.pg", "ann"));
-    private final Queries queries = node();
-    private final Queries otherNode = node();
+    private final Queries queries = server();
+    private final Queries otherServer = server();
 
-    private Queries node() {
+    private Queries server() {
         return new Queries(
                 store,
                 graphs,
@@ -103,7 +103,7 @@ final class ConcurrentUpdatesTest {
     void fill() {
         var _ =
                 attempts(
-                        otherNode,
+                        otherServer,
                         """
                         UNWIND range(0, 99) AS i
                         CREATE (:Member {id: i, mail: 'm' + i, joined: 10 * i, town: 'town' + i / 10, age: i, karma: 0})
@@ -121,11 +121,11 @@ final class ConcurrentUpdatesTest {
     }
 
     /** Runs a change, and returns how often it was executed. */
-    private int attempts(Queries node, String cypher) {
+    private int attempts(Queries server, String cypher) {
         var attempts = new AtomicInteger();
         var _ =
                 QueryFixture.autoCommit(
-                        node,
+                        server,
                         graph,
                         ViewAddress.MAIN,
                         request(cypher),
@@ -187,7 +187,7 @@ final class ConcurrentUpdatesTest {
             String other,
             boolean conflicts) {
         String match = "MATCH (m:Member %s) ".formatted(search);
-        hook.set(() -> attempts(otherNode, other));
+        hook.set(() -> attempts(otherServer, other));
 
         int attempts =
                 attempts(
@@ -233,7 +233,7 @@ final class ConcurrentUpdatesTest {
                         .createNode(Set.of("Log"), Map.of("id", found));
         WritableVersion.Changes changes = writable.finish();
         String other = "MATCH (m:Member {id: %d}) SET m.%s = %d".formatted(id, property, value);
-        beforeCommit.set(() -> attempts(otherNode, other));
+        beforeCommit.set(() -> attempts(otherServer, other));
 
         WriteOutcome outcome =
                 graph.commit(
@@ -280,7 +280,7 @@ final class ConcurrentUpdatesTest {
 
     @Test
     void commitBetweenIsInTheNextVersion() {
-        beforeTransaction.set(() -> attempts(otherNode, "CREATE (:Log {id: 1})"));
+        beforeTransaction.set(() -> attempts(otherServer, "CREATE (:Log {id: 1})"));
         assertThat(attempts(queries, "CREATE (:Log {id: 2})")).isEqualTo(1);
         assertThat(rows("MATCH (l:Log) RETURN count(l)")).isEqualTo("[[2]]");
     }

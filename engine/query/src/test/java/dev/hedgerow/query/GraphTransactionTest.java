@@ -93,8 +93,8 @@ class GraphTransactionTest extends TransactionFixture {
         transaction.commit(ANN, Duration.ofSeconds(30));
     }
 
-    final String auto(Queries node, String cypher) {
-        try (var transaction = begin(node, Kind.AUTO_COMMIT, false)) {
+    final String auto(Queries server, String cypher) {
+        try (var transaction = begin(server, Kind.AUTO_COMMIT, false)) {
             return run(transaction, cypher);
         }
     }
@@ -144,7 +144,7 @@ class GraphTransactionTest extends TransactionFixture {
             commit(transaction);
         }
 
-        assertThat(auto(otherNode, "MATCH (i:Item) RETURN count(i), sum(i.n), COUNT { ()-->() }"))
+        assertThat(auto(otherServer, "MATCH (i:Item) RETURN count(i), sum(i.n), COUNT { ()-->() }"))
                 .isEqualTo("[[29, 1, 1]]");
         assertThat(graph.log("main", Optional.empty(), 10)).hasSize(4);
     }
@@ -195,7 +195,7 @@ class GraphTransactionTest extends TransactionFixture {
     }
 
     @Test
-    void writersThroughTwoNodesLoseNoUpdate() throws Exception {
+    void writersThroughTwoServersLoseNoUpdate() throws Exception {
         auto("CREATE (:Item {k: 1, n: 0})");
 
         concurrently(
@@ -204,7 +204,7 @@ class GraphTransactionTest extends TransactionFixture {
                         IntStream.range(0, 10)
                                 .forEach(_ ->
                                         auto(
-                                                client % 2 == 0 ? queries : otherNode,
+                                                client % 2 == 0 ? queries : otherServer,
                                                 "MATCH (i:Item {k: 1}) SET i.n = i.n + 1")));
 
         assertThat(auto("MATCH (i:Item) RETURN i.n")).isEqualTo("[[80]]");
@@ -218,7 +218,7 @@ class GraphTransactionTest extends TransactionFixture {
                         each -> run(each, "RETURN 1"), GraphTransactionTest::commit)) {
             try (var transaction = begin()) {
                 run(transaction, "MATCH (i:Item) SET i.n = i.n + 100");
-                auto(otherNode, "MATCH (i:Item) SET i.n = i.n + 1");
+                auto(otherServer, "MATCH (i:Item) SET i.n = i.n + 1");
 
                 refused(Failure.TRANSACTION_CONFLICT, () -> next.accept(transaction));
             }
@@ -386,11 +386,11 @@ class GraphTransactionTest extends TransactionFixture {
     }
 
     @Test
-    void relationshipThroughAnotherNodeFailsTheDeletionOfItsEnd() {
+    void relationshipThroughAnotherServerFailsTheDeletionOfItsEnd() {
         auto("CREATE (:Item {k: 1}), (:Item {k: 2})");
         try (var deleter = begin()) {
             run(deleter, "MATCH (b:Item {k: 2}) DELETE b");
-            auto(otherNode, "MATCH (a:Item {k: 1}), (b:Item {k: 2}) CREATE (a)-[:LINK]->(b)");
+            auto(otherServer, "MATCH (a:Item {k: 1}), (b:Item {k: 2}) CREATE (a)-[:LINK]->(b)");
 
             refused(Failure.TRANSACTION_CONFLICT, () -> commit(deleter));
         }
@@ -410,7 +410,7 @@ class GraphTransactionTest extends TransactionFixture {
                             refused(
                                     Failure.CYPHER_INVALID,
                                     () -> auto("MATCH (b:Item {k: 2}) DELETE b")));
-            auto(otherNode, "MATCH (a:Item {k: 1}), (b:Item {k: 2}) CREATE (a)-[:LINK]->(b)");
+            auto(otherServer, "MATCH (a:Item {k: 1}), (b:Item {k: 2}) CREATE (a)-[:LINK]->(b)");
         }
 
         assertThat(deleter.get()).hasMessageContaining("has relationships");
@@ -565,7 +565,7 @@ class GraphTransactionTest extends TransactionFixture {
                 auto("MERGE (:Item {k: 1}) CREATE (:Item {k: 2})");
                 race.set(() ->
                         auto(
-                                otherNode,
+                                otherServer,
                                 "MATCH (a:Item {k: 1}), (b:Item {k: 2}) CREATE (a)%s(b)"
                                         .formatted(arrow)));
 
@@ -573,7 +573,7 @@ class GraphTransactionTest extends TransactionFixture {
 
                 assertThat(graph.log("main", Optional.empty(), 1).getFirst().counts().total())
                         .isEqualTo(2);
-                assertThat(auto(node(), "RETURN COUNT { () }, COUNT { ()-->() }"))
+                assertThat(auto(server(), "RETURN COUNT { () }, COUNT { ()-->() }"))
                         .isEqualTo("[[1, 0]]");
             }
         }
@@ -634,7 +634,7 @@ class GraphTransactionTest extends TransactionFixture {
                 var late = begin()) {
             run(early, "RETURN 1");
             run(late, "MERGE (:User {mail: 'late'})");
-            auto(otherNode, "CREATE (:User {mail: 'early'}), (:User {mail: 'late'})");
+            auto(otherServer, "CREATE (:User {mail: 'early'}), (:User {mail: 'late'})");
 
             assertThat(
                             List.<ThrowingCallable>of(
@@ -648,8 +648,8 @@ class GraphTransactionTest extends TransactionFixture {
     void statementRunsAgainEachTimeThatAnEndOfItsRelationshipIsDeleted() {
         auto("UNWIND range(0, 3) AS k CREATE (:Item {k: k})");
         beforeCommit.set(() -> {
-            auto(otherNode, "MATCH (i:Item {k: 1}) DELETE i");
-            beforeCommit.set(() -> auto(otherNode, "MATCH (i:Item {k: 2}) DELETE i"));
+            auto(otherServer, "MATCH (i:Item {k: 1}) DELETE i");
+            beforeCommit.set(() -> auto(otherServer, "MATCH (i:Item {k: 2}) DELETE i"));
         });
 
         assertThat(
@@ -692,7 +692,7 @@ class GraphTransactionTest extends TransactionFixture {
         (isInTheLog ? beforeCommit : afterChecks)
                 .set(() -> {
                     assertThat(queries.transactions().locks()).as("row locks").isZero();
-                    auto(otherNode, "MATCH (i:Item {k: 1}) SET i.n = 10, i.x = 7");
+                    auto(otherServer, "MATCH (i:Item {k: 1}) SET i.n = 10, i.x = 7");
                 });
 
         auto(INCREMENT_ALL);

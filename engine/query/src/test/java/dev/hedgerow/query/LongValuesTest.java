@@ -65,11 +65,11 @@ final class LongValuesTest {
     private void create(boolean isTyped) {
         String schema = isTyped ? SCHEMA : "open\n";
         graph = fixture.graphs.create(new CreateGraph("default", "docs", schema, "docs.pg", "ann"));
-        queries = node("first");
+        queries = server("first");
     }
 
     /** The queries of a new process, with the files that an earlier one of this name has left. */
-    private Queries node(String name) {
+    private Queries server(String name) {
         var settings =
                 new Queries.Settings(
                         BUDGET,
@@ -131,7 +131,7 @@ final class LongValuesTest {
     void versionsEqualTheModelAndStayWithinTheirMemory(boolean isTyped) {
         var random = new Random(Seeds.next());
         create(isTyped);
-        Queries other = node("second");
+        Queries other = server("second");
         var models = new HashMap<String, NavigableMap<Long, Doc>>(Map.of("main", new TreeMap<>()));
         for (int step = 0; step < STEPS; step++) {
             if (step == STEPS / 2) {
@@ -143,7 +143,7 @@ final class LongValuesTest {
             // the commits of another server are derived from the log, and own ones are adopted
             change(random.nextBoolean() ? queries : other, branch, model, random);
             if (random.nextInt(8) == 0) {
-                queries = node("first");
+                queries = server("first");
             }
             if (random.nextInt(3) == 0 || step == STEPS - 1) {
                 check(branch, model, random);
@@ -197,7 +197,7 @@ final class LongValuesTest {
                 rows(
                         "UNWIND range(1, 12000) AS k CREATE (:Doc {k: k, text: k + '%s'})"
                                 .formatted("a".repeat(200)));
-        queries = node("first");
+        queries = server("first");
         var _ = rows("MATCH (d:Doc) RETURN count(d)");
 
         QueryAnswer answer =
@@ -271,7 +271,7 @@ final class LongValuesTest {
                 rows(
                         "UNWIND range(2, 99) AS k CREATE (:Doc {k: k, text: '%s'})"
                                 .formatted("a".repeat(10_000)));
-        queries = node("first");
+        queries = server("first");
 
         assertThat(
                         rows(

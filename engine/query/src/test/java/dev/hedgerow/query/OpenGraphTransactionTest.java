@@ -21,7 +21,7 @@ final class OpenGraphTransactionTest extends GraphTransactionTest {
     void derivedIdThatAnotherCommitHasTakenIsAConflictAndNoViolation() {
         try (var transaction = serializable()) {
             run(transaction, "MERGE (i:Item {k: 1}) SET i.x = 1");
-            auto(otherNode, "MERGE (i:Item {k: 1}) SET i.k = 2");
+            auto(otherServer, "MERGE (i:Item {k: 1}) SET i.k = 2");
 
             QueryFixture.refused(Failure.TRANSACTION_CONFLICT, () -> commit(transaction));
         }

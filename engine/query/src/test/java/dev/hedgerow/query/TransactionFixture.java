@@ -66,8 +66,8 @@ abstract class TransactionFixture {
                     new LoadRequest.Limits(
                             LoadRequest.Limits.temporary().folder(), 100_000, 1 << 20, 2));
     final Graph graph = graphs.create(new CreateGraph("default", "g", schema(""), "g.pg", "ann"));
-    final Queries queries = node();
-    final Queries otherNode = node();
+    final Queries queries = server();
+    final Queries otherServer = server();
     final ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor();
 
     /** No type has a key, so nothing but a lock prevents a duplicate. */
@@ -81,7 +81,7 @@ abstract class TransactionFixture {
                 .formatted(rule);
     }
 
-    final Queries node() {
+    final Queries server() {
         return new Queries(
                 store,
                 graphs,
@@ -100,8 +100,8 @@ abstract class TransactionFixture {
         assertThat(bytes).isZero();
     }
 
-    GraphTransaction begin(Queries node, Kind kind, boolean isSerializable) {
-        return node.begin(
+    GraphTransaction begin(Queries server, Kind kind, boolean isSerializable) {
+        return server.begin(
                 graph,
                 ViewAddress.MAIN,
                 new GraphTransaction.Options(

@@ -150,7 +150,7 @@ record PolicyResource(Core core) {
                 body.text(),
                 changes,
                 Optional.of(core.accessTokens().confirmRevocations())
-                        .filter(nodes -> !nodes.isEmpty()));
+                        .filter(servers -> !servers.isEmpty()));
     }
 
     /** Returns the new version. */

@@ -389,7 +389,7 @@ final class TokenResource {
         return new Token.Revoked(
                 id,
                 result.text(),
-                Optional.of(tokens.confirmRevocations()).filter(nodes -> !nodes.isEmpty()));
+                Optional.of(tokens.confirmRevocations()).filter(servers -> !servers.isEmpty()));
     }
 
     private AccessToken require(Reader reader, Principal principal, String id) {

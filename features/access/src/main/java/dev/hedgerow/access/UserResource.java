@@ -112,7 +112,7 @@ final class UserResource {
                 name,
                 id,
                 Optional.of(core.accessTokens().confirmRevocations())
-                        .filter(nodes -> !nodes.isEmpty()));
+                        .filter(servers -> !servers.isEmpty()));
     }
 
     private Page list(Principal principal, PageRequest page) {

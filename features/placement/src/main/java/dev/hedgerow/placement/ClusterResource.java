@@ -40,12 +40,12 @@ import java.util.regex.Pattern;
  */
 record ClusterResource(Core core, Fleet fleet) {
     private static final String MOVE_RANGES = "move ranges";
-    private static final String LET_NODES_JOIN_CLUSTER = "let servers join the cluster";
+    private static final String LET_SERVERS_JOIN_CLUSTER = "let servers join the cluster";
     private static final String CHANGE_LEADER = "change the leader";
     private static final String CHANGE_RETENTION = "change the retention";
     private static final String UPGRADE_CLUSTER = "upgrade the cluster";
     private static final String ROTATE_KEYS_MEMBERS = "rotate keys of members";
-    private static final String REMOVE_NODES = "remove members";
+    private static final String REMOVE_SERVERS = "remove members";
 
     private static final int CRC_DIGITS = 8;
     private static final Pattern SEGMENT = Pattern.compile("([0-9]{1,6})/([0-9]{1,6})");
@@ -60,7 +60,7 @@ record ClusterResource(Core core, Fleet fleet) {
                 Route.of(
                                 ClusterEndpoints.CREATE_JOIN_TOKEN,
                                 (call, _) -> createToken(call.principal()))
-                        .needs(Privilege.ADMINISTER, LET_NODES_JOIN_CLUSTER),
+                        .needs(Privilege.ADMINISTER, LET_SERVERS_JOIN_CLUSTER),
                 Route.of(ClusterEndpoints.JOIN_CLUSTER, (call, _) -> join(call))
                         .unaudited("It has no caller, and its join token has an entry"),
                 Route.of(ClusterEndpoints.CHANGE_LEADER, this::transfer)
@@ -73,7 +73,7 @@ record ClusterResource(Core core, Fleet fleet) {
                 Route.of(ClusterEndpoints.ROTATE_MEMBER_KEY, this::rotate)
                         .needs(Privilege.ADMINISTER, ROTATE_KEYS_MEMBERS),
                 Route.of(ClusterEndpoints.REMOVE_MEMBER, this::remove)
-                        .needs(Privilege.ADMINISTER, REMOVE_NODES),
+                        .needs(Privilege.ADMINISTER, REMOVE_SERVERS),
                 Route.of(ClusterEndpoints.CHECKSUM_MEMBER, this::checksum));
     }
 
@@ -102,7 +102,7 @@ record ClusterResource(Core core, Fleet fleet) {
     private static Cluster.Member member(ClusterMember member) {
         String voter = member.votes() ? "voter" : "learner";
         return new Cluster.Member(
-                member.node(),
+                member.memberId(),
                 member.address(),
                 member.leads() ? "leader" : voter,
                 member.silentMillis());
@@ -248,7 +248,7 @@ record ClusterResource(Core core, Fleet fleet) {
 
     /** Creates a token with which one server can join the cluster. */
     private Cluster.JoinToken createToken(Principal principal) {
-        core.authorizer().checkOperator(principal, Privilege.ADMINISTER, LET_NODES_JOIN_CLUSTER);
+        core.authorizer().checkOperator(principal, Privilege.ADMINISTER, LET_SERVERS_JOIN_CLUSTER);
         Instant now = core.environment().clock().instant();
         String token = cluster().createToken();
         LOG.log(Level.INFO, "join token created by {0}", principal.actor());
@@ -260,7 +260,7 @@ record ClusterResource(Core core, Fleet fleet) {
     private Object join(Call call) {
         JoinRequest request = call.body(JoinRequest.class);
         JoinAnswer answer = cluster().admit(request);
-        LOG.log(Level.INFO, "{0} at {1} joins the cluster", request.node(), request.address());
+        LOG.log(Level.INFO, "{0} at {1} joins the cluster", request.member(), request.address());
         return answer;
     }
 
@@ -290,11 +290,15 @@ record ClusterResource(Core core, Fleet fleet) {
      * @throws HedgerowException WRONG_STATE if the members that run would be no majority
      */
     private Cluster remove(Call call, OfMember request) {
-        String node = request.member();
-        core.authorizer().checkOperator(call.principal(), Privilege.ADMINISTER, REMOVE_NODES);
-        List<ClusterMember> left = cluster().remove(new InstanceId(node));
-        fleet.retire(new InstanceId(node));
-        LOG.log(Level.INFO, "{0} removed from the cluster by {1}", node, call.principal().actor());
+        String server = request.member();
+        core.authorizer().checkOperator(call.principal(), Privilege.ADMINISTER, REMOVE_SERVERS);
+        List<ClusterMember> left = cluster().remove(new InstanceId(server));
+        fleet.retire(new InstanceId(server));
+        LOG.log(
+                Level.INFO,
+                "{0} removed from the cluster by {1}",
+                server,
+                call.principal().actor());
         return shown(left);
     }
 }

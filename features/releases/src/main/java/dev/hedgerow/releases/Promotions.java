@@ -96,7 +96,7 @@ public final class Promotions implements OperationType<Promotions.Request> {
                                                                 "Cannot promote the release: the user %s, who queued the promotion, was deleted"
                                                                         .formatted(user)))),
                         Stream.of(
-                                Principal.ofNode(
+                                Principal.ofServer(
                                         origin.actor(),
                                         origin.actor(),
                                         origin.tenant(),
@@ -165,7 +165,7 @@ public final class Promotions implements OperationType<Promotions.Request> {
         }
         Origin origin = steps.origin();
         String account = "operations of " + origin.tenant();
-        var reader = Principal.ofNode(account, origin.actor(), origin.tenant(), Privilege.READ);
+        var reader = Principal.ofServer(account, origin.actor(), origin.tenant(), Privilege.READ);
         MaterializationLocks locks = queries.locks();
         LockClaim claim = locks.acquire(graph.id(), steps.id(), MaterializationLocks.LEASE);
         try (var _ = locks.hold(claim, MaterializationLocks.LEASE)) {

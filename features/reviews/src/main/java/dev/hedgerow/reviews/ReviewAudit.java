@@ -58,7 +58,7 @@ record ReviewAudit(Core core) {
         if (!overridden.isEmpty()) {
             write(tx, who, "override checks", graph, id, String.join(", ", overridden));
         }
-        String action = who.kind() == Principal.Kind.NODE ? MERGE + " automatically" : MERGE;
+        String action = who.kind() == Principal.Kind.SERVER ? MERGE + " automatically" : MERGE;
         write(tx, who, action, graph, id, result);
     }
 

@@ -157,7 +157,7 @@ final class SourceContext {
 
     static Principal principal(Graph graph) {
         String account = "sources of " + graph.entry().tenant();
-        return Principal.ofNode(account, ACTOR, graph.entry().tenant(), Privilege.ADMINISTER);
+        return Principal.ofServer(account, ACTOR, graph.entry().tenant(), Privilege.ADMINISTER);
     }
 
     /**

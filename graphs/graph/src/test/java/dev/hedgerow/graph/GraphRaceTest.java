@@ -67,7 +67,7 @@ class GraphRaceTest {
     }
 
     @EveryStore
-    void G2_edgeToANodeThatIsBeingDeletedIsRefused(StoreKind kind) {
+    void G2_edgeToAServerThatIsBeingDeletedIsRefused(StoreKind kind) {
         try (var test = new TestGraph(kind, folder)) {
             test.commit(test.person("ann"), test.person("bob"));
             test.store.beforeNextCommit(() -> test.commit(test.noPerson("bob")));

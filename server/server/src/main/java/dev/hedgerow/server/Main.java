@@ -166,7 +166,7 @@ public final class Main {
             server.start(Main::end);
             // The shutdown hook would turn the exit code of a failure into 0.
             managed.ifPresent(start ->
-                    start.rememberModel(configuration.data(), server.node().core().queries()));
+                    start.rememberModel(configuration.data(), server.runtime().core().queries()));
             configuration.listening().dynamodb().ifPresent(server::openTables);
             configuration.listening().bolt().ifPresent(this::openBolt);
             Runtime.getRuntime().addShutdownHook(new Thread(() -> stop(stopped)));
@@ -180,7 +180,8 @@ public final class Main {
         if (managed.isPresent()) {
             awaitHolds(managed.get(), url);
         } else {
-            files.announce(url, server.node().cluster(), server.tls().map(ServerTls::certificate));
+            files.announce(
+                    url, server.runtime().cluster(), server.tls().map(ServerTls::certificate));
             printAddresses(url);
         }
         await(stopped);
@@ -217,7 +218,7 @@ public final class Main {
     private void printAddresses(String url) {
         System.out.println("hedgerow: data in " + configuration.data());
         System.out.println(
-                server.node().core().accessTokens().areHere()
+                server.runtime().core().accessTokens().areHere()
                         ? "hedgerow: the administrator's token is in " + files.tokenFile()
                         : "hedgerow: this server belongs to a fleet and accepts the fleet's tokens");
         server.bolt()
@@ -245,7 +246,7 @@ public final class Main {
 
     /** A sign-in link is a credential, so a log gets only the command that creates one. */
     private String console(String url) {
-        AccessTokens tokens = server.node().core().accessTokens();
+        AccessTokens tokens = server.runtime().core().accessTokens();
         if (!tokens.areHere()) {
             return url;
         }

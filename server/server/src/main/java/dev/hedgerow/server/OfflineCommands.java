@@ -200,15 +200,15 @@ To make it the first member of a new cluster: hedgerow cluster init --data %s
 
     static String help() {
         var text = new StringBuilder("hedgerow up [--SETTING VALUE …]   runs a server\n\n");
-        for (ServerOption nodeOption : ServerOption.values()) {
-            String sentence = nodeOption.meaning().replaceAll("\\[(.*?)]\\(.*?\\)", "$1");
+        for (ServerOption serverOption : ServerOption.values()) {
+            String sentence = serverOption.meaning().replaceAll("\\[(.*?)]\\(.*?\\)", "$1");
             int end = sentence.indexOf(". ");
             text.append(
                     "  --%-26s %s (%s)%n"
                             .formatted(
-                                    nodeOption.key(),
+                                    serverOption.key(),
                                     end < 0 ? sentence : sentence.substring(0, end + 1),
-                                    nodeOption.fallback()));
+                                    serverOption.fallback()));
         }
         return text.append(
                         """

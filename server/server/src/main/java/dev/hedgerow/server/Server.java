@@ -66,7 +66,7 @@ public final class Server implements AutoCloseable {
     private final Optional<ServerTls> tls;
     private final KeptPorts ports;
     private final HttpServer httpServer;
-    private volatile Optional<ServerRuntime> node = Optional.empty();
+    private volatile Optional<ServerRuntime> runtime = Optional.empty();
     private volatile Optional<DynamoDbEndpoint> tables = Optional.empty();
     private volatile Optional<BoltServer> bolt = Optional.empty();
     private volatile boolean isStopping;
@@ -104,7 +104,8 @@ public final class Server implements AutoCloseable {
                         world.clock().instant());
         var liveness =
                 new Liveness(
-                        world, () -> node.map(ServerRuntime::vitals).orElse(Liveness.Vitals.NONE));
+                        world,
+                        () -> runtime.map(ServerRuntime::vitals).orElse(Liveness.Vitals.NONE));
         status = new StatusRoutes(liveness, this::checks, () -> version, meters, world.random());
         tls = ServerTls.of(configuration, world);
         ports = new KeptPorts(settings.managed());
@@ -159,7 +160,7 @@ public final class Server implements AutoCloseable {
                         settings.managed().isPresent(),
                         world);
         started.whenFailed(end);
-        node = Optional.of(started);
+        runtime = Optional.of(started);
         files.token(started.core().accessTokens());
         tls.ifPresent(certificate -> certificate.start(started, meters));
     }
@@ -169,8 +170,8 @@ public final class Server implements AutoCloseable {
                 DynamoDbEndpoint.open(
                         new DynamoDbEndpoint.Settings(
                                 configuration.bind(), requested, tls.map(Function.identity())),
-                        node().features().tables().tables(),
-                        node().features().tables().keys(),
+                        runtime().features().tables().tables(),
+                        runtime().features().tables().keys(),
                         world,
                         meters);
         tables = Optional.of(endpoint);
@@ -190,7 +191,7 @@ public final class Server implements AutoCloseable {
                                 requested.origins(),
                                 Optional.<Supplier<String>>of(files::readToken)
                                         .filter(_ -> requested.isAnonymous())),
-                        node(),
+                        runtime(),
                         restContext,
                         httpServer.memory(),
                         meters,
@@ -202,9 +203,9 @@ public final class Server implements AutoCloseable {
 
     /** Admits requests to the started runtime, and registers its metrics. */
     public void serve() {
-        gateway.open(node().core().locator(), node().cellClient(), meters);
-        restContext.open(node().core(), node().routes());
-        node().measure(meters, configuration.data(), world);
+        gateway.open(runtime().core().locator(), runtime().cellClient(), meters);
+        restContext.open(runtime().core(), runtime().routes());
+        runtime().measure(meters, configuration.data(), world);
         tracer.ifPresent(traces -> traces.measure(meters));
     }
 
@@ -227,8 +228,8 @@ public final class Server implements AutoCloseable {
         if (!restContext.isOpen()) {
             PeerDiscovery.check(configuration).ifPresent(checks::add);
         }
-        node.map(Server::writeCheck).ifPresent(checks::add);
-        node.flatMap(ServerRuntime::lag).map(Server::clusterCheck).ifPresent(checks::add);
+        runtime.map(Server::writeCheck).ifPresent(checks::add);
+        runtime.flatMap(ServerRuntime::lag).map(Server::clusterCheck).ifPresent(checks::add);
         return checks;
     }
 
@@ -251,8 +252,8 @@ public final class Server implements AutoCloseable {
     }
 
     /** Returns the runtime. {@link #start} must have succeeded. */
-    public ServerRuntime node() {
-        return node.orElseThrow();
+    public ServerRuntime runtime() {
+        return runtime.orElseThrow();
     }
 
     /** Returns the machine's environment with the configured tracer. */
@@ -301,11 +302,11 @@ public final class Server implements AutoCloseable {
         Deadline deadline =
                 clock.deadline(settings.managed().isPresent() ? Duration.ZERO : DRAIN_MAX);
         bolt.ifPresent(BoltServer::stopAccepting);
-        node().core().leasedTransactions().drain(deadline.left(clock));
+        runtime().core().leasedTransactions().drain(deadline.left(clock));
         while (!bolt.map(BoltServer::isDrained).orElse(true) && !deadline.passed(clock)) {
             clock.sleep(Duration.ofMillis(10));
         }
-        node().stepDown();
+        runtime().stepDown();
         close();
     }
 
@@ -316,7 +317,7 @@ public final class Server implements AutoCloseable {
         tls.ifPresent(ServerTls::close);
         httpServer.close();
         tables.ifPresent(DynamoDbEndpoint::close);
-        node.ifPresent(ServerRuntime::close);
+        runtime.ifPresent(ServerRuntime::close);
         tracer.ifPresent(OtlpTracer::close);
     }
 }

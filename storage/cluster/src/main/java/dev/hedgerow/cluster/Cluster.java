@@ -203,7 +203,7 @@ public final class Cluster {
         RatisLog log = requests().log();
         own.serve(log.transport());
         return log.members().all().stream()
-                .filter(other -> !other.node().equals(self()))
+                .filter(other -> !other.member().equals(self()))
                 .flatMap(other -> own.differences(other, log.transport()).stream())
                 .toList();
     }
@@ -238,14 +238,15 @@ public final class Cluster {
      *     member has its id or address
      */
     public JoinAnswer admit(JoinRequest request) {
-        var node = new InstanceId(request.node());
+        var member = new InstanceId(request.member());
         List<ClusterMember> present = members();
         for (ClusterMember other : present) {
-            if (other.node().equals(node.value()) || other.address().equals(request.address())) {
+            if (other.memberId().equals(member.value())
+                    || other.address().equals(request.address())) {
                 throw HedgerowException.of(
                         Failure.ALREADY_EXISTS,
                         "The cluster already has a member %1$s at %2$s. If it is lost, run 'hedgerow cluster remove %1$s' first"
-                                .formatted(other.node(), other.address()));
+                                .formatted(other.memberId(), other.address()));
             }
         }
         records().useToken(request);
@@ -255,11 +256,11 @@ public final class Cluster {
         Map<String, String> voters =
                 present.stream()
                         .filter(ClusterMember::votes)
-                        .collect(Collectors.toMap(ClusterMember::node, ClusterMember::address));
+                        .collect(Collectors.toMap(ClusterMember::memberId, ClusterMember::address));
         return new JoinAnswer(
                 settings.cluster(),
                 ClusterSetup.encode(authority.certificate()),
-                ClusterSetup.encode(authority.issue(node, host, key)),
+                ClusterSetup.encode(authority.issue(member, host, key)),
                 voters);
     }
 
@@ -302,8 +303,8 @@ public final class Cluster {
      *
      * @throws HedgerowException WRONG_STATE if the remaining servers that run are no majority
      */
-    public List<ClusterMember> remove(InstanceId node) {
-        return requests().ask(RaftGroups.SYSTEM, Kind.REMOVE, node.value(), "");
+    public List<ClusterMember> remove(InstanceId member) {
+        return requests().ask(RaftGroups.SYSTEM, Kind.REMOVE, member.value(), "");
     }
 
     /**
@@ -322,10 +323,10 @@ public final class Cluster {
      *
      * @param at the same for all members that are compared, from {@link #now}
      */
-    public Store.Checksum checksum(InstanceId node, CommitTimestamp at) {
-        return node.equals(self())
+    public Store.Checksum checksum(InstanceId member, CommitTimestamp at) {
+        return member.equals(self())
                 ? records().store().checksum(at)
-                : ReplicaChecksums.of(node, at, requests().log().transport());
+                : ReplicaChecksums.of(member, at, requests().log().transport());
     }
 
     /** A timestamp that every member can read. */
@@ -336,13 +337,13 @@ public final class Cluster {
     }
 
     /** Makes another server the leader of a Raft group. */
-    public List<ClusterMember> transfer(int group, InstanceId node) {
+    public List<ClusterMember> transfer(int group, InstanceId member) {
         if (group < 0 || group >= requests().groups().count()) {
             throw HedgerowException.of(
                     Failure.NOT_FOUND,
                     "Unknown group %d; 'hedgerow cluster ranges' lists them".formatted(group));
         }
-        return requests().ask(group, Kind.TRANSFER, node.value(), "");
+        return requests().ask(group, Kind.TRANSFER, member.value(), "");
     }
 
     /**
@@ -365,21 +366,21 @@ public final class Cluster {
      */
     public void upgrade() {
         upkeep().formats()
-                .raise(members().stream().map(each -> new InstanceId(each.node())).toList());
+                .raise(members().stream().map(each -> new InstanceId(each.memberId())).toList());
     }
 
     /**
      * Gives a running member a new key and certificate, and returns their generation. Members then
      * refuse the older ones.
      */
-    public long rotateKey(InstanceId node) {
-        if (members().stream().noneMatch(each -> each.node().equals(node.value()))) {
+    public long rotateKey(InstanceId member) {
+        if (members().stream().noneMatch(each -> each.memberId().equals(member.value()))) {
             throw HedgerowException.of(
                     Failure.NOT_FOUND,
                     "The cluster has no member %s; 'hedgerow cluster members' lists them"
-                            .formatted(node));
+                            .formatted(member));
         }
-        return upkeep().keys().rotate(node);
+        return upkeep().keys().rotate(member);
     }
 
     /** The age of this member's key. */

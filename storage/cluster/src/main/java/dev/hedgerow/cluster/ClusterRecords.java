@@ -161,10 +161,10 @@ final class ClusterRecords {
             throw refused("has expired");
         }
         String user = row.string(2);
-        if (!user.isEmpty() && !user.equals(request.node())) {
+        if (!user.isEmpty() && !user.equals(request.member())) {
             throw refused("was used by %s".formatted(user));
         }
-        tx.put(key, Tuple.of(row.bytes(0), row.number(1), request.node()));
+        tx.put(key, Tuple.of(row.bytes(0), row.number(1), request.member()));
     }
 
     private static byte[] decode(String text) {
@@ -183,11 +183,11 @@ final class ClusterRecords {
     }
 
     /** Records that a server was removed, so that it cannot be added again. */
-    void remove(InstanceId node) {
+    void remove(InstanceId member) {
         var _ =
                 store.transact(tx -> {
-                    tx.put(CLUSTER.key(REMOVED, node.value()), Tuple.of(true));
-                    return node;
+                    tx.put(CLUSTER.key(REMOVED, member.value()), Tuple.of(true));
+                    return member;
                 });
     }
 
@@ -231,9 +231,9 @@ final class ClusterRecords {
                 });
     }
 
-    boolean isRemoved(InstanceId node) {
+    boolean isRemoved(InstanceId member) {
         try (var now = store.snapshot()) {
-            return now.get(CLUSTER.key(REMOVED, node.value())).isPresent();
+            return now.get(CLUSTER.key(REMOVED, member.value())).isPresent();
         }
     }
 }

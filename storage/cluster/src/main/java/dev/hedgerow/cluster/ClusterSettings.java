@@ -11,14 +11,14 @@ import java.util.UUID;
  * What a server knows about its cluster while it is stopped.
  *
  * @param cluster the id of the cluster, a UUID
- * @param node the id of this server
+ * @param member the id of this server
  * @param address at which other servers reach this one, {@code HOST:PORT}
  * @param members other servers with their addresses, at the time when this server joined
  * @param isFounder whether the cluster was made from the data of this server
  */
 record ClusterSettings(
         String cluster,
-        String node,
+        String member,
         String address,
         Map<String, String> members,
         boolean isFounder) {
@@ -32,7 +32,7 @@ record ClusterSettings(
     }
 
     InstanceId self() {
-        return new InstanceId(node);
+        return new InstanceId(member);
     }
 
     /** The options of the system group. */

@@ -51,19 +51,19 @@ public final class ClusterSetup {
     private static final Set<String> WILDCARDS = Set.of("0.0.0.0", "::", "[::]");
 
     private final Path data;
-    private final InstanceId node;
+    private final InstanceId server;
     private final String address;
     private final Environment environment;
 
     /**
      * @param data must be locked by the caller
-     * @param node the id of this server
+     * @param server the id of this server
      * @param address at which other servers reach this one, {@code HOST:PORT}; port 0 selects a
      *     free one
      */
-    public ClusterSetup(Path data, InstanceId node, String address, Environment environment) {
+    public ClusterSetup(Path data, InstanceId server, String address, Environment environment) {
         this.data = data;
-        this.node = node;
+        this.server = server;
         this.address = withPort(address);
         if (WILDCARDS.contains(ClusterSettings.host(this.address))) {
             throw unreachable("it is a wildcard address");
@@ -150,7 +150,7 @@ public final class ClusterSetup {
         var certificate =
                 new MemberCertificate(
                         keys.getPrivate(),
-                        authority.issue(node, ClusterSettings.host(address), keys.getPublic()),
+                        authority.issue(server, ClusterSettings.host(address), keys.getPublic()),
                         authority.certificate());
         byte[] secret = folder.secretOrNew();
         // this write also ends what the store may know about the log of an earlier cluster
@@ -158,7 +158,7 @@ public final class ClusterSetup {
         Formats.found(folder.path(), store);
         folder.setCopied(true);
         folder.write(
-                new ClusterSettings(cluster.toString(), node.value(), address, Map.of(), true),
+                new ClusterSettings(cluster.toString(), server.value(), address, Map.of(), true),
                 certificate,
                 secret);
     }
@@ -182,7 +182,7 @@ public final class ClusterSetup {
         var unsigned =
                 new JoinRequest(
                         token.id(),
-                        node.value(),
+                        server.value(),
                         address,
                         base64.encodeToString(keys.getPublic().getEncoded()),
                         "");
@@ -192,7 +192,7 @@ public final class ClusterSetup {
                         member,
                         new JoinRequest(
                                 unsigned.token(),
-                                unsigned.node(),
+                                unsigned.member(),
                                 unsigned.address(),
                                 unsigned.publicKey(),
                                 base64.encodeToString(signature)));
@@ -210,7 +210,7 @@ public final class ClusterSetup {
                         authority);
         var settings =
                 new ClusterSettings(
-                        answer.cluster(), node.value(), address, answer.members(), false);
+                        answer.cluster(), server.value(), address, answer.members(), false);
         var folder = new ClusterFolder(data);
         folder.write(settings, certificate, secret(folder, settings, certificate));
     }
@@ -245,7 +245,7 @@ public final class ClusterSetup {
         }
         folder.write(
                 new ClusterSettings(
-                        old.cluster(), old.node(), next.address, old.members(), old.isFounder()));
+                        old.cluster(), old.member(), next.address, old.members(), old.isFounder()));
     }
 
     /** The members give it to servers with a certificate only. They must also reach this server. */

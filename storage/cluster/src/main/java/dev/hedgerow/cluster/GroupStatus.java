@@ -44,8 +44,8 @@ public record GroupStatus(int group, long term, long committed, List<Replica> re
             for (ClusterMember member : requests.ask(group, MemberRequests.Kind.LIST, "", "")) {
                 Optional<ReplicaStatus> answer =
                         answers.computeIfAbsent(
-                                        new InstanceId(member.node()),
-                                        node -> ReplicaStatus.of(node, groups, store, clock))
+                                        new InstanceId(member.memberId()),
+                                        server -> ReplicaStatus.of(server, groups, store, clock))
                                 .filter(status -> group < status.applied().size());
                 replicas.add(
                         new Replica(

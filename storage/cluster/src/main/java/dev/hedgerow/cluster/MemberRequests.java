@@ -87,7 +87,7 @@ final class MemberRequests {
     }
 
     /** A request; server and address are empty if it needs none. */
-    record Request(int group, Kind kind, String node, String address) {}
+    record Request(int group, Kind kind, String memberId, String address) {}
 
     /** All members. */
     record Members(List<ClusterMember> members) {
@@ -131,74 +131,74 @@ final class MemberRequests {
         GroupMembers members = groups.log(request.group()).members();
         members.requireLeader();
         switch (request.kind()) {
-            case ADD -> add(new InstanceId(request.node()), request.address());
+            case ADD -> add(new InstanceId(request.memberId()), request.address());
             case ADD_LEARNER ->
-                    members.addLearner(new InstanceId(request.node()), request.address());
-            case PROMOTE -> members.promote(new InstanceId(request.node()));
+                    members.addLearner(new InstanceId(request.memberId()), request.address());
+            case PROMOTE -> members.promote(new InstanceId(request.memberId()));
             case CHECK_REMOVAL ->
-                    members.checkRemoval(new InstanceId(request.node()), this::isRunning);
+                    members.checkRemoval(new InstanceId(request.memberId()), this::isRunning);
             case REMOVE -> {
-                remove(request.group(), new InstanceId(request.node()));
+                remove(request.group(), new InstanceId(request.memberId()));
                 if (request.group() == RaftGroups.SYSTEM) {
                     tryReconcile();
                 }
             }
-            case TRANSFER -> members.transfer(new InstanceId(request.node()));
+            case TRANSFER -> members.transfer(new InstanceId(request.memberId()));
             case LIST, SECRET, PING, CAN_LEAD -> {}
         }
         return Json.write(new Members(members.all().stream().map(ClusterMember::of).toList()));
     }
 
-    private void add(InstanceId node, String address) {
-        if (records.isRemoved(node)) {
+    private void add(InstanceId member, String address) {
+        if (records.isRemoved(member)) {
             throw HedgerowException.of(
                     Failure.WRONG_STATE,
                     "%s was removed from the cluster; let it join again with an empty data directory"
-                            .formatted(node));
+                            .formatted(member));
         }
-        log.members().add(node, address);
+        log.members().add(member, address);
         reconcile();
     }
 
-    private void remove(int group, InstanceId node) {
+    private void remove(int group, InstanceId member) {
         GroupMembers members = groups.log(group).members();
-        if (node.equals(self)) {
+        if (member.equals(self)) {
             InstanceId next =
                     successor(members)
                             .orElseThrow(() ->
                                     HedgerowException.of(
                                             Failure.WRONG_STATE,
                                             "Cannot remove %s: it is the only running voting member"
-                                                    .formatted(node)));
+                                                    .formatted(member)));
             members.transfer(next);
             throw HedgerowException.of(
                     Failure.NOT_READY, "Leadership has moved to %s; try again".formatted(next));
         }
         if (group != RaftGroups.SYSTEM) {
-            members.remove(node, this::isRunning);
+            members.remove(member, this::isRunning);
             return;
         }
         changes.lock();
         try {
-            members.checkRemoval(node, this::isRunning);
-            if (!records.isRemoved(node)) {
+            members.checkRemoval(member, this::isRunning);
+            if (!records.isRemoved(member)) {
                 records.store().catchUp();
-                askOtherGroups(Kind.CHECK_REMOVAL, node);
+                askOtherGroups(Kind.CHECK_REMOVAL, member);
                 // from here on, any leader finishes the removal
-                records.remove(node);
+                records.remove(member);
             }
             // the server ends when it has left the system group, and the other groups may need its
             // vote
-            askOtherGroups(Kind.REMOVE, node);
-            members.remove(node, this::isRunning);
+            askOtherGroups(Kind.REMOVE, member);
+            members.remove(member, this::isRunning);
         } finally {
             changes.unlock();
         }
     }
 
-    private void askOtherGroups(Kind kind, InstanceId node) {
+    private void askOtherGroups(Kind kind, InstanceId member) {
         for (int group = 1; group < groups.count(); group++) {
-            var _ = ask(group, kind, node.value(), "");
+            var _ = ask(group, kind, member.value(), "");
         }
     }
 
@@ -211,8 +211,8 @@ final class MemberRequests {
             return;
         }
         for (GroupMember member : log.members().all()) {
-            if (records.isRemoved(member.node())) {
-                finishRemoval(member.node());
+            if (records.isRemoved(member.member())) {
+                finishRemoval(member.member());
             }
         }
         log.members().promoteLearners();
@@ -233,34 +233,38 @@ final class MemberRequests {
         }
     }
 
-    private void finishRemoval(InstanceId node) {
+    private void finishRemoval(InstanceId member) {
         try {
-            remove(RaftGroups.SYSTEM, node);
+            remove(RaftGroups.SYSTEM, member);
         } catch (HedgerowException e) {
-            LOG.log(Level.WARNING, "The removal of {0} continues later: {1}", node, e.getMessage());
+            LOG.log(
+                    Level.WARNING,
+                    "The removal of {0} continues later: {1}",
+                    member,
+                    e.getMessage());
         }
     }
 
     private void reconcile(int group) {
         var votes = new TreeMap<InstanceId, Boolean>();
         ask(group, Kind.LIST, "", "")
-                .forEach(member -> votes.put(new InstanceId(member.node()), member.votes()));
+                .forEach(member -> votes.put(new InstanceId(member.memberId()), member.votes()));
         changes.lock();
         try {
             for (GroupMember member : log.members().all()) {
-                InstanceId node = member.node();
-                if (!Objects.equals(votes.remove(node), member.isVoter())
-                        && !records.isRemoved(node)
-                        && isRunning(node)) {
-                    var _ = ask(group, Kind.ADD_LEARNER, node.value(), member.address());
+                InstanceId server = member.member();
+                if (!Objects.equals(votes.remove(server), member.isVoter())
+                        && !records.isRemoved(server)
+                        && isRunning(server)) {
+                    var _ = ask(group, Kind.ADD_LEARNER, server.value(), member.address());
                     if (member.isVoter()) {
-                        var _ = ask(group, Kind.PROMOTE, node.value(), "");
+                        var _ = ask(group, Kind.PROMOTE, server.value(), "");
                     }
                 }
             }
-            for (InstanceId node : votes.keySet()) {
-                if (records.isRemoved(node)) {
-                    var _ = ask(group, Kind.REMOVE, node.value(), "");
+            for (InstanceId server : votes.keySet()) {
+                if (records.isRemoved(server)) {
+                    var _ = ask(group, Kind.REMOVE, server.value(), "");
                 }
             }
         } finally {
@@ -271,9 +275,9 @@ final class MemberRequests {
     /** Another member that can lead. */
     private Optional<InstanceId> successor(GroupMembers members) {
         return members.all().stream()
-                .filter(member -> member.isVoter() && !member.node().equals(self))
-                .map(GroupMember::node)
-                .filter(node -> answers(log.transport(), node, Kind.CAN_LEAD))
+                .filter(member -> member.isVoter() && !member.member().equals(self))
+                .map(GroupMember::member)
+                .filter(server -> answers(log.transport(), server, Kind.CAN_LEAD))
                 .findFirst();
     }
 
@@ -303,22 +307,22 @@ final class MemberRequests {
         }
     }
 
-    private boolean isRunning(InstanceId node) {
-        return isRunning(log.transport(), node);
+    private boolean isRunning(InstanceId member) {
+        return isRunning(log.transport(), member);
     }
 
     /** Asks a member whether it runs. */
-    static boolean isRunning(PeerTransport transport, InstanceId node) {
-        return answers(transport, node, Kind.PING);
+    static boolean isRunning(PeerTransport transport, InstanceId member) {
+        return answers(transport, member, Kind.PING);
     }
 
-    private static boolean answers(PeerTransport transport, InstanceId node, Kind kind) {
+    private static boolean answers(PeerTransport transport, InstanceId member, Kind kind) {
         try {
             var _ =
                     transport.request(
-                            node,
+                            member,
                             SERVICE,
-                            Json.write(new Request(RaftGroups.SYSTEM, kind, node.value(), "")),
+                            Json.write(new Request(RaftGroups.SYSTEM, kind, member.value(), "")),
                             PING_TIMEOUT);
             return true;
         } catch (HedgerowException _) {
@@ -327,8 +331,8 @@ final class MemberRequests {
     }
 
     /** Asks the leader, and waits for one if there is none. */
-    List<ClusterMember> ask(int group, Kind kind, String node, String address) {
-        var request = new Request(group, kind, node, address);
+    List<ClusterMember> ask(int group, Kind kind, String member, String address) {
+        var request = new Request(group, kind, member, address);
         var deadline = clock.deadline(TIMEOUT);
         while (true) {
             HedgerowException failure = null;

@@ -32,7 +32,8 @@ record MemberSettings(Map<String, String> values) {
         try {
             other =
                     Json.read(
-                                    transport.request(member.node(), SERVICE, new byte[0], TIMEOUT),
+                                    transport.request(
+                                            member.member(), SERVICE, new byte[0], TIMEOUT),
                                     MemberSettings.class)
                             .values();
         } catch (HedgerowException _) {

@@ -268,7 +268,7 @@ final class MemberStart {
                     requests.ask(
                             RaftGroups.SYSTEM,
                             MemberRequests.Kind.ADD,
-                            settings.node(),
+                            settings.member(),
                             settings.address());
         } catch (HedgerowException e) {
             if (!WITHOUT_LEADER.contains(e.failure())) {

@@ -17,7 +17,7 @@ final class RemovedMembers implements AutoCloseable {
 
     private final ClusterRecords records;
     private final Store.Watch watch;
-    private volatile Set<InstanceId> nodes = Set.of();
+    private volatile Set<InstanceId> members = Set.of();
     private volatile boolean isClosed;
 
     RemovedMembers(ClusterRecords records) {
@@ -34,7 +34,7 @@ final class RemovedMembers implements AutoCloseable {
         while (!isClosed) {
             try {
                 if (isStale) {
-                    nodes = records.removedHere();
+                    members = records.removedHere();
                 }
                 isStale = watch.await(RETRY);
             } catch (HedgerowException _) {
@@ -44,8 +44,8 @@ final class RemovedMembers implements AutoCloseable {
         }
     }
 
-    boolean contains(InstanceId node) {
-        return nodes.contains(node);
+    boolean contains(InstanceId member) {
+        return members.contains(member);
     }
 
     @Override

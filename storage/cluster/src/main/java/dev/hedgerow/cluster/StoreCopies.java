@@ -113,19 +113,19 @@ final class StoreCopies {
         return new byte[0];
     }
 
-    private void begin(InstanceId node) {
-        var copy = new Copy(node);
-        Optional.ofNullable(open.put(node, copy)).ifPresent(Copy::end);
+    private void begin(InstanceId member) {
+        var copy = new Copy(member);
+        Optional.ofNullable(open.put(member, copy)).ifPresent(Copy::end);
         copy.renew();
         environment.threads().startDedicated("store-copy", copy::run);
     }
 
-    private Copy requested(InstanceId node) {
-        Copy copy = open.get(node);
+    private Copy requested(InstanceId member) {
+        Copy copy = open.get(member);
         if (copy == null) {
             throw HedgerowException.of(
                     Failure.NOT_FOUND,
-                    "This server has no copy of the store for %s".formatted(node));
+                    "This server has no copy of the store for %s".formatted(member));
         }
         copy.renew();
         return copy;
@@ -133,7 +133,7 @@ final class StoreCopies {
 
     /** One copy. Its thread makes the files and deletes them. */
     private final class Copy {
-        private final InstanceId node;
+        private final InstanceId member;
         private final Path files = folder.resolve(new Ids(environment).body());
         private final long begun = clock.nanos();
         private final CompletableFuture<Content> made = new CompletableFuture<>();
@@ -143,8 +143,8 @@ final class StoreCopies {
         private volatile Deadline idle = clock.deadline(IDLE_MAX);
         private volatile Deadline nextHold = clock.deadline(Duration.ZERO);
 
-        Copy(InstanceId node) {
-            this.node = node;
+        Copy(InstanceId member) {
+            this.member = member;
         }
 
         void renew() {
@@ -172,7 +172,7 @@ final class StoreCopies {
                 make();
                 awaitEnd();
             } finally {
-                open.remove(node, this);
+                open.remove(member, this);
                 DurableFiles.delete(files);
             }
         }

@@ -34,7 +34,7 @@ record StoreDownload(
     private static final System.Logger LOG = System.getLogger(StoreDownload.class.getName());
 
     /** A member that can give a copy. */
-    record Source(String node, String address) {}
+    record Source(String memberId, String address) {}
 
     /** For each group, the newest entry that only the replaced store has, and not the log. */
     record Replaced(List<Long> logIndexes) {
@@ -53,12 +53,12 @@ record StoreDownload(
         var sources = new LinkedHashSet<Source>();
         new ClusterFolder(data).source().ifPresent(sources::add);
         logs().members()
-                .forEach((node, address) -> {
-                    if (!node.equals(settings.self())) {
-                        sources.add(new Source(node.value(), address));
+                .forEach((member, address) -> {
+                    if (!member.equals(settings.self())) {
+                        sources.add(new Source(member.value(), address));
                     }
                 });
-        settings.members().forEach((node, address) -> sources.add(new Source(node, address)));
+        settings.members().forEach((member, address) -> sources.add(new Source(member, address)));
         for (Source source : sources) {
             if (from(source)) {
                 return;
@@ -77,7 +77,7 @@ record StoreDownload(
      */
     boolean from(Source source) {
         var addresses = new HashMap<>(settings.addresses());
-        addresses.put(new InstanceId(source.node()), source.address());
+        addresses.put(new InstanceId(source.memberId()), source.address());
         var groups = new RatisGroups(group.apply(addresses), environment, LogListener.NONE);
         groups.system().locateBy(new AddressBook(new ClusterFolder(data).path())::find);
         Path image = data.resolve("scratch").resolve("store-image");
@@ -87,7 +87,7 @@ record StoreDownload(
             if (folder.isCopied()) {
                 folder.write(replaced());
             }
-            if (!fetch(groups, new InstanceId(source.node()), image)) {
+            if (!fetch(groups, new InstanceId(source.memberId()), image)) {
                 return false;
             }
             folder.write(source);

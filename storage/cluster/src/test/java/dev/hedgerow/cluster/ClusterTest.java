@@ -40,7 +40,7 @@ import org.junit.jupiter.api.Timeout;
 @SystemTier
 class ClusterTest extends ClusterFixture {
     @Test
-    void nodeWithDataBecomesAClusterThatOthersJoinWithTokens() throws IOException {
+    void memberWithDataBecomesAClusterThatOthersJoinWithTokens() throws IOException {
         Path first = folder.resolve("first");
         try (Store alone = Stores.open(first.resolve("store"), environment)) {
             write(alone, 1);
@@ -75,7 +75,7 @@ class ClusterTest extends ClusterFixture {
         write(founder.store(), 4);
         assertThat(last.cluster().members())
                 .filteredOn(ClusterMember::leads)
-                .extracting(ClusterMember::node)
+                .extracting(ClusterMember::memberId)
                 .isNotEmpty()
                 .doesNotContain(founder.cluster().self().value());
         last.cluster().remove(joined.cluster().self());
@@ -126,7 +126,7 @@ class ClusterTest extends ClusterFixture {
 
     @Test
     @LongTier
-    void replacementOfALostNodeVotesInAllGroups() throws IOException {
+    void replacementOfALostMemberVotesInAllGroups() throws IOException {
         Member founder = foundWithTwoGroups();
         join(founder, "second");
         Member lost = join(founder, "third");
@@ -278,7 +278,7 @@ class ClusterTest extends ClusterFixture {
 
     @Test
     @LongTier
-    void nodeThatWasStoppedForTooLongGetsACopyOfTheStore() throws IOException {
+    void memberThatWasStoppedForTooLongGetsACopyOfTheStore() throws IOException {
         var options = StoreOptions.DEFAULT.withStorageBytes(16L << 20);
         Path first = folder.resolve("first");
         found(first);
@@ -380,7 +380,7 @@ class ClusterTest extends ClusterFixture {
     @Test
     @Timeout(120)
     @LongTier
-    void runningNodeThatIsTooFarBehindEnds() throws IOException {
+    void runningMemberThatIsTooFarBehindEnds() throws IOException {
         var options = StoreOptions.DEFAULT.withStorageBytes(16L << 20);
         Path first = folder.resolve("first");
         found(first);
@@ -427,7 +427,7 @@ class ClusterTest extends ClusterFixture {
     }
 
     @Test
-    void secondNodeWithTheSameIdIsRefused() throws IOException {
+    void secondMemberWithTheSameIdIsRefused() throws IOException {
         Path first = folder.resolve("first");
         found(first);
         Member founder = start(first);
@@ -476,7 +476,7 @@ class ClusterTest extends ClusterFixture {
     }
 
     @Test
-    void nodeOfAnotherClusterIsNamed() throws IOException {
+    void memberOfAnotherClusterIsNamed() throws IOException {
         Path one = folder.resolve("one");
         Path other = folder.resolve("other");
         found(one);
@@ -505,7 +505,7 @@ class ClusterTest extends ClusterFixture {
     }
 
     @Test
-    void nodeWhoseDiskIsFullContinuesToJoinLater() throws IOException {
+    void memberWhoseDiskIsFullContinuesToJoinLater() throws IOException {
         Path first = folder.resolve("first");
         found(first);
         Member founder = start(first);
@@ -536,7 +536,7 @@ class ClusterTest extends ClusterFixture {
 
                     @Override
                     public byte[] request(
-                            InstanceId node, String service, byte[] request, Duration timeout) {
+                            InstanceId member, String service, byte[] request, Duration timeout) {
                         var kind = Json.read(request, StoreCopies.Request.class).kind();
                         return kind == StoreCopies.Kind.CONTENT ? Json.write(content) : new byte[3];
                     }

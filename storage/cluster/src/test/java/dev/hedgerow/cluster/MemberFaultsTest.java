@@ -140,7 +140,7 @@ class MemberFaultsTest extends ClusterFixture {
     void joinWithAnUnusableAddressCanBeRepeated() throws IOException {
         Member founder = founder("first");
         Path second = folder.resolve("second");
-        InstanceId node = new Ids(environment).instance();
+        InstanceId member = new Ids(environment).instance();
         String token = founder.cluster().createToken();
         try (var other = new ServerSocket(0)) {
             for (String address :
@@ -150,14 +150,14 @@ class MemberFaultsTest extends ClusterFixture {
                             "127.0.0.1:" + other.getLocalPort())) {
                 assertFailure(
                         () ->
-                                new ClusterSetup(second, node, address, environment)
+                                new ClusterSetup(second, member, address, environment)
                                         .join(founder.url(), token),
                         Failure.INVALID_CONFIGURATION,
                         address);
             }
         }
 
-        new ClusterSetup(second, node, LOCAL, environment).join(founder.url(), token);
+        new ClusterSetup(second, member, LOCAL, environment).join(founder.url(), token);
         assertThat(start(second).cluster().members()).hasSize(2);
     }
 

@@ -27,14 +27,14 @@ import org.junit.jupiter.api.io.TempDir;
 /** Certificates for clients, with keys as different tools write them. */
 final class ServerCertificateTest {
     private static final Instant NOW = Instant.parse("2026-12-20T12:00:00Z");
-    private static final InstanceId NODE = new InstanceId("in_" + "0".repeat(26));
+    private static final InstanceId MEMBER = new InstanceId("in_" + "0".repeat(26));
 
     private final CertificateAuthority authority = CertificateAuthority.create("test");
     @TempDir private Path folder;
 
     private X509Certificate issued(KeyPair keys, Duration valid) {
         return authority.issueForClients(
-                NODE, List.of("localhost", "10.0.0.1"), keys.getPublic(), NOW, valid);
+                MEMBER, List.of("localhost", "10.0.0.1"), keys.getPublic(), NOW, valid);
     }
 
     private Path file(String name, String text) throws IOException {
@@ -109,7 +109,7 @@ final class ServerCertificateTest {
     }
 
     @Test
-    void certificateForClientsIsNotThatOfANode() throws GeneralSecurityException {
+    void certificateForClientsIsNotThatOfAMember() throws GeneralSecurityException {
         KeyPair keys = CertificateAuthority.keys();
         X509Certificate forClients = issued(keys, Duration.ofDays(1));
         forClients.verify(authority.certificate().getPublicKey());

@@ -120,7 +120,7 @@ final class StoreCopiesTest {
 
     /** DISK_FULL would make the other server blame its own disk. */
     @Test
-    void failureOfTheSourceLetsTheOtherNodeAskElsewhere() {
+    void failureOfTheSourceLetsTheOtherMemberAskElsewhere() {
         backupSucceeds.complete(false);
 
         assertThatThrownBy(() ->
@@ -132,7 +132,7 @@ final class StoreCopiesTest {
     }
 
     @Test
-    void unreadableFileOfTheSourceLetsTheOtherNodeAskElsewhere() {
+    void unreadableFileOfTheSourceLetsTheOtherMemberAskElsewhere() {
         backupSucceeds.complete(true);
         var _ = request(Kind.BEGIN);
         until(() -> request(Kind.CONTENT).length > 0);
@@ -168,8 +168,8 @@ final class StoreCopiesTest {
         }
 
         @Override
-        public byte[] request(InstanceId node, String service, byte[] request, Duration timeout) {
-            return Objects.requireNonNull(handlers.get(service)).answer(node, request);
+        public byte[] request(InstanceId member, String service, byte[] request, Duration timeout) {
+            return Objects.requireNonNull(handlers.get(service)).answer(member, request);
         }
     }
 

@@ -79,7 +79,7 @@ class UpkeepTest extends ClusterFixture {
 
     @Test
     @LongTier
-    void nodeJoinsALeaderThatHasMoved() throws IOException {
+    void memberJoinsALeaderThatHasMoved() throws IOException {
         Member first = founder();
         write(first.store(), 1);
         assertFailure(() -> move("first"), Failure.WRONG_STATE, "is already running");

@@ -11,8 +11,8 @@ record GroupTransport(PeerTransport shared, int group) implements PeerTransport 
     }
 
     @Override
-    public byte[] request(InstanceId node, String service, byte[] request, Duration timeout) {
-        return shared.request(node, name(service), request, timeout);
+    public byte[] request(InstanceId member, String service, byte[] request, Duration timeout) {
+        return shared.request(member, name(service), request, timeout);
     }
 
     private String name(String service) {

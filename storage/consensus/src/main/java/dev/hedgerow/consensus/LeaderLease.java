@@ -270,13 +270,13 @@ public final class LeaderLease {
             }
         }
 
-        private void answered(InstanceId node, long sent, long wallMillis) {
+        private void answered(InstanceId member, long sent, long wallMillis) {
             lock.lock();
             try {
-                if (answered.merge(node, sent, Math::max) == sent) {
+                if (answered.merge(member, sent, Math::max) == sent) {
                     Instant wall = Instant.ofEpochMilli(wallMillis);
                     readings.put(
-                            node,
+                            member,
                             new ClockRange(
                                     wall.minusNanos(now()), wall.plusMillis(1).minusNanos(sent)));
                 }
@@ -293,7 +293,7 @@ public final class LeaderLease {
         private void reportClocks(List<Set<InstanceId>> voters) {
             long now = now();
             List<ClockRange> ranges =
-                    voters.stream().flatMap(nodes -> clocksOf(nodes, now).stream()).toList();
+                    voters.stream().flatMap(members -> clocksOf(members, now).stream()).toList();
             if (current == this && ranges.size() == voters.size()) {
                 ranges.stream()
                         .reduce(ClockRange::span)
@@ -302,21 +302,22 @@ public final class LeaderLease {
             }
         }
 
-        private Optional<ClockRange> clocksOf(Set<InstanceId> nodes, long now) {
+        private Optional<ClockRange> clocksOf(Set<InstanceId> members, long now) {
             long oldest = now - READING_VALID.toNanos();
             return ClockRange.ofMajority(
-                    nodes.stream()
-                            .filter(node -> answered.getOrDefault(node, Long.MIN_VALUE) >= oldest)
+                    members.stream()
+                            .filter(member ->
+                                    answered.getOrDefault(member, Long.MIN_VALUE) >= oldest)
                             .map(readings::get)
                             .toList(),
-                    nodes.size());
+                    members.size());
         }
 
         /** When the newest ping was sent that a majority of these servers has answered. */
-        private long base(Set<InstanceId> nodes) {
+        private long base(Set<InstanceId> members) {
             long[] sent =
-                    nodes.stream()
-                            .mapToLong(node -> answered.getOrDefault(node, NEVER))
+                    members.stream()
+                            .mapToLong(member -> answered.getOrDefault(member, NEVER))
                             .sorted()
                             .toArray();
             return sent[(sent.length - 1) / 2];

@@ -24,7 +24,7 @@ public interface PeerTransport {
      *     other server may have received the request, and may still receive it. Failures of the
      *     handler are thrown as they are.
      */
-    byte[] request(InstanceId node, String service, byte[] request, Duration timeout);
+    byte[] request(InstanceId member, String service, byte[] request, Duration timeout);
 
     /** The same connections, with separate services for one of the {@link RaftGroups}. */
     default PeerTransport ofGroup(int group) {

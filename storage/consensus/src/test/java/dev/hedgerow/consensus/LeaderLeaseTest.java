@@ -67,7 +67,7 @@ final class LeaderLeaseTest {
         playLeader(group -> {
             group.answerDelay = Duration.ofMillis(400);
             group.sleepUntil(3000);
-            group.silent.addAll(group.nodes());
+            group.silent.addAll(group.members());
             group.sleepUntil(3450);
             assertThat(group.lease().isValid(TERM)).isTrue();
             group.sleepUntil(3601);
@@ -78,10 +78,10 @@ final class LeaderLeaseTest {
     @Test
     void K1_answerWithALaterTermDoesNotExtendTheLease() {
         playLeader(group -> {
-            group.terms.put(group.node(1), TERM + 1);
+            group.terms.put(group.member(1), TERM + 1);
             group.sleepUntil(3000);
             assertThat(group.lease().isValid(TERM)).as("two nodes are a majority").isTrue();
-            group.terms.put(group.node(0), TERM + 1);
+            group.terms.put(group.member(0), TERM + 1);
             group.sleepUntil(3601);
             assertThat(group.lease().isValid(TERM)).as("the leader has voted").isFalse();
         });
@@ -90,17 +90,17 @@ final class LeaderLeaseTest {
     @Test
     void K1_leaseNeedsAMajorityOfBothConfigurations() {
         playLeader(group -> {
-            group.silent.addAll(List.of(group.node(3), group.node(4)));
+            group.silent.addAll(List.of(group.member(3), group.member(4)));
             group.voters =
                     List.of(
-                            Set.of(group.node(0), group.node(1), group.node(2)),
-                            Set.of(group.node(0), group.node(3), group.node(4)));
+                            Set.of(group.member(0), group.member(1), group.member(2)),
+                            Set.of(group.member(0), group.member(3), group.member(4)));
             group.sleepUntil(2601);
             assertThat(group.lease().isValid(TERM)).as("second one is silent").isFalse();
             group.voters = group.voters.reversed();
             group.sleepUntil(3300);
             assertThat(group.lease().isValid(TERM)).as("first one is silent").isFalse();
-            group.silent.remove(group.node(4));
+            group.silent.remove(group.member(4));
             group.sleepUntil(3410);
             assertThat(group.lease().isValid(TERM)).isTrue();
         });
@@ -109,17 +109,17 @@ final class LeaderLeaseTest {
     @Test
     void leaderThatIsNoVoterNeedsAMajorityOfTheOthers() {
         playLeader(group -> {
-            group.voters = List.of(Set.of(group.node(1), group.node(2), group.node(3)));
-            group.silent.addAll(List.of(group.node(2), group.node(3)));
+            group.voters = List.of(Set.of(group.member(1), group.member(2), group.member(3)));
+            group.silent.addAll(List.of(group.member(2), group.member(3)));
             group.sleepUntil(2601);
             assertThat(group.lease().isValid(TERM)).isFalse();
         });
     }
 
     @Test
-    void leaderOfOneNodeNeedsNoAnswer() {
+    void leaderOfOneMemberNeedsNoAnswer() {
         play(group -> {
-            group.voters = List.of(Set.of(group.node(0)));
+            group.voters = List.of(Set.of(group.member(0)));
             group.lease().startLeading(TERM, 0);
             group.sleepUntil(5000);
             assertThat(group.lease().isValid(TERM)).isTrue();
@@ -127,9 +127,9 @@ final class LeaderLeaseTest {
     }
 
     @Test
-    void silentNodeDoesNotDelayLaterPings() {
+    void silentMemberDoesNotDelayLaterPings() {
         playLeader(group -> {
-            group.silent.addAll(List.of(group.node(1), group.node(2)));
+            group.silent.addAll(List.of(group.member(1), group.member(2)));
             group.sleepUntil(3000);
             assertThat(group.lease().isValid(TERM)).isFalse();
             group.silent.clear();
@@ -155,12 +155,12 @@ final class LeaderLeaseTest {
     }
 
     @Test
-    void nodeAnswersPingsWithItsNewestTerm() {
+    void memberAnswersPingsWithItsNewestTerm() {
         play(group -> {
-            group.terms.put(group.node(0), TERM + 4);
+            group.terms.put(group.member(0), TERM + 4);
             var answer =
                     requireNonNull(group.handler)
-                            .answer(group.node(1), new PingMessage(1, TERM, 3, 0).bytes());
+                            .answer(group.member(1), new PingMessage(1, TERM, 3, 0).bytes());
             assertThat(PingMessage.read(answer))
                     .isEqualTo(
                             new PingMessage(1, TERM + 4, 3, group.environment().clock().millis()));

@@ -33,17 +33,17 @@ final class TestGroup implements PeerTransport {
     int pings;
     private final Environment environment;
     private final long start;
-    private final List<InstanceId> nodes = new ArrayList<>();
+    private final List<InstanceId> members = new ArrayList<>();
     private final LeaderLease lease;
 
     TestGroup(Environment environment, int count) {
         this.environment = environment;
         start = environment.clock().nanos();
-        for (int node = 0; node < count; node++) {
-            nodes.add(new Ids(environment).instance());
-            terms.put(nodes.getLast(), 7L);
+        for (int member = 0; member < count; member++) {
+            members.add(new Ids(environment).instance());
+            terms.put(members.getLast(), 7L);
         }
-        voters = List.of(Set.copyOf(nodes.subList(0, 3)));
+        voters = List.of(Set.copyOf(members.subList(0, 3)));
         lease = new LeaderLease(this::membership, this, _ -> {}, environment);
     }
 
@@ -55,20 +55,20 @@ final class TestGroup implements PeerTransport {
         return lease;
     }
 
-    List<InstanceId> nodes() {
-        return nodes;
+    List<InstanceId> members() {
+        return members;
     }
 
-    InstanceId node(int number) {
-        return nodes.get(number);
+    InstanceId member(int number) {
+        return members.get(number);
     }
 
-    private long term(InstanceId node) {
-        return Objects.requireNonNull(terms.get(node));
+    private long term(InstanceId member) {
+        return Objects.requireNonNull(terms.get(member));
     }
 
     Membership membership() {
-        return new Membership(node(0), term(node(0)), Optional.of(node(0)), voters);
+        return new Membership(member(0), term(member(0)), Optional.of(member(0)), voters);
     }
 
     /** Milliseconds since the start of the test. */
@@ -86,13 +86,13 @@ final class TestGroup implements PeerTransport {
     }
 
     @Override
-    public byte[] request(InstanceId node, String service, byte[] request, Duration timeout) {
+    public byte[] request(InstanceId member, String service, byte[] request, Duration timeout) {
         pings++;
-        if (silent.contains(node)) {
+        if (silent.contains(member)) {
             environment.clock().sleep(timeout);
             throw HedgerowException.of(Failure.UNAVAILABLE);
         }
-        var answer = PingMessage.read(request).answer(term(node), 0).bytes();
+        var answer = PingMessage.read(request).answer(term(member), 0).bytes();
         environment.clock().sleep(answerDelay);
         lastAnswer = answer;
         return repeated == null ? answer : repeated;

@@ -92,8 +92,8 @@ public record CertificateAuthority(PrivateKey key, X509Certificate certificate) 
      *
      * @param host the name or address at which other servers reach it
      */
-    public X509Certificate issue(InstanceId node, String host, PublicKey nodeKey) {
-        return build(ofNode(node, List.of(host), nodeKey));
+    public X509Certificate issue(InstanceId member, String host, PublicKey memberKey) {
+        return build(ofMember(member, List.of(host), memberKey));
     }
 
     /**
@@ -102,13 +102,13 @@ public record CertificateAuthority(PrivateKey key, X509Certificate certificate) 
      * @param names host names and addresses at which clients reach the server
      */
     public X509Certificate issueForClients(
-            InstanceId node,
+            InstanceId member,
             Collection<String> names,
-            PublicKey nodeKey,
+            PublicKey memberKey,
             Instant now,
             Duration valid) {
         return build(
-                ofNode(node, names, nodeKey)
+                ofMember(member, names, memberKey)
                         .setNotValidBefore(now.atZone(ZoneOffset.UTC).minusDays(CLOCK_DAYS))
                         .setNotValidAfter(now.plus(valid).atZone(ZoneOffset.UTC))
                         .addExtension(
@@ -117,7 +117,7 @@ public record CertificateAuthority(PrivateKey key, X509Certificate certificate) 
     }
 
     /** Issues the successor of a server's certificate, with a new key and the next generation. */
-    public MemberCertificate renew(InstanceId node, String host, MemberCertificate previous) {
+    public MemberCertificate renew(InstanceId member, String host, MemberCertificate previous) {
         KeyPair keys = keys();
         BigInteger serial =
                 BigInteger.valueOf(generation(previous.certificate()) + 1)
@@ -125,7 +125,7 @@ public record CertificateAuthority(PrivateKey key, X509Certificate certificate) 
                         .add(new BigInteger(SERIAL_BITS, new SecureRandom()));
         return new MemberCertificate(
                 keys.getPrivate(),
-                build(ofNode(node, List.of(host), keys.getPublic()).setSerialNumber(serial)),
+                build(ofMember(member, List.of(host), keys.getPublic()).setSerialNumber(serial)),
                 certificate);
     }
 
@@ -137,10 +137,10 @@ public record CertificateAuthority(PrivateKey key, X509Certificate certificate) 
         return certificate.getSerialNumber().shiftRight(SERIAL_BITS).longValue();
     }
 
-    private X509CertificateBuilder ofNode(
-            InstanceId node, Collection<String> names, PublicKey nodeKey) {
+    private X509CertificateBuilder ofMember(
+            InstanceId member, Collection<String> names, PublicKey memberKey) {
         List<GeneralName> hosts = names.stream().map(CertificateAuthority::name).toList();
-        return certificate(new X500Principal("CN=" + node), nodeKey)
+        return certificate(new X500Principal("CN=" + member), memberKey)
                 .setIssuerDn(certificate.getSubjectX500Principal())
                 .setSigningKey(key)
                 .addExtension(new SubjectAlternativeNamesExtension(false, hosts))

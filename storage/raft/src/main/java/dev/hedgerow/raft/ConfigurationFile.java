@@ -82,13 +82,13 @@ record ConfigurationFile(Path groupFolder) {
         }
     }
 
-    private static boolean contains(RaftConfigurationProto members, InstanceId node) {
+    private static boolean contains(RaftConfigurationProto members, InstanceId member) {
         return Stream.of(
                         members.getPeersList(),
                         members.getOldPeersList(),
                         members.getListenersList())
                 .flatMap(List::stream)
-                .anyMatch(peer -> peer.getId().toStringUtf8().equals(node.value()));
+                .anyMatch(peer -> peer.getId().toStringUtf8().equals(member.value()));
     }
 
     private void format() throws IOException {

@@ -141,9 +141,9 @@ final class DiskWatch {
 
             @Override
             public byte[] request(
-                    InstanceId node, String service, byte[] request, Duration timeout) {
+                    InstanceId member, String service, byte[] request, Duration timeout) {
                 requireProgress();
-                return transport.request(node, service, request, timeout);
+                return transport.request(member, service, request, timeout);
             }
         };
     }

@@ -12,7 +12,7 @@ import java.util.Optional;
  * @param silence the time since its last answer to the leader; only the leader knows it
  */
 public record GroupMember(
-        InstanceId node,
+        InstanceId member,
         String address,
         boolean isVoter,
         boolean isLeader,

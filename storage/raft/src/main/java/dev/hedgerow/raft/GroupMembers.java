@@ -71,7 +71,7 @@ public final class GroupMembers {
         for (RaftPeer peer : now.getAllPeers(RaftPeerRole.LISTENER)) {
             all.add(member(peer, false, info, silences));
         }
-        all.sort((a, b) -> a.node().compareTo(b.node()));
+        all.sort((a, b) -> a.member().compareTo(b.member()));
         return all;
     }
 
@@ -85,7 +85,7 @@ public final class GroupMembers {
                         each.silence()
                                 .map(time -> time.compareTo(HEARD_MAX) < 0)
                                 .orElse(each.isLeader()))
-                .map(GroupMember::node)
+                .map(GroupMember::member)
                 .toList();
     }
 
@@ -119,8 +119,8 @@ public final class GroupMembers {
      * @throws HedgerowException NOT_READY if this server does not lead, UNAVAILABLE if the new
      *     server does not answer
      */
-    public void add(InstanceId node, String address) {
-        addLearner(node, address);
+    public void add(InstanceId member, String address) {
+        addLearner(member, address);
         promoteLearners();
     }
 
@@ -142,8 +142,8 @@ public final class GroupMembers {
             List<InstanceId> ready =
                     all.stream()
                             .filter(each -> !each.isVoter() && !isSilent(each))
-                            .map(GroupMember::node)
-                            .filter(node -> follows(node, committed, deadline))
+                            .map(GroupMember::member)
+                            .filter(member -> follows(member, committed, deadline))
                             .toList();
             long surplus = (voters + ready.size() + 1) % 2;
             ready.stream().skip(surplus).forEach(this::promote);
@@ -157,29 +157,29 @@ public final class GroupMembers {
     }
 
     /** Adds a server that does not vote, unless it is a member. Fails like {@link #add}. */
-    public void addLearner(InstanceId node, String address) {
+    public void addLearner(InstanceId member, String address) {
         update((voters, learners) ->
-                !contains(voters, node)
-                        && !contains(learners, node)
+                !contains(voters, member)
+                        && !contains(learners, member)
                         && learners.add(
                                 RaftPeer.newBuilder()
-                                        .setId(node.value())
+                                        .setId(member.value())
                                         .setAddress(address)
                                         .setStartupRole(RaftPeerRole.LISTENER)
                                         .build()));
     }
 
     /** Lets a learner vote. Fails like {@link #add}. */
-    public void promote(InstanceId node) {
+    public void promote(InstanceId member) {
         update((voters, learners) -> {
             Optional<RaftPeer> learner =
-                    learners.stream().filter(peer -> is(peer, node)).findFirst();
+                    learners.stream().filter(peer -> is(peer, member)).findFirst();
             learner.ifPresent(peer ->
                     voters.add(
                             RaftPeer.newBuilder(peer)
                                     .setStartupRole(RaftPeerRole.FOLLOWER)
                                     .build()));
-            return learners.removeIf(peer -> is(peer, node));
+            return learners.removeIf(peer -> is(peer, member));
         });
     }
 
@@ -200,12 +200,12 @@ public final class GroupMembers {
         }
     }
 
-    private static boolean is(RaftPeer peer, InstanceId node) {
-        return peer.getId().toString().equals(node.value());
+    private static boolean is(RaftPeer peer, InstanceId member) {
+        return peer.getId().toString().equals(member.value());
     }
 
-    private static boolean contains(Collection<RaftPeer> peers, InstanceId node) {
-        return peers.stream().anyMatch(peer -> is(peer, node));
+    private static boolean contains(Collection<RaftPeer> peers, InstanceId member) {
+        return peers.stream().anyMatch(peer -> is(peer, member));
     }
 
     /**
@@ -217,22 +217,22 @@ public final class GroupMembers {
      *     remaining servers that run and follow the log are no majority, so that nothing could be
      *     written
      */
-    public void remove(InstanceId node, Predicate<InstanceId> isRunning) {
+    public void remove(InstanceId member, Predicate<InstanceId> isRunning) {
         changing.lock();
         try {
-            checkRemoval(node, isRunning);
+            checkRemoval(member, isRunning);
             update((voters, learners) ->
-                    voters.removeIf(peer -> is(peer, node))
-                            || learners.removeIf(peer -> is(peer, node)));
+                    voters.removeIf(peer -> is(peer, member))
+                            || learners.removeIf(peer -> is(peer, member)));
         } finally {
             changing.unlock();
         }
     }
 
     /** Fails like {@link #remove}, and changes nothing. */
-    public void checkRemoval(InstanceId node, Predicate<InstanceId> isRunning) {
+    public void checkRemoval(InstanceId server, Predicate<InstanceId> isRunning) {
         List<GroupMember> rest =
-                all().stream().filter(member -> !member.node().equals(node)).toList();
+                all().stream().filter(member -> !member.member().equals(server)).toList();
         long voters = rest.stream().filter(GroupMember::isVoter).count();
         long committed = log.division().getRaftLog().getLastCommittedIndex();
         Deadline deadline = clock.deadline(FOLLOWS_MAX);
@@ -241,22 +241,22 @@ public final class GroupMembers {
                         .filter(GroupMember::isVoter)
                         .filter(each ->
                                 each.isLeader()
-                                        || (isRunning.test(each.node())
-                                                && follows(each.node(), committed, deadline)))
+                                        || (isRunning.test(each.member())
+                                                && follows(each.member(), committed, deadline)))
                         .count();
         if (running <= voters / 2) {
             throw HedgerowException.of(
                     Failure.WRONG_STATE,
                     "Without %s, only %d of %d voting members would be running, and the cluster could not write; start the others first"
-                            .formatted(node, running, voters));
+                            .formatted(server, running, voters));
         }
     }
 
     /**
      * Waits until a server has an entry. One that runs but does not follow could commit nothing.
      */
-    private boolean follows(InstanceId node, long entry, Deadline deadline) {
-        while (committed(node) < entry) {
+    private boolean follows(InstanceId member, long entry, Deadline deadline) {
+        while (committed(member) < entry) {
             if (deadline.passed(clock)) {
                 return false;
             }
@@ -266,9 +266,9 @@ public final class GroupMembers {
     }
 
     /** The newest commit index that a server has reported, or -1. */
-    long committed(InstanceId node) {
+    long committed(InstanceId member) {
         return log.division().getCommitInfos().stream()
-                .filter(each -> each.getServer().getId().toStringUtf8().equals(node.value()))
+                .filter(each -> each.getServer().getId().toStringUtf8().equals(member.value()))
                 .mapToLong(CommitInfoProto::getCommitIndex)
                 .findFirst()
                 .orElse(-1);
@@ -281,28 +281,28 @@ public final class GroupMembers {
      *     server cannot lead, UNAVAILABLE if it does not take over in time. Then any server can
      *     lead.
      */
-    public void transfer(InstanceId node) {
+    public void transfer(InstanceId member) {
         requireLeader();
         GroupMember next =
                 all().stream()
-                        .filter(each -> each.isVoter() && each.node().equals(node))
+                        .filter(each -> each.isVoter() && each.member().equals(member))
                         .findFirst()
                         .orElseThrow(() ->
                                 HedgerowException.of(
                                         Failure.WRONG_STATE,
                                         "%s is not a voting member, so it cannot become the leader"
-                                                .formatted(node)));
+                                                .formatted(member)));
         if (next.isLeader()) {
             return;
         }
-        if (!answers(node)) {
+        if (!answers(member)) {
             throw HedgerowException.of(
                     Failure.WRONG_STATE,
-                    "%s does not answer, so it cannot become the leader".formatted(node));
+                    "%s does not answer, so it cannot become the leader".formatted(member));
         }
         ((RatisStateMachine) log.division().getStateMachine()).releaseLeadership();
         try {
-            changeLeader(RaftPeerId.valueOf(node.value()));
+            changeLeader(RaftPeerId.valueOf(member.value()));
         } catch (HedgerowException e) {
             stopLeading(e);
             throw e;
@@ -313,9 +313,9 @@ public final class GroupMembers {
      * Waits for an answer. A member that has just started, or has a new leader, is silent until its
      * first heartbeat.
      */
-    private boolean answers(InstanceId node) {
+    private boolean answers(InstanceId member) {
         Deadline deadline = clock.deadline(FOLLOWS_MAX);
-        while (all().stream().anyMatch(each -> each.node().equals(node) && isSilent(each))) {
+        while (all().stream().anyMatch(each -> each.member().equals(member) && isSilent(each))) {
             if (deadline.passed(clock)) {
                 return false;
             }

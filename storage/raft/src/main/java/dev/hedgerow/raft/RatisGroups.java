@@ -151,7 +151,7 @@ public final class RatisGroups implements RaftGroups {
 
     /** Rejects the requests of removed servers, as soon as no group needs their votes any more. */
     public void refuse(Predicate<InstanceId> isRemoved) {
-        system().connections().refuse(node -> isRemoved.test(node) && !isMember(node));
+        system().connections().refuse(member -> isRemoved.test(member) && !isMember(member));
     }
 
     /** Uses another certificate for new connections. */
@@ -166,16 +166,16 @@ public final class RatisGroups implements RaftGroups {
     }
 
     /** Refuses the certificates of a server that are older than this generation. */
-    public void refuseBefore(InstanceId node, long generation) {
-        system().connections().refuseBefore(node, generation);
+    public void refuseBefore(InstanceId member, long generation) {
+        system().connections().refuseBefore(member, generation);
     }
 
-    private boolean isMember(InstanceId node) {
+    private boolean isMember(InstanceId member) {
         return IntStream.range(0, count())
                 .mapToObj(group -> log(group).division().getRaftConf())
                 .anyMatch(members ->
                         members.getPeer(
-                                        RaftPeerId.valueOf(node.value()),
+                                        RaftPeerId.valueOf(member.value()),
                                         RaftPeerRole.FOLLOWER,
                                         RaftPeerRole.LISTENER)
                                 != null);
@@ -258,7 +258,7 @@ public final class RatisGroups implements RaftGroups {
                     "Cannot add a Raft group to a cluster with two voting members; add a third member first");
         }
         return voters.stream()
-                .map(voter -> voter.node() + " " + voter.address())
+                .map(voter -> voter.member() + " " + voter.address())
                 .collect(Collectors.joining("\n"))
                 .getBytes(StandardCharsets.UTF_8);
     }

@@ -143,12 +143,12 @@ public final class RatisLog implements ReplicatedLog {
                 info.getLastAppliedIndex());
     }
 
-    private Optional<String> address(InstanceId node) {
-        return movedTo(node).or(() -> Optional.ofNullable(addresses.get(node)));
+    private Optional<String> address(InstanceId member) {
+        return movedTo(member).or(() -> Optional.ofNullable(addresses.get(member)));
     }
 
-    Optional<String> movedTo(InstanceId node) {
-        return moved.get().apply(node);
+    Optional<String> movedTo(InstanceId member) {
+        return moved.get().apply(member);
     }
 
     /**
@@ -159,13 +159,13 @@ public final class RatisLog implements ReplicatedLog {
     }
 
     private void learn(RaftPeer peer) {
-        addresses.put(node(peer.getId()), peer.getAddress());
+        addresses.put(member(peer.getId()), peer.getAddress());
     }
 
     List<InstanceId> otherVoters() {
         try {
             return membership().voters().getFirst().stream()
-                    .filter(node -> !node.equals(options.self()))
+                    .filter(member -> !member.equals(options.self()))
                     .toList();
         } catch (HedgerowException _) {
             // the group has removed this server
@@ -341,11 +341,11 @@ public final class RatisLog implements ReplicatedLog {
         }
         var peers = new ArrayList<RaftPeer>();
         options.addresses()
-                .forEach((node, address) -> {
-                    boolean joins = !options.isNew() && node.equals(options.self());
+                .forEach((member, address) -> {
+                    boolean joins = !options.isNew() && member.equals(options.self());
                     peers.add(
                             RaftPeer.newBuilder()
-                                    .setId(node.value())
+                                    .setId(member.value())
                                     .setAddress(address)
                                     .setStartupRole(
                                             joins ? RaftPeerRole.LISTENER : RaftPeerRole.FOLLOWER)
@@ -406,12 +406,12 @@ public final class RatisLog implements ReplicatedLog {
         RaftServer.Division division = division(started);
         DivisionInfo info = division.getInfo();
         long term = info.getCurrentTerm();
-        Optional<InstanceId> leader = Optional.ofNullable(info.getLeaderId()).map(RatisLog::node);
+        Optional<InstanceId> leader = Optional.ofNullable(info.getLeaderId()).map(RatisLog::member);
         var voters = new ArrayList<Set<InstanceId>>();
-        voters.add(nodes(division.getRaftConf().getCurrentPeers()));
+        voters.add(servers(division.getRaftConf().getCurrentPeers()));
         Collection<RaftPeer> previous = division.getRaftConf().getPreviousPeers();
         if (!previous.isEmpty()) {
-            voters.add(nodes(previous));
+            voters.add(servers(previous));
         }
         return new Membership(options.self(), term, leader, voters);
     }
@@ -419,7 +419,7 @@ public final class RatisLog implements ReplicatedLog {
     @Override
     public Set<InstanceId> replicas() {
         Set<InstanceId> all = ReplicatedLog.super.replicas();
-        all.addAll(nodes(division().getRaftConf().getAllPeers(RaftPeerRole.LISTENER)));
+        all.addAll(servers(division().getRaftConf().getAllPeers(RaftPeerRole.LISTENER)));
         return all;
     }
 
@@ -430,12 +430,12 @@ public final class RatisLog implements ReplicatedLog {
         return () -> Objects.requireNonNull(machine).dropUpTo(last, log);
     }
 
-    private static InstanceId node(RaftPeerId peer) {
+    private static InstanceId member(RaftPeerId peer) {
         return new InstanceId(peer.toString());
     }
 
-    private static Set<InstanceId> nodes(Collection<RaftPeer> peers) {
-        return peers.stream().map(peer -> node(peer.getId())).collect(Collectors.toSet());
+    private static Set<InstanceId> servers(Collection<RaftPeer> peers) {
+        return peers.stream().map(peer -> member(peer.getId())).collect(Collectors.toSet());
     }
 
     @Override

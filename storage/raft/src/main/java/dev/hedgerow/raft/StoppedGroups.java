@@ -71,9 +71,9 @@ public final class StoppedGroups implements RaftGroups {
 
             @Override
             public byte[] request(
-                    InstanceId node, String service, byte[] request, Duration timeout) {
+                    InstanceId member, String service, byte[] request, Duration timeout) {
                 throw HedgerowException.of(
-                        Failure.UNAVAILABLE, "%s is not a member any more".formatted(node));
+                        Failure.UNAVAILABLE, "%s is not a member any more".formatted(member));
             }
         };
     }

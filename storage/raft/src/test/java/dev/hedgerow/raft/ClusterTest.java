@@ -30,7 +30,7 @@ import org.junit.jupiter.api.io.TempDir;
 @SystemTier
 class ClusterTest {
     private static final Subspace ROWS = new Subspace(100, "rows");
-    private static final int NODES = 3;
+    private static final int MEMBERS = 3;
 
     @TempDir private Path folder;
     private TestCluster cluster;
@@ -38,7 +38,7 @@ class ClusterTest {
     @BeforeEach
     void start() {
         cluster = new TestCluster(folder);
-        cluster.found(NODES);
+        cluster.found(MEMBERS);
     }
 
     @AfterEach
@@ -76,9 +76,9 @@ class ClusterTest {
     }
 
     @Test
-    void everyNodeReadsWhatAnotherOneHasWritten() {
+    void everyMemberReadsWhatAnotherOneHasWritten() {
         for (int i = 0; i < 30; i++) {
-            write(cluster.store(i % NODES), "row", i);
+            write(cluster.store(i % MEMBERS), "row", i);
             for (Store reader : cluster.stores()) {
                 assertThat(number(reader, "row")).isEqualTo(i);
             }
@@ -107,7 +107,7 @@ class ClusterTest {
     }
 
     @Test
-    void bulkLoadReachesEveryNode() {
+    void bulkLoadReachesEveryMember() {
         int count = 20_000;
         Store loader = cluster.store(1);
         KeyRange range = KeyRange.prefix(ROWS, Tuple.of("loaded"));
@@ -133,7 +133,7 @@ class ClusterTest {
 
     @Test
     @LongTier
-    void incrementsAreCountedOnceAlthoughNodesStopAndStartAgain() {
+    void incrementsAreCountedOnceAlthoughMembersStopAndStartAgain() {
         int clients = 4;
         int each = 150;
         var running = new ArrayList<Task<?>>();
@@ -175,7 +175,7 @@ class ClusterTest {
     }
 
     @Test
-    void K13_nodeWithoutAMajorityRefusesReadsAndWritesInTime() {
+    void K13_memberWithoutAMajorityRefusesReadsAndWritesInTime() {
         Store alone = cluster.store(0);
         write(alone, "row", 1);
         cluster.close(1);
@@ -195,7 +195,7 @@ class ClusterTest {
 
     /** As Ratis leaves the file if the disk is full while the server votes. */
     @Test
-    void K14_nodeThatLostItsVoteContinuesInATermInWhichItCannotHaveVoted() throws IOException {
+    void K14_memberThatLostItsVoteContinuesInATermInWhichItCannotHaveVoted() throws IOException {
         write(cluster.store(0), "row", 1);
         Path vote = cluster.log(1).resolve(cluster.group().toString()).resolve("current/raft-meta");
         for (int i = 0; i < 2; i++) {

@@ -59,8 +59,8 @@ final class FollowerTest {
 
     private static RaftRpcRequestProto.Builder header(TestCluster cluster, int sender) {
         return RaftRpcRequestProto.newBuilder()
-                .setRequestorId(ByteString.copyFromUtf8(TestCluster.node(sender).value()))
-                .setReplyId(ByteString.copyFromUtf8(TestCluster.node(0).value()))
+                .setRequestorId(ByteString.copyFromUtf8(TestCluster.member(sender).value()))
+                .setReplyId(ByteString.copyFromUtf8(TestCluster.member(0).value()))
                 .setRaftGroupId(
                         RaftGroupIdProto.newBuilder()
                                 .setId(cluster.ratis(0).group().toByteString()));
@@ -83,7 +83,7 @@ final class FollowerTest {
 
                     @Override
                     public byte[] request(
-                            InstanceId node, String service, byte[] request, Duration timeout) {
+                            InstanceId member, String service, byte[] request, Duration timeout) {
                         throw new AssertionError("a follower sends no request");
                     }
                 };
@@ -106,7 +106,7 @@ final class FollowerTest {
 
     private byte[] send(String service, int sender, MessageLite request) {
         return Objects.requireNonNull(handlers.get(service))
-                .answer(TestCluster.node(sender), request.toByteArray());
+                .answer(TestCluster.member(sender), request.toByteArray());
     }
 
     /** Appends an entry of this term after an entry of term 2. */
@@ -239,24 +239,25 @@ final class FollowerTest {
             cluster.close(0);
             cluster.open(0);
             serve(cluster);
-            RaftServer.Division node = cluster.ratis(0).division();
-            assertThat(node.getInfo().isListener()).isTrue();
+            RaftServer.Division member = cluster.ratis(0).division();
+            assertThat(member.getInfo().isListener()).isTrue();
             Thread timer =
                     Thread.getAllStackTraces().keySet().stream()
                             .filter(thread ->
-                                    thread.getName().equals(node.getMemberId() + "-FollowerState"))
+                                    thread.getName()
+                                            .equals(member.getMemberId() + "-FollowerState"))
                             .findFirst()
                             .orElseThrow();
 
             // Ratis holds this lock while it appends
-            synchronized (node) {
+            synchronized (member) {
                 while (timer.getState() != Thread.State.BLOCKED) {
                     assertThat(timer.isAlive()).isTrue();
                 }
                 appendMembers(cluster, 2, RaftPeerRole.FOLLOWER);
             }
 
-            assertThat(node.getInfo().isListener()).isFalse();
+            assertThat(member.getInfo().isListener()).isFalse();
         }
     }
 

@@ -32,8 +32,8 @@ class GroupMembersTest {
 
     @TempDir private Path folder;
 
-    private static void write(TestCluster cluster, int node, long number) {
-        Store store = cluster.store(node);
+    private static void write(TestCluster cluster, int member, long number) {
+        Store store = cluster.store(member);
         cluster.ready(store).close();
         store.transact(
                         TestCluster.PATIENT,
@@ -44,8 +44,8 @@ class GroupMembersTest {
                 .committed();
     }
 
-    private static boolean has(TestCluster cluster, int node, long number) {
-        try (var now = cluster.ready(cluster.store(node))) {
+    private static boolean has(TestCluster cluster, int member, long number) {
+        try (var now = cluster.ready(cluster.store(member))) {
             return now.get(ROWS.key(number)).isPresent();
         }
     }
@@ -55,7 +55,7 @@ class GroupMembersTest {
     }
 
     @Test
-    void groupGrowsFromOneNodeToThreeAndSurvivesTheFirstOne() {
+    void groupGrowsFromOneMemberToThreeAndSurvivesTheFirstOne() {
         try (var cluster = new TestCluster(folder)) {
             cluster.found(1);
             write(cluster, 0, 1);
@@ -78,7 +78,7 @@ class GroupMembersTest {
 
     @Test
     @LongTier
-    void nodeJoinsWhileAMemberIsDownThatTheSameLeaderHasAdded() {
+    void memberJoinsWhileAMemberIsDownThatTheSameLeaderHasAdded() {
         try (var cluster = new TestCluster(folder)) {
             cluster.found(1);
             write(cluster, 0, 1);
@@ -118,8 +118,8 @@ class GroupMembersTest {
         try (var cluster = new TestCluster(folder)) {
             cluster.found(1);
             write(cluster, 0, 1);
-            for (int node = 1; node <= 3; node++) {
-                cluster.join(node, 0);
+            for (int member = 1; member <= 3; member++) {
+                cluster.join(member, 0);
             }
             cluster.close(2);
             while (cluster.leader().members().all().get(2).silence().orElseThrow().toSeconds()
@@ -139,17 +139,17 @@ class GroupMembersTest {
 
     /** Gives a stopped server a configuration that is newer than its log. */
     private static void storeMembers(
-            TestCluster cluster, int node, UnaryOperator<RaftConfigurationProto.Builder> edit)
+            TestCluster cluster, int member, UnaryOperator<RaftConfigurationProto.Builder> edit)
             throws IOException {
-        var file = new ConfigurationFile(cluster.log(node).resolve(cluster.group().toString()));
+        var file = new ConfigurationFile(cluster.log(member).resolve(cluster.group().toString()));
         var entry = LogEntryProto.parseFrom(file.read()).toBuilder().setIndex(1_000);
         entry.setConfigurationEntry(edit.apply(entry.getConfigurationEntry().toBuilder()));
-        file.install(entry.build().toByteArray(), TestCluster.node(node));
+        file.install(entry.build().toByteArray(), TestCluster.member(member));
     }
 
     @Test
     @LongTier
-    void nodeThatStartsInTheMiddleOfItsPromotionVotes() throws IOException {
+    void memberThatStartsInTheMiddleOfItsPromotionVotes() throws IOException {
         try (var cluster = new TestCluster(folder)) {
             cluster.found(2);
             write(cluster, 1, 1);
@@ -163,7 +163,7 @@ class GroupMembersTest {
                                     RaftPeerProto.newBuilder()
                                             .setId(
                                                     ByteString.copyFromUtf8(
-                                                            TestCluster.node(0).value()))
+                                                            TestCluster.member(0).value()))
                                             .setStartupRole(RaftPeerRole.FOLLOWER)));
 
             cluster.open(0);
@@ -205,13 +205,13 @@ class GroupMembersTest {
                     leader.members().all().stream().filter(each -> !each.isLeader()).toList();
             int stopped = number(others.getFirst());
             cluster.close(stopped);
-            InstanceId stoppedNode = others.getFirst().node();
-            Predicate<InstanceId> isRunning = node -> !node.equals(stoppedNode);
-            assertThatThrownBy(() -> leader.members().remove(others.getLast().node(), isRunning))
+            InstanceId stoppedMember = others.getFirst().member();
+            Predicate<InstanceId> isRunning = member -> !member.equals(stoppedMember);
+            assertThatThrownBy(() -> leader.members().remove(others.getLast().member(), isRunning))
                     .isInstanceOfSatisfying(
                             HedgerowException.class,
                             e -> assertThat(e.failure()).isEqualTo(Failure.WRONG_STATE));
-            leader.members().remove(stoppedNode, isRunning);
+            leader.members().remove(stoppedMember, isRunning);
             assertThat(leader.members().all()).hasSize(2);
             write(cluster, number(others.getLast()), 2);
         }
@@ -219,7 +219,7 @@ class GroupMembersTest {
 
     @Test
     @LongTier
-    void nodeThatRunsAndDoesNotFollowCountsForNoMajority() {
+    void memberThatRunsAndDoesNotFollowCountsForNoMajority() {
         try (var cluster = new TestCluster(folder)) {
             cluster.found(3);
             write(cluster, 0, 1);
@@ -236,7 +236,7 @@ class GroupMembersTest {
                                         Failure.UNAVAILABLE, "The disk does not answer");
                             });
             write(cluster, number(others.getLast()), 2);
-            assertThatThrownBy(() -> leader.members().remove(others.getLast().node(), _ -> true))
+            assertThatThrownBy(() -> leader.members().remove(others.getLast().member(), _ -> true))
                     .isInstanceOfSatisfying(
                             HedgerowException.class,
                             e -> assertThat(e.failure()).isEqualTo(Failure.WRONG_STATE));
@@ -248,11 +248,11 @@ class GroupMembersTest {
     }
 
     private static int number(GroupMember member) {
-        return Integer.parseInt(member.node().value().substring(3));
+        return Integer.parseInt(member.member().value().substring(3));
     }
 
     @Test
-    void leadershipMovesToAnotherNode() {
+    void leadershipMovesToAnotherMember() {
         try (var cluster = new TestCluster(folder)) {
             cluster.found(3);
             write(cluster, 0, 1);
@@ -261,20 +261,20 @@ class GroupMembersTest {
                             .filter(each -> !each.isLeader())
                             .findFirst()
                             .orElseThrow();
-            cluster.leader().members().transfer(next.node());
-            assertThat(cluster.leader().membership().self()).isEqualTo(next.node());
+            cluster.leader().members().transfer(next.member());
+            assertThat(cluster.leader().membership().self()).isEqualTo(next.member());
             write(cluster, number(next), 2);
         }
     }
 
     @Test
-    void leadershipMovesToANodeThatHasJustStarted() {
+    void leadershipMovesToAMemberThatHasJustStarted() {
         try (var cluster = new TestCluster(folder)) {
             cluster.foundWithOneRunning(3);
             cluster.open(1);
             write(cluster, 0, 1);
             GroupMembers members = cluster.leader().members();
-            InstanceId late = members.all().getLast().node();
+            InstanceId late = members.all().getLast().member();
             cluster.open(2);
             members.transfer(late);
             assertThat(cluster.leader().membership().self()).isEqualTo(late);

@@ -54,7 +54,7 @@ final class LogRetentionTest {
 
             cluster.groups(0).holdLogs(Duration.ofHours(1));
 
-            while (!IntStream.range(0, 3).allMatch(node -> cluster.ratis(node).isHeld())) {
+            while (!IntStream.range(0, 3).allMatch(member -> cluster.ratis(member).isHeld())) {
                 cluster.environment.clock().sleep(Duration.ofMillis(5));
             }
         }
@@ -62,7 +62,7 @@ final class LogRetentionTest {
 
     @Test
     @LongTier
-    void logOfANodeThatOftenRestartsDoesNotGrow(@TempDir Path folder) throws IOException {
+    void logOfAMemberThatOftenRestartsDoesNotGrow(@TempDir Path folder) throws IOException {
         try (var cluster = new TestCluster(folder)) {
             cluster.found(1);
             for (int run = 0; run < 6; run++) {

@@ -48,33 +48,39 @@ final class TestCluster implements AutoCloseable {
         this.folder = folder;
     }
 
-    static InstanceId node(int number) {
+    static InstanceId member(int number) {
         return new InstanceId("in_%026d".formatted(number));
     }
 
     /** Starts servers that found the group. */
-    void found(int nodes) {
-        foundWithOneRunning(nodes);
-        for (int i = 1; i < nodes; i++) {
+    void found(int members) {
+        foundWithOneRunning(members);
+        for (int i = 1; i < members; i++) {
             open(i);
         }
     }
 
     /** Starts only the first server of a new group. */
-    void foundWithOneRunning(int nodes) {
-        for (int i = 0; i < nodes; i++) {
-            addresses.put(node(i), freeAddress());
+    void foundWithOneRunning(int members) {
+        for (int i = 0; i < members; i++) {
+            addresses.put(member(i), freeAddress());
         }
         open(0);
     }
 
     /** The options for the founders of a group, without starting them. */
-    List<RaftGroupOptions> options(int nodes) {
-        IntStream.range(0, nodes).forEach(i -> addresses.put(node(i), freeAddress()));
-        return IntStream.range(0, nodes)
+    List<RaftGroupOptions> options(int members) {
+        IntStream.range(0, members).forEach(i -> addresses.put(member(i), freeAddress()));
+        return IntStream.range(0, members)
                 .mapToObj(i ->
                         new RaftGroupOptions(
-                                log(i), group, node(i), addresses, true, certificate(node(i)), 0))
+                                log(i),
+                                group,
+                                member(i),
+                                addresses,
+                                true,
+                                certificate(member(i)),
+                                0))
                 .toList();
     }
 
@@ -84,7 +90,7 @@ final class TestCluster implements AutoCloseable {
 
     /** The folder of a server's log. */
     Path log(int number) {
-        return folder.resolve(node(number).value()).resolve("log");
+        return folder.resolve(member(number).value()).resolve("log");
     }
 
     UUID group() {
@@ -100,16 +106,17 @@ final class TestCluster implements AutoCloseable {
      * @param isNew whether the server is one of the first voters
      */
     void open(int number, boolean isNew) {
-        InstanceId node = node(number);
-        Path own = folder.resolve(node.value());
+        InstanceId member = member(number);
+        Path own = folder.resolve(member.value());
         var options =
                 new RaftGroupOptions(
-                        log(number), group, node, addresses, isNew, certificate(node), 0);
+                        log(number), group, member, addresses, isNew, certificate(member), 0);
         var groups = new RatisGroups(options, environment, listener(number));
-        logs.put(node, groups.system());
+        logs.put(member, groups.system());
         this.groups.put(number, groups);
         stores.put(
-                node, Stores.open(own.resolve("store"), environment, StoreOptions.DEFAULT, groups));
+                member,
+                Stores.open(own.resolve("store"), environment, StoreOptions.DEFAULT, groups));
     }
 
     private LogListener listener(int number) {
@@ -134,27 +141,27 @@ final class TestCluster implements AutoCloseable {
     }
 
     RatisLog ratis(int number) {
-        return Objects.requireNonNull(logs.get(node(number)));
+        return Objects.requireNonNull(logs.get(member(number)));
     }
 
-    private MemberCertificate certificate(InstanceId node) {
+    private MemberCertificate certificate(InstanceId member) {
         KeyPair keys = CertificateAuthority.keys();
         return new MemberCertificate(
                 keys.getPrivate(),
-                authority.issue(node, "127.0.0.1", keys.getPublic()),
+                authority.issue(member, "127.0.0.1", keys.getPublic()),
                 authority.certificate());
     }
 
     /** Adds a server with a copy of another one's store. */
     void join(int number, int source) {
-        InstanceId node = node(number);
+        InstanceId member = member(number);
         Path copy = folder.resolve("copy-" + number);
         store(source).backup(copy);
-        Backups.restoreReplica(copy, folder.resolve(node.value()).resolve("store"));
+        Backups.restoreReplica(copy, folder.resolve(member.value()).resolve("store"));
         String address = freeAddress();
-        addresses.put(node, address);
+        addresses.put(member, address);
         open(number, false);
-        leader().members().add(node, address);
+        leader().members().add(member, address);
     }
 
     /** Gives a stopped server a copy instead of its store, and deletes its entries. */
@@ -184,7 +191,7 @@ final class TestCluster implements AutoCloseable {
     }
 
     Store store(int number) {
-        return Objects.requireNonNull(stores.get(node(number)));
+        return Objects.requireNonNull(stores.get(member(number)));
     }
 
     Collection<Store> stores() {
@@ -193,8 +200,8 @@ final class TestCluster implements AutoCloseable {
 
     void close(int number) {
         store(number).close();
-        stores.remove(node(number));
-        logs.remove(node(number));
+        stores.remove(member(number));
+        logs.remove(member(number));
     }
 
     /** A snapshot of a server that may have to catch up first. */

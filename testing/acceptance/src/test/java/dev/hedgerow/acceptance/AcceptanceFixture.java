@@ -16,7 +16,7 @@ final class AcceptanceFixture {
     private AcceptanceFixture() {}
 
     /** A server that is not started yet, with its data in the folder. */
-    static PackagedServer node(Path folder, String... flags) {
+    static PackagedServer server(Path folder, String... flags) {
         return new PackagedServer(
                 PackagedServer.distribution(), folder.resolve("data"), ENVIRONMENT, List.of(flags));
     }

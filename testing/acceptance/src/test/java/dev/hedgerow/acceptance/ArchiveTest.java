@@ -224,22 +224,22 @@ final class ArchiveTest {
         Path data = directory.resolve("data");
         var cli = new PackagedCommand(home, home.resolve("examples/flights"));
 
-        try (var node =
+        try (var server =
                 new PackagedServer(
                         home,
                         data,
                         AcceptanceFixture.ENVIRONMENT,
                         List.of("--dynamodb-port", "0"))) {
-            environment.forEach(node::set);
-            node.start();
-            environment.put("HEDGEROW_URL", node.url());
-            environment.put("HEDGEROW_TOKEN", node.token().orElseThrow());
+            environment.forEach(server::set);
+            server.start();
+            environment.put("HEDGEROW_URL", server.url());
+            environment.put("HEDGEROW_TOKEN", server.token().orElseThrow());
             var imported = cli.run(environment, "import", "sky", "airports.csv", "--yes");
             var counted = cli.run(environment, "query", "sky", "MATCH (a:Airport) RETURN count(a)");
 
             assertThat(imported.code()).as(imported.err()).isZero();
             assertThat(counted.out()).as(counted.err()).contains("3376");
-            assertThat(ProcessHandle.of(node.pid()).orElseThrow().info().command())
+            assertThat(ProcessHandle.of(server.pid()).orElseThrow().info().command())
                     .contains(home.resolve("runtime/bin/java").toRealPath().toString());
         }
         assertThat(home.resolve("systemd/hedgerow.service")).exists();

@@ -30,9 +30,9 @@ class AttackTest {
     void X2_cypherReachesNoFileNoNetworkAndNoSetting() throws Exception {
         Path secret = Files.writeString(folder.resolve("secret.csv"), "a\n" + SECRET + "\n");
         Path stolen = folder.resolve("stolen.csv");
-        try (PackagedServer node = AcceptanceFixture.node(folder)) {
-            node.start();
-            HedgerowClient client = node.client(Duration.ofMinutes(2));
+        try (PackagedServer server = AcceptanceFixture.server(folder)) {
+            server.start();
+            HedgerowClient client = server.client(Duration.ofMinutes(2));
             var _ = client.graphs().create("towns", "node Town { code: String @key }");
             GraphClient towns = client.graph("towns");
             List<Row> rows = List.of(Row.upsert("Town", Map.of("code", "A")));

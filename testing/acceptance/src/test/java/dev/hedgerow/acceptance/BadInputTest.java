@@ -44,7 +44,7 @@ class BadInputTest {
             """;
 
     @TempDir static Path folder;
-    private static PackagedServer node;
+    private static PackagedServer server;
     private static PackagedCommand command;
     private static HedgerowClient client;
     private static GraphClient towns;
@@ -52,10 +52,10 @@ class BadInputTest {
 
     @BeforeAll
     static void start() {
-        node = AcceptanceFixture.node(folder);
-        node.start();
+        server = AcceptanceFixture.server(folder);
+        server.start();
         command = AcceptanceFixture.command(folder);
-        client = node.client(Duration.ofMinutes(2));
+        client = server.client(Duration.ofMinutes(2));
         var _ = client.graphs().create("towns", SCHEMA);
         towns = client.graph("towns");
         Row town = Row.upsert("Town", Map.of("code", "A", "people", 7));
@@ -64,7 +64,7 @@ class BadInputTest {
 
     @AfterAll
     static void stop() {
-        node.close();
+        server.close();
     }
 
     @AfterEach
@@ -98,7 +98,7 @@ class BadInputTest {
         refused(failure, "schema_invalid", 422, "bad.pg:3:9");
         assertThat(failure.violations().getFirst().toString()).contains("String");
         Files.writeString(folder.resolve("bad.pg"), "node Town {\n");
-        var created = command.run(node, "graph", "create", "bad", "bad.pg");
+        var created = command.run(server, "graph", "create", "bad", "bad.pg");
         ended(created, 5, "bad.pg:1:", "not closed", "add `}`");
     }
 
@@ -129,15 +129,16 @@ class BadInputTest {
     @Test
     void malformedCsvIsRefusedWithItsFileAndLine() throws IOException {
         Files.writeString(folder.resolve("towns.csv"), "code,people\nB,5\nC,lots\nD,6\n");
-        var loaded = command.run(node, "load", "towns", "--node", "Town=towns.csv");
+        var loaded = command.run(server, "load", "towns", "--node", "Town=towns.csv");
         ended(loaded, 5, "towns.csv:3", "lots", "I64", "nothing was written");
         Files.writeString(folder.resolve("torn.csv"), "code,people\nB,5\nC\n");
-        ended(command.run(node, "load", "towns", "--node", "Town=torn.csv"), 5, "torn.csv:3");
-        var missing = command.run(node, "load", "towns", "--node", "Town=none.csv");
+        ended(command.run(server, "load", "towns", "--node", "Town=torn.csv"), 5, "torn.csv:3");
+        var missing = command.run(server, "load", "towns", "--node", "Town=none.csv");
         ended(missing, 3, "none.csv");
         Files.writeString(folder.resolve("roads.csv"), "a,b,km\nA,A,1\n");
         var unmapped =
-                command.run(node, "load", "towns", "--relationship", "Road=roads.csv:from=x,to=b");
+                command.run(
+                        server, "load", "towns", "--relationship", "Road=roads.csv:from=x,to=b");
         ended(unmapped, 5, "roads.csv", "x");
     }
 
@@ -147,16 +148,16 @@ class BadInputTest {
                 AcceptanceFixture.failure(() -> towns.query(Query.of("MATCH (t:Town)\nRETRN t")));
         refused(failure, "cypher_invalid", 422, "2:1");
         assertThat(failure.detail()).contains("RETURN");
-        var open = command.run(node, "query", "towns", "MATCH (t RETURN t");
+        var open = command.run(server, "query", "towns", "MATCH (t RETURN t");
         ended(open, 5, "1:10", "RETURN");
     }
 
     @Test
     void cypherAgainstTheSchemaIsRefused() {
         String text = "CREATE (:Town {code: 'Y'}), (:Town {code: 'Z', people: 'many'})";
-        var written = command.run(node, "query", "towns", text);
+        var written = command.run(server, "query", "towns", text);
         ended(written, 5, "Nothing was written", "Town", "people", "many", "I64");
-        var missing = command.run(node, "query", "towns", "CREATE (:Town {people: 3})");
+        var missing = command.run(server, "query", "towns", "CREATE (:Town {people: 3})");
         ended(missing, 5, "Town", "code", "key");
     }
 
@@ -171,14 +172,14 @@ class BadInputTest {
         assertThat(unknown.statusCode()).isEqualTo(400);
         assertThat(unknown.body()).contains("opps");
         Path torn = Files.writeString(folder.resolve("torn-row.jsonl"), "{\"op\":");
-        ended(command.run(node, "load", "towns", torn.toString()), 5, "torn-row.jsonl:1", "JSON");
+        ended(command.run(server, "load", "towns", torn.toString()), 5, "torn-row.jsonl:1", "JSON");
     }
 
     private static HttpResponse<String> posted(String body) throws Exception {
-        URI url = URI.create(node.url() + "/v1/graphs/towns/mutate");
+        URI url = URI.create(server.url() + "/v1/graphs/towns/mutate");
         var request =
                 HttpRequest.newBuilder(url)
-                        .header("Authorization", "Bearer " + node.token().orElseThrow())
+                        .header("Authorization", "Bearer " + server.token().orElseThrow())
                         .header("Content-Type", "application/json")
                         .timeout(Duration.ofMinutes(2))
                         .POST(HttpRequest.BodyPublishers.ofString(body))
@@ -191,23 +192,27 @@ class BadInputTest {
     @Test
     @LongTier
     void unknownTokenIsRefusedAndSaysWhereOneIs() {
-        ended(command.run(node, "log", "towns", "--token", "wrong"), 6, "token", "data directory");
-        var shown = command.run(node, "--token", "hr_0000", "graph", "show", "towns");
+        ended(
+                command.run(server, "log", "towns", "--token", "wrong"),
+                6,
+                "token",
+                "data directory");
+        var shown = command.run(server, "--token", "hr_0000", "graph", "show", "towns");
         ended(shown, 6, "token");
     }
 
     @Test
     @LongTier
     void missingObjectIsNamed() {
-        ended(command.run(node, "graph", "show", "twons"), 3, "twons");
-        ended(command.run(node, "log", "towns@nowhere"), 3, "nowhere");
+        ended(command.run(server, "graph", "show", "twons"), 3, "twons");
+        ended(command.run(server, "log", "towns@nowhere"), 3, "nowhere");
         var nobody = Map.of("HEDGEROW_URL", "http://127.0.0.1:1", "HEDGEROW_TOKEN", "x");
         ended(command.run(nobody, "graph", "list"), 7, "127.0.0.1:1", "hedgerow up");
-        ended(command.run(node, "qurey", "towns", "RETURN 1"), 2, "qurey");
+        ended(command.run(server, "qurey", "towns", "RETURN 1"), 2, "qurey");
     }
 
     @Test
-    void malformedSettingKeepsTheNodeFromStarting() throws IOException {
+    void malformedSettingKeepsTheServerFromStarting() throws IOException {
         ended(command.run(Map.of(), "up", "--prot", "1"), 2, "--prot", "port", "operation-workers");
         ended(
                 command.run(Map.of(), "up", "--operation-workers", "0"),

@@ -51,10 +51,10 @@ final class BranchTreeKillTest {
     private int serial;
 
     @Test
-    void treeOutlastsKillsOfItsNode() throws InterruptedException {
-        try (PackagedServer node = AcceptanceFixture.node(folder)) {
-            node.start();
-            play(node.client(PATIENCE), () -> node);
+    void treeOutlastsKillsOfItsServer() throws InterruptedException {
+        try (PackagedServer server = AcceptanceFixture.server(folder)) {
+            server.start();
+            play(server.client(PATIENCE), () -> server);
         }
     }
 
@@ -63,7 +63,7 @@ final class BranchTreeKillTest {
         try (var cluster =
                 new PackagedCluster(PackagedServer.distribution(), folder, ENVIRONMENT)) {
             cluster.start();
-            play(cluster.client(0, PATIENCE), () -> cluster.nodes().get(cluster.leader(0)));
+            play(cluster.client(0, PATIENCE), () -> cluster.servers().get(cluster.leader(0)));
         }
     }
 

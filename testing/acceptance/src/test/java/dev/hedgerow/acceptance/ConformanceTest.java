@@ -52,10 +52,10 @@ class ConformanceTest {
     void answersEqualDynamoDb() throws IOException {
         var wrong = new TreeMap<String, String>();
         var total = new TreeMap<String, Integer>();
-        try (PackagedServer node =
-                AcceptanceFixture.node(folder, "--dynamodb-port", "0", "--dynamodb-unsigned")) {
-            node.start();
-            try (var calls = new TableCalls(node)) {
+        try (PackagedServer server =
+                AcceptanceFixture.server(folder, "--dynamodb-port", "0", "--dynamodb-unsigned")) {
+            server.start();
+            try (var calls = new TableCalls(server)) {
                 for (JsonNode fact : facts()) {
                     if (fact.has("fixture")) {
                         assertThat(send(calls, fact.get("fixture"), "").isGood()).isTrue();

@@ -77,9 +77,9 @@ final class ConsoleTest {
      * Runs a script on the first server, and kills and starts servers when it asks. Returns its
      * output.
      */
-    private static String run(ProcessBuilder script, List<PackagedServer> nodes)
+    private static String run(ProcessBuilder script, List<PackagedServer> servers)
             throws IOException {
-        PackagedServer first = nodes.getFirst();
+        PackagedServer first = servers.getFirst();
 
         script.environment()
                 .putAll(
@@ -99,12 +99,12 @@ final class ConsoleTest {
                 output.append(line).append('\n');
                 var control = CONTROL.matcher(line);
                 if (control.matches()) {
-                    PackagedServer node = nodes.get(Integer.parseInt(control.group(2)));
-                    node.keepPort();
+                    PackagedServer server = servers.get(Integer.parseInt(control.group(2)));
+                    server.keepPort();
                     if (control.group(1).equals("kill")) {
-                        node.kill();
+                        server.kill();
                     } else {
-                        node.start();
+                        server.start();
                     }
                     answers.write('\n');
                     answers.flush();
@@ -119,10 +119,10 @@ final class ConsoleTest {
     private String run(String script, Path distribution, String... lastStep) throws IOException {
         ProcessBuilder browser = browser(script);
         browser.command().addAll(List.of(lastStep));
-        try (var node =
+        try (var server =
                 new PackagedServer(distribution, folder.resolve("data"), Environment.system())) {
-            node.start();
-            return run(browser, List.of(node));
+            server.start();
+            return run(browser, List.of(server));
         }
     }
 
@@ -176,7 +176,7 @@ final class ConsoleTest {
         try (var cluster =
                 new PackagedCluster(PackagedServer.distribution(), folder, Environment.system())) {
             cluster.start();
-            assertThat(run(browser, cluster.nodes())).endsWith(PASSED);
+            assertThat(run(browser, cluster.servers())).endsWith(PASSED);
         }
     }
 

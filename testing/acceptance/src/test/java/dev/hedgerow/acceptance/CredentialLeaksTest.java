@@ -29,7 +29,7 @@ class CredentialLeaksTest {
     @BeforeAll
     static void start() throws IOException {
         user = Map.of("HOME", folder.resolve("home").toString());
-        server = AcceptanceFixture.node(folder);
+        server = AcceptanceFixture.server(folder);
         user.forEach(server::set);
         Files.createSymbolicLink(
                 Files.createDirectories(server.data()).resolve(".gitignore"),

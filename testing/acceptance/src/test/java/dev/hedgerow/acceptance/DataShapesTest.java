@@ -63,7 +63,7 @@ final class DataShapesTest {
     private final long seed = Seeds.next();
     private final List<String> faults = new ArrayList<>();
     @TempDir private Path folder;
-    private PackagedServer node;
+    private PackagedServer server;
     private HedgerowClient client;
     private DataShape shape = DataShape.LONG_TEXTS;
     private boolean isTyped;
@@ -71,14 +71,14 @@ final class DataShapesTest {
     @BeforeEach
     void start() throws IOException {
         Files.createDirectory(folder.resolve("archive"));
-        node = AcceptanceFixture.node(folder, "--archive-location", file("archive"));
-        node.set("HEDGEROW_HEAP", HEAP);
-        client = node.startReady(TIMEOUT);
+        server = AcceptanceFixture.server(folder, "--archive-location", file("archive"));
+        server.set("HEDGEROW_HEAP", HEAP);
+        client = server.startReady(TIMEOUT);
     }
 
     @AfterEach
     void stop() {
-        node.kill();
+        server.kill();
     }
 
     @Test
@@ -181,9 +181,9 @@ final class DataShapesTest {
     }
 
     private void restart() {
-        node.kill();
-        client = node.startReady(TIMEOUT);
-        client = node.client(Duration.ZERO);
+        server.kill();
+        client = server.startReady(TIMEOUT);
+        client = server.client(Duration.ZERO);
     }
 
     private Map<String, Object> row(int k) {
@@ -308,7 +308,7 @@ final class DataShapesTest {
     private void run(String... words) {
         var all = new ArrayList<>(List.of("-o", "json"));
         all.addAll(List.of(words));
-        Result result = AcceptanceFixture.command(folder).run(node, all.toArray(String[]::new));
+        Result result = AcceptanceFixture.command(folder).run(server, all.toArray(String[]::new));
         assertThat(result.code()).as("%s", result.err()).isZero();
     }
 
@@ -329,8 +329,8 @@ final class DataShapesTest {
         long millis = (AcceptanceFixture.ENVIRONMENT.clock().nanos() - begun) / 1_000_000;
         String line = "%s %s, %s (%,d ms): %.400s".formatted(shape, name(), name, millis, outcome);
         System.out.println(line);
-        if (!node.isRunning()) {
-            faults.add(line + "\n" + node.logTail());
+        if (!server.isRunning()) {
+            faults.add(line + "\n" + server.logTail());
             restart();
         } else if (!outcome.equals("ok") && !(mayMeetLimit && isLimit)) {
             faults.add(line);

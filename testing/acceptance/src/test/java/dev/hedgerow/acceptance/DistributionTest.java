@@ -51,9 +51,9 @@ class DistributionTest {
     @Test
     void startLoadsNoSlowPartsOfTheJdkThatItDoesNotNeed() throws IOException {
         Path loaded = folder.resolve("classes");
-        try (PackagedServer node = AcceptanceFixture.node(folder)) {
-            node.set("HEDGEROW_JAVA_OPTS", "-Xlog:class+load=info:file=" + loaded);
-            node.start();
+        try (PackagedServer server = AcceptanceFixture.server(folder)) {
+            server.set("HEDGEROW_JAVA_OPTS", "-Xlog:class+load=info:file=" + loaded);
+            server.start();
 
             assertThat(Files.readString(loaded))
                     .contains("dev.hedgerow.server.Main")
@@ -84,11 +84,11 @@ class DistributionTest {
         command.run(Map.of(), "query");
         Map<String, Long> small = archives(lib);
 
-        try (var node =
+        try (var server =
                 new PackagedServer(home, folder.resolve("data"), AcceptanceFixture.ENVIRONMENT)) {
-            node.start();
-            command.run(node, "status");
-            node.terminate();
+            server.start();
+            command.run(server, "status");
+            server.terminate();
         }
         Map<String, Long> full = archives(lib);
         command.run(Map.of(), "help", "up");

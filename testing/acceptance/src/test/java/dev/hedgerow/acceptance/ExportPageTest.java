@@ -26,17 +26,17 @@ final class ExportPageTest {
         try (var s3 = SeaweedFs.start(folder)) {
             var flags = new ArrayList<>(s3.flags());
             flags.addAll(List.of("--export-locations", "s3://lake/graphs"));
-            try (var node =
+            try (var server =
                     new PackagedServer(
                             PackagedServer.distribution(),
                             folder.resolve("data"),
                             AcceptanceFixture.ENVIRONMENT,
                             flags)) {
-                node.start();
+                server.start();
                 var examples =
                         PageExamples.of(
                                 Files.readString(Repository.file("docs/how-to/data/exporting.md")));
-                assertThat(PageExamples.run(node, folder, examples)).isEmpty();
+                assertThat(PageExamples.run(server, folder, examples)).isEmpty();
             }
             assertThat(s3.get("graphs/roads-1/edges/Road/part-00000.csv"))
                     .asString(StandardCharsets.UTF_8)

@@ -28,16 +28,16 @@ class FullDiskTest {
 
     @TempDir Path folder;
     private MemoryFileSystem disk;
-    private PackagedServer node;
+    private PackagedServer server;
 
     @BeforeEach
     void start() {
         Optional<String> obstacle = NetworkNamespaces.obstacle();
         assumeTrue(obstacle.isEmpty(), () -> "needs root on Linux: " + obstacle.orElse(""));
         disk = MemoryFileSystem.mount(folder.resolve("data"));
-        node = AcceptanceFixture.node(folder);
-        node.start();
-        var _ = node.client(Duration.ZERO).graphs().create("notes");
+        server = AcceptanceFixture.server(folder);
+        server.start();
+        var _ = server.client(Duration.ZERO).graphs().create("notes");
         run("CREATE FULLTEXT INDEX texts FOR (n:Note) ON EACH [n.text]");
         // more than an index keeps in memory, and than the reserve could take as an SST file
         run(
@@ -47,14 +47,18 @@ class FullDiskTest {
 
     @AfterEach
     void stop() {
-        if (node != null) {
-            node.close();
+        if (server != null) {
+            server.close();
             disk.close();
         }
     }
 
     private String run(String cypher) {
-        return node.client(Duration.ZERO).graph("notes").query(Query.of(cypher)).rows().toString();
+        return server.client(Duration.ZERO)
+                .graph("notes")
+                .query(Query.of(cypher))
+                .rows()
+                .toString();
     }
 
     @Test
@@ -69,8 +73,8 @@ class FullDiskTest {
 
     @Test
     void memoryRefusesNewFactsAndRecallsTheOldOnes() {
-        var _ = node.client(Duration.ZERO).graphs().create("memory");
-        McpMessages tools = node.client(Duration.ZERO).memoryTools("memory", Optional.empty());
+        var _ = server.client(Duration.ZERO).graphs().create("memory");
+        McpMessages tools = server.client(Duration.ZERO).memoryTools("memory", Optional.empty());
         assertThat(tools.call("remember", fact("Anna likes tea.")).has("ids")).isTrue();
         disk.fill();
 
@@ -91,13 +95,13 @@ class FullDiskTest {
     }
 
     @Test
-    void nodeStartsAnswersReadsAndLosesNothing() {
+    void serverStartsAnswersReadsAndLosesNothing() {
         for (int start = 0; start < 2; start++) {
-            node.kill();
+            server.kill();
             if (start == 0) {
                 disk.fill();
             }
-            node.start();
+            server.start();
 
             assertThat(run("MATCH (n:Note) RETURN count(*)")).isEqualTo("[[%d]]".formatted(NOTES));
             assertThat(AcceptanceFixture.failure(() -> run("CREATE (:Note)")).code())
@@ -105,8 +109,8 @@ class FullDiskTest {
         }
         disk.makeRoom();
         run("CREATE (:Note)");
-        node.kill();
-        node.start();
+        server.kill();
+        server.start();
 
         assertThat(run("MATCH (n:Note) RETURN count(*)")).isEqualTo("[[%d]]".formatted(NOTES + 1));
     }

@@ -51,13 +51,13 @@ class HostileClientsTest {
 
     @Test
     @LongTier
-    void bodiesOfManySmallValuesDoNotEndANode() throws Exception {
-        try (PackagedServer node =
-                        AcceptanceFixture.node(
+    void bodiesOfManySmallValuesDoNotEndAServer() throws Exception {
+        try (PackagedServer server =
+                        AcceptanceFixture.server(
                                 folder, "--dynamodb-port", "0", "--dynamodb-unsigned");
                 HttpClient http = HttpClient.newHttpClient()) {
-            node.start();
-            var client = node.client(Duration.ofMinutes(2));
+            server.start();
+            var client = server.client(Duration.ofMinutes(2));
             var _ = client.graphs().create("towns", "node Town { code: String @key }");
             var requested =
                     new Token.CreateToken(
@@ -70,15 +70,15 @@ class HostileClientsTest {
             String token =
                     client.call(AccessEndpoints.CREATE_TOKEN, requested).token().orElseThrow();
             HttpRequest.Builder query =
-                    HttpRequest.newBuilder(URI.create(node.url() + "/v1/graphs/towns/query"))
+                    HttpRequest.newBuilder(URI.create(server.url() + "/v1/graphs/towns/query"))
                             .header("Authorization", "Bearer " + token);
             HttpRequest.Builder put =
-                    HttpRequest.newBuilder(URI.create(node.dynamodb().orElseThrow()))
+                    HttpRequest.newBuilder(URI.create(server.dynamodb().orElseThrow()))
                             .header("X-Amz-Target", "DynamoDB_20120810.PutItem")
                             .header("Content-Type", "application/x-amz-json-1.0");
 
             for (String value : List.of("[],", "0,", "{\"a\":\"\"},", "0.12345678,")) {
-                for (var answer : answers(node, http, query, body(QUERY, value))) {
+                for (var answer : answers(server, http, query, body(QUERY, value))) {
                     if (answer.statusCode() == 200) {
                         assertThat(answer.body()).contains("\"rows\":[[1]]");
                     } else {
@@ -87,7 +87,7 @@ class HostileClientsTest {
                 }
             }
             for (String value : List.of("{\"L\":[]},", "{\"M\":{}},", "0,")) {
-                answers(node, http, put, body(ITEM, value))
+                answers(server, http, put, body(ITEM, value))
                         .forEach(HostileClientsTest::assertRefused);
             }
             assertThat(client.graphs().list(Optional.of(10), Optional.empty()).graphs()).hasSize(1);
@@ -99,14 +99,14 @@ class HostileClientsTest {
      * meanwhile.
      */
     private static List<HttpResponse<String>> answers(
-            PackagedServer node, HttpClient http, HttpRequest.Builder request, String body)
+            PackagedServer server, HttpClient http, HttpRequest.Builder request, String body)
             throws Exception {
         HttpRequest whole = request.POST(HttpRequest.BodyPublishers.ofString(body)).build();
         List<CompletableFuture<HttpResponse<String>>> sent =
                 IntStream.range(0, CLIENTS)
                         .mapToObj(_ -> http.sendAsync(whole, BodyHandlers.ofString()))
                         .toList();
-        URI probe = URI.create(node.url() + "/healthz");
+        URI probe = URI.create(server.url() + "/healthz");
         while (!sent.stream().allMatch(CompletableFuture::isDone)) {
             var health = http.send(HttpRequest.newBuilder(probe).build(), BodyHandlers.ofString());
             assertThat(health.statusCode()).isEqualTo(200);
@@ -119,13 +119,13 @@ class HostileClientsTest {
     }
 
     @Test
-    void killedNodeLeavesNothingInTheTemporaryFolder() throws IOException {
+    void killedServerLeavesNothingInTheTemporaryFolder() throws IOException {
         Path temporary = Files.createDirectory(folder.resolve("tmp"));
-        try (PackagedServer node = AcceptanceFixture.node(folder)) {
-            node.set("HEDGEROW_JAVA_OPTS", "-Djava.io.tmpdir=" + temporary);
+        try (PackagedServer server = AcceptanceFixture.server(folder)) {
+            server.set("HEDGEROW_JAVA_OPTS", "-Djava.io.tmpdir=" + temporary);
             for (int i = 0; i < 2; i++) {
-                node.start();
-                node.kill();
+                server.start();
+                server.kill();
             }
         }
         assertThat(below(temporary)).containsExactly(temporary);
@@ -141,11 +141,11 @@ class HostileClientsTest {
     }
 
     @Test
-    void otherUsersReadNothingOfANodeAndItsBackup() throws IOException {
+    void otherUsersReadNothingOfAServerAndItsBackup() throws IOException {
         Path backup = folder.resolve("backup");
-        try (PackagedServer node = AcceptanceFixture.node(folder)) {
-            node.start();
-            var client = node.client(Duration.ofMinutes(2));
+        try (PackagedServer server = AcceptanceFixture.server(folder)) {
+            server.start();
+            var client = server.client(Duration.ofMinutes(2));
             var _ = client.graphs().create("towns", "node Town { code: String @key }");
             var _ =
                     client.call(

@@ -91,12 +91,13 @@ class HostileTenantTest {
     }
 
     @Test
-    void quietTenantOfOneNodeIsServed() {
+    void quietTenantOfOneServerIsServed() {
         disks.add(MemoryFileSystem.mount(folder.resolve("data")));
-        try (PackagedServer node = AcceptanceFixture.node(folder, FLAGS.toArray(String[]::new))) {
-            node.set("HEDGEROW_HEAP", HEAP);
-            node.start();
-            play(List.of(node));
+        try (PackagedServer server =
+                AcceptanceFixture.server(folder, FLAGS.toArray(String[]::new))) {
+            server.set("HEDGEROW_HEAP", HEAP);
+            server.start();
+            play(List.of(server));
         }
     }
 
@@ -113,13 +114,13 @@ class HostileTenantTest {
                         FLAGS)) {
             cluster.set("HEDGEROW_HEAP", HEAP);
             cluster.start();
-            play(cluster.nodes());
+            play(cluster.servers());
         }
     }
 
-    private void play(List<PackagedServer> nodes) {
-        url = nodes.getFirst().url();
-        String operator = nodes.getFirst().token().orElseThrow();
+    private void play(List<PackagedServer> servers) {
+        url = servers.getFirst().url();
+        String operator = servers.getFirst().token().orElseThrow();
         String quiet = tenant(operator, "quiet");
         String hostile = tenant(operator, "hostile");
         ok(query(quiet, "main", "UNWIND range(1, 20000) AS i CREATE (:P {i: i, name: 'n' + i})"));
@@ -142,7 +143,7 @@ class HostileTenantTest {
 
         // The later attacks take the memory that this one needs to make its versions.
         holdOldVersions(tokens);
-        occupyWorkers(hostile, 4 * nodes.size());
+        occupyWorkers(hostile, 4 * servers.size());
         takeAndKeep(each -> tokens.get(each % TOKENS));
         keepBusy(each -> tokens.get(each % TOKENS));
         planSchemas(each -> tokens.get(each % TOKENS));
@@ -170,8 +171,8 @@ class HostileTenantTest {
                                 .get("operations"))
                 .as("the conversions of the hostile tenant")
                 .filteredOn(each -> each.get("kind").asString().equals("apply-schema"))
-                .hasSizeGreaterThanOrEqualTo(4 * nodes.size());
-        nodes.forEach(node -> assertThat(node.isRunning()).as(node::logTail).isTrue());
+                .hasSizeGreaterThanOrEqualTo(4 * servers.size());
+        servers.forEach(server -> assertThat(server.isRunning()).as(server::logTail).isTrue());
     }
 
     /** Each transaction keeps 3 MB that the branch has no longer. */

@@ -36,14 +36,14 @@ class ImportTest {
             "MATCH (o:Order)-[:HasCustomer]->(c) RETURN o.order_id, c.customer_id ORDER BY o.order_id";
 
     @TempDir static Path folder;
-    private static PackagedServer node;
+    private static PackagedServer server;
     private static PackagedCommand command;
 
     @BeforeAll
     static void start() {
-        node = AcceptanceFixture.node(folder);
+        server = AcceptanceFixture.server(folder);
         command = AcceptanceFixture.command(folder);
-        node.start();
+        server.start();
     }
 
     @BeforeEach
@@ -54,7 +54,7 @@ class ImportTest {
 
     @AfterAll
     static void stop() {
-        node.close();
+        server.close();
     }
 
     private void write(String file, String... lines) throws IOException {
@@ -62,11 +62,11 @@ class ImportTest {
     }
 
     private List<?> rows(String cypher) {
-        return node.client(Duration.ofMinutes(1)).graph("shop").query(Query.of(cypher)).rows();
+        return server.client(Duration.ofMinutes(1)).graph("shop").query(Query.of(cypher)).rows();
     }
 
     private Result run(String... arguments) {
-        return command.run(node, arguments);
+        return command.run(server, arguments);
     }
 
     @Test
@@ -222,15 +222,15 @@ class ImportTest {
                     public void working(Operation.Progress progress) {
                         if (progress.done() > 0
                                 && progress.unit().equals("rows written")
-                                && node.isRunning()) {
-                            node.kill();
+                                && server.isRunning()) {
+                            server.kill();
                         }
                     }
                 };
         var json = JsonMapper.shared();
         String target = "{\"graph\": \"parts\", \"on\": \"main\"}";
         GraphImport upload =
-                node.client(Duration.ZERO)
+                server.client(Duration.ZERO)
                         .beginImport(
                                 "killed",
                                 List.of(
@@ -243,14 +243,14 @@ class ImportTest {
         var _ =
                 AcceptanceFixture.failure(
                         () -> upload.load(json.readValue(target, Import.LoadImport.class)));
-        assertThat(node.isRunning()).isFalse();
-        node.start();
+        assertThat(server.isRunning()).isFalse();
+        server.start();
 
         // With the new baseline, these rows would count as manual edits and deletions.
         write("parts.csv", "id,size", "0,2", "1,1", "2,2");
         assertThat(run("import", "parts", "parts.csv", "--yes").out())
                 .contains("1 Part inserted", "1 Part updated");
-        assertThat(node.client(Duration.ofMinutes(1)).graph("parts").show().counts())
+        assertThat(server.client(Duration.ofMinutes(1)).graph("parts").show().counts())
                 .containsEntry("Part", 3L);
     }
 }

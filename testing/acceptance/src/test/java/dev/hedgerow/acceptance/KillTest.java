@@ -50,34 +50,34 @@ class KillTest {
     private final long seed = Seeds.next();
     private final SplittableRandom random = new SplittableRandom(seed);
     private final Map<String, String> acknowledged = new TreeMap<>();
-    private PackagedServer node;
+    private PackagedServer server;
     private int unacknowledged;
     private int happenedUnheard;
 
     @BeforeEach
     void prepare() {
-        node = AcceptanceFixture.node(folder);
+        server = AcceptanceFixture.server(folder);
     }
 
     @AfterEach
     void stop() {
-        node.close();
+        server.close();
     }
 
     @Test
     @Timeout(300)
     void K12_killedAtTwentyRandomMomentsLosesNothingAcknowledged() throws Exception {
         System.out.println("K12 -Dseed=" + seed);
-        node.start();
-        Ledger ledger = Ledger.create(node);
+        server.start();
+        Ledger ledger = Ledger.create(server);
         warmed(ledger.graph().warm());
         for (int round = 0; round < ROUNDS; round++) {
             List<LedgerWriter> writers = killedWhileWriting(round);
             if (round % 5 == 4) {
                 killedWhileStarting();
             }
-            node.start();
-            ledger = ledger.on(node);
+            server.start();
+            ledger = ledger.on(server);
             Ledger.Content found = ledger.content();
             nothingIsLost(ledger, writers, found);
             everyRetryHappensOnce(ledger, writers, found);
@@ -91,13 +91,13 @@ class KillTest {
     }
 
     private List<LedgerWriter> killedWhileWriting(int round) throws InterruptedException {
-        List<LedgerWriter> writers = LedgerWriter.start(WRITERS, node, round);
+        List<LedgerWriter> writers = LedgerWriter.start(WRITERS, server, round);
         var ended = new AtomicBoolean();
-        GraphClient graph = node.client(Duration.ZERO).graph(Ledger.NAME);
+        GraphClient graph = server.client(Duration.ZERO).graph(Ledger.NAME);
         Thread warming =
                 AcceptanceFixture.ENVIRONMENT.threads().start("warm", () -> warm(graph, ended));
         AcceptanceFixture.ENVIRONMENT.clock().sleep(Duration.ofMillis(random.nextInt(20, 1500)));
-        node.kill();
+        server.kill();
         ended.set(true);
         warming.join();
         for (LedgerWriter writer : writers) {
@@ -110,9 +110,9 @@ class KillTest {
     }
 
     private void killedWhileStarting() {
-        node.begin();
+        server.begin();
         AcceptanceFixture.ENVIRONMENT.clock().sleep(Duration.ofMillis(random.nextInt(50, 1500)));
-        node.kill();
+        server.kill();
     }
 
     /** Rebuilds repeatedly. A request that is refused because another one runs is repeated. */
@@ -173,14 +173,14 @@ class KillTest {
     }
 
     private void warmed(Operation started) {
-        HedgerowClient client = node.client(Duration.ofSeconds(20));
+        HedgerowClient client = server.client(Duration.ofSeconds(20));
         Operation ended = client.operations().watch(started.id(), _ -> {});
         assertThat(ended.succeeded()).as(ended.toString()).isTrue();
     }
 
     /** Interrupted work completes without help, and a new rebuild and an ordinary stop succeed. */
     private void nothingNeedsRepair(Ledger ledger) {
-        HedgerowClient client = node.client(Duration.ofSeconds(20));
+        HedgerowClient client = server.client(Duration.ofSeconds(20));
         List<Operation> open = new ArrayList<>();
         Optional<String> inFlight = Optional.of("in-flight");
         open.addAll(
@@ -192,7 +192,7 @@ class KillTest {
         warmed(ledger.graph().warm());
         cypherCatchesUp(ledger);
         assertThat(ledger.graph().release("main").freshness().state()).isEqualTo("fresh");
-        node.terminate();
-        assertThat(node.ended()).as(node.logTail()).hasValue(0);
+        server.terminate();
+        assertThat(server.ended()).as(server.logTail()).hasValue(0);
     }
 }

@@ -43,21 +43,21 @@ final class LargeTableTest {
     private static final int RESIDENT_MAX = 600;
 
     @TempDir Path folder;
-    private PackagedServer node;
+    private PackagedServer server;
 
     @BeforeEach
     void start() throws IOException {
-        node = AcceptanceFixture.node(folder, "--dynamodb-port", "0", "--dynamodb-unsigned");
-        node.set("HEDGEROW_HEAP", HEAP);
-        node.start();
-        try (var calls = new TableCalls(node)) {
+        server = AcceptanceFixture.server(folder, "--dynamodb-port", "0", "--dynamodb-unsigned");
+        server.set("HEDGEROW_HEAP", HEAP);
+        server.start();
+        try (var calls = new TableCalls(server)) {
             fill(calls);
         }
     }
 
     @AfterEach
     void stop() {
-        node.close();
+        server.close();
     }
 
     private void fill(TableCalls calls) throws IOException {
@@ -140,7 +140,7 @@ final class LargeTableTest {
     @Test
     @Timeout(300)
     void T5_tableOfFourTimesTheHeapIsReadWholeEveryWay() throws Exception {
-        try (var calls = new TableCalls(node)) {
+        try (var calls = new TableCalls(server)) {
             assertThat(read(calls, "Scan", Map.of()).order).hasSize(ITEMS);
             Numbers partition =
                     read(
@@ -195,8 +195,8 @@ final class LargeTableTest {
                         "table",
                         "scan",
                         "large");
-        builder.environment().put("HEDGEROW_URL", node.url());
-        builder.environment().put("HEDGEROW_TOKEN", node.token().orElseThrow());
+        builder.environment().put("HEDGEROW_URL", server.url());
+        builder.environment().put("HEDGEROW_TOKEN", server.token().orElseThrow());
         builder.redirectOutput(out.toFile()).redirectError(ProcessBuilder.Redirect.DISCARD);
         assertThat(builder.start().waitFor()).isZero();
         try (var lines = Files.lines(out)) {
@@ -205,7 +205,7 @@ final class LargeTableTest {
     }
 
     private long residentMebibytes() throws IOException {
-        Path status = Path.of("/proc", Long.toString(node.pid()), "status");
+        Path status = Path.of("/proc", Long.toString(server.pid()), "status");
         return Files.readAllLines(status).stream()
                 .filter(line -> line.startsWith("VmHWM:"))
                 .mapToLong(line -> Long.parseLong(line.replaceAll("[^0-9]", "")) >> 10)

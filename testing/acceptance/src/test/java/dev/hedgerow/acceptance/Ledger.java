@@ -36,14 +36,14 @@ record Ledger(GraphClient graph) {
             edge Pays: Account -> Account { amount: I64 }
             """;
 
-    static Ledger create(PackagedServer node) {
-        var _ = node.client(PATIENCE).graphs().create(NAME, SCHEMA);
-        return new Ledger(node.client(PATIENCE).graph(NAME));
+    static Ledger create(PackagedServer server) {
+        var _ = server.client(PATIENCE).graphs().create(NAME, SCHEMA);
+        return new Ledger(server.client(PATIENCE).graph(NAME));
     }
 
     /** The same ledger on a restarted server. */
-    Ledger on(PackagedServer node) {
-        return new Ledger(node.client(PATIENCE).graph(NAME));
+    Ledger on(PackagedServer server) {
+        return new Ledger(server.client(PATIENCE).graph(NAME));
     }
 
     /** Writes the entry in one commit, whose message and idempotency key are its name. */

@@ -29,10 +29,10 @@ final class LedgerWriter {
     }
 
     /** Starts writers whose entries contain the number of the round. */
-    static List<LedgerWriter> start(int count, PackagedServer node, int round) {
+    static List<LedgerWriter> start(int count, PackagedServer server, int round) {
         List<LedgerWriter> writers = new ArrayList<>();
         for (int i = 0; i < count; i++) {
-            GraphClient graph = node.client(Duration.ZERO).graph(Ledger.NAME);
+            GraphClient graph = server.client(Duration.ZERO).graph(Ledger.NAME);
             writers.add(new LedgerWriter(graph, "r%02d-w%d".formatted(round, i)));
         }
         return writers;

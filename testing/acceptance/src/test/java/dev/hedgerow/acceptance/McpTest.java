@@ -52,7 +52,7 @@ class McpTest {
     private static final String SCHEMA = "node Person { name: String @key  city: String? }";
     private static final JsonMapper JSON = JsonMapper.shared();
 
-    private PackagedServer node;
+    private PackagedServer server;
     private HedgerowClient person;
     private String agentToken;
     private GraphClient graph;
@@ -61,9 +61,9 @@ class McpTest {
 
     @BeforeAll
     void start(@TempDir Path folder) {
-        node = AcceptanceFixture.node(folder);
-        node.start();
-        person = node.client(Duration.ofMinutes(1));
+        server = AcceptanceFixture.server(folder);
+        server.start();
+        person = server.client(Duration.ofMinutes(1));
         agentToken =
                 person.call(
                                 AccessEndpoints.CREATE_TOKEN,
@@ -80,7 +80,7 @@ class McpTest {
 
     @AfterAll
     void stop() {
-        node.close();
+        server.close();
     }
 
     @BeforeEach
@@ -98,7 +98,7 @@ class McpTest {
 
     private McpClient.SyncBuilder client(String token) {
         var transport =
-                HttpClientMcpTransport.builder(node.url() + "/mcp")
+                HttpClientMcpTransport.builder(server.url() + "/mcp")
                         .requestCustomizer(
                                 McpHttpRequestCustomizer.fromSync((_, headers, _) ->
                                         headers.set("Authorization", "Bearer " + token)))
@@ -108,7 +108,7 @@ class McpTest {
 
     private io.modelcontextprotocol.client.McpSyncClient earlierClient(String token) {
         var transport =
-                HttpClientStreamableHttpTransport.builder(node.url().toString())
+                HttpClientStreamableHttpTransport.builder(server.url().toString())
                         .endpoint("/mcp")
                         .addHttpRequestCustomizer((request, _, _, _, _) ->
                                 request.setHeader("Authorization", "Bearer " + token))
@@ -166,7 +166,7 @@ class McpTest {
 
         Review review = graph.review(merge.path("review").asString());
         assertThat(merge.path("link").asString())
-                .isEqualTo("%s/g/%s/reviews/%s".formatted(node.url(), name, review.id()));
+                .isEqualTo("%s/g/%s/reviews/%s".formatted(server.url(), name, review.id()));
 
         assertThat(review.author()).isEqualTo("robin");
         assertThat(review.title()).isEqualTo("ann has moved");
@@ -250,7 +250,7 @@ class McpTest {
                 .doesNotContain("create_graph");
         assertThat(
                         content(
-                                        client(node.token().orElseThrow())
+                                        client(server.token().orElseThrow())
                                                 .build()
                                                 .tool("create_graph")
                                                 .arguments(pets)
@@ -285,7 +285,7 @@ class McpTest {
         write("main", "MATCH (p:Person) SET p.city = 'Jena'");
         var questions = new ArrayList<String>();
         McpSyncClient asking =
-                client(node.token().orElseThrow())
+                client(server.token().orElseThrow())
                         .formElicitation(request -> {
                             var fields = JSON.valueToTree(request.requestedSchema());
                             String field = fields.path("required").path(0).asString();
@@ -307,7 +307,7 @@ class McpTest {
         graph.createBranch("other", "main");
         write("other", "MATCH (p:Person) SET p.city = 'Ulm'");
         write("main", "MATCH (p:Person) SET p.city = 'Jena'");
-        McpSyncClient silent = client(node.token().orElseThrow()).build();
+        McpSyncClient silent = client(server.token().orElseThrow()).build();
 
         CallToolResult refused = call(silent, "merge", "from", "other");
         assertThat(refused.isError()).isTrue();
@@ -369,7 +369,7 @@ class McpTest {
 
     @Test
     void releaseToolHoldsTheLock() {
-        var client = client(node.token().orElseThrow()).build();
+        var client = client(server.token().orElseThrow()).build();
         String token =
                 content(call(client, "release", "action", "lock", "holder", "agent"))
                         .get("lock_token")
@@ -552,7 +552,7 @@ class McpTest {
         var parameters =
                 ServerParameters.builder(
                                 PackagedServer.distribution().resolve("bin/hedgerow").toString())
-                        .args("mcp", "--data", node.data().toString())
+                        .args("mcp", "--data", server.data().toString())
                         .build();
         try (var transport = StdioMcpClientTransport.builder(parameters).start()) {
             McpSyncClient agent =
@@ -567,7 +567,7 @@ class McpTest {
         var withoutToken =
                 HedgerowClient.connect(
                         new Address(
-                                node.client(Duration.ofSeconds(1)).address().urls(),
+                                server.client(Duration.ofSeconds(1)).address().urls(),
                                 Optional.empty()));
         assertThat(
                         AcceptanceFixture.failure(

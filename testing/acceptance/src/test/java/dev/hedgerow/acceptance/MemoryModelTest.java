@@ -32,9 +32,9 @@ final class MemoryModelTest {
 
     @Test
     void factsAreLostAndSharedOnlyByDecisions() throws InterruptedException {
-        try (PackagedServer node = AcceptanceFixture.node(folder)) {
-            node.start();
-            play(() -> node.client(PATIENCE), () -> node, Scale.of(10));
+        try (PackagedServer server = AcceptanceFixture.server(folder)) {
+            server.start();
+            play(() -> server.client(PATIENCE), () -> server, Scale.of(10));
         }
     }
 
@@ -46,7 +46,7 @@ final class MemoryModelTest {
             cluster.start();
             play(
                     () -> cluster.client(0, PATIENCE),
-                    () -> cluster.nodes().get(cluster.leader(0)),
+                    () -> cluster.servers().get(cluster.leader(0)),
                     Scale.of(4, 2));
         }
     }

@@ -35,28 +35,28 @@ final class PageExamplesTest {
     private static final Path FLIGHTS = PackagedServer.distribution().resolve("examples/flights");
 
     @TempDir Path folder;
-    private PackagedServer node;
+    private PackagedServer server;
 
     @BeforeEach
     void start() {
-        node =
+        server =
                 new PackagedServer(
                         PackagedServer.distribution(),
                         folder.resolve("hedgerow-data"),
                         AcceptanceFixture.ENVIRONMENT,
                         List.of("--dynamodb-port", "0", "--webhook-hosts", "127.0.0.1:9000"));
-        node.start();
+        server.start();
     }
 
     @AfterEach
     void stop() {
-        node.close();
+        server.close();
     }
 
     private List<Example> examples(String page) throws IOException {
         String text =
                 Files.readString(ROOT.resolve(page))
-                        .replace("http://127.0.0.1:7420", node.url())
+                        .replace("http://127.0.0.1:7420", server.url())
                         .replace("/var/lib/", folder + "/");
         return PageExamples.of(text).stream()
                 .filter(example -> !example.command().matches("hedgerow up( .*)?"))
@@ -84,7 +84,7 @@ final class PageExamplesTest {
 
         assertThat(examples).filteredOn(example -> example.command().startsWith("curl")).hasSize(7);
         assertThat(examples).hasSizeGreaterThan(25);
-        assertThat(PageExamples.run(node, folder, examples)).isEmpty();
+        assertThat(PageExamples.run(server, folder, examples)).isEmpty();
     }
 
     @Test
@@ -143,12 +143,12 @@ final class PageExamplesTest {
     @Test
     @LongTier
     void pageAboutCustomersWorksAsWritten(@TempDir Path archive) throws IOException {
-        node.close();
-        node.addFlags(List.of("--archive-location", archive.toString()));
-        node.start();
+        server.close();
+        server.addFlags(List.of("--archive-location", archive.toString()));
+        server.start();
         List<Example> examples = examples("docs/how-to/operations/customers.md");
         assertThat(examples).hasSizeGreaterThan(15);
-        assertThat(PageExamples.run(node, folder, examples)).isEmpty();
+        assertThat(PageExamples.run(server, folder, examples)).isEmpty();
     }
 
     @Test
@@ -165,7 +165,7 @@ final class PageExamplesTest {
             examples.add(new Example(each.line(), command, each.output()));
         }
         assertThat(examples).hasSizeGreaterThan(15);
-        assertThat(PageExamples.run(node, folder, examples)).isEmpty();
+        assertThat(PageExamples.run(server, folder, examples)).isEmpty();
     }
 
     @Test
@@ -173,7 +173,7 @@ final class PageExamplesTest {
         var examples = new ArrayList<>(examples("docs/how-to/versions/snapshots.md"));
 
         assertThat(examples).hasSizeGreaterThan(8);
-        assertThat(PageExamples.run(node, files, examples)).isEmpty();
+        assertThat(PageExamples.run(server, files, examples)).isEmpty();
     }
 
     @Test
@@ -182,7 +182,7 @@ final class PageExamplesTest {
         var examples = new ArrayList<>(examples("docs/how-to/operations/automation.md"));
 
         assertThat(examples).hasSizeGreaterThan(15);
-        assertThat(PageExamples.run(node, folder, examples)).isEmpty();
+        assertThat(PageExamples.run(server, folder, examples)).isEmpty();
     }
 
     @Test
@@ -198,7 +198,7 @@ final class PageExamplesTest {
                         PageExamples.of(page.substring(0, page.indexOf("## On Apache Spark"))));
 
         assertThat(examples).hasSizeGreaterThan(5);
-        assertThat(PageExamples.run(node, files, examples)).isEmpty();
+        assertThat(PageExamples.run(server, files, examples)).isEmpty();
     }
 
     @Test
@@ -207,7 +207,7 @@ final class PageExamplesTest {
         var examples = new ArrayList<>(examples("docs/how-to/data/gds.md"));
 
         assertThat(examples).hasSizeGreaterThan(5);
-        assertThat(PageExamples.run(node, folder, examples)).isEmpty();
+        assertThat(PageExamples.run(server, folder, examples)).isEmpty();
     }
 
     @Test
@@ -216,7 +216,7 @@ final class PageExamplesTest {
         List<Example> examples = examples("docs/how-to/operations/migrations.md");
 
         assertThat(examples).hasSizeGreaterThan(10);
-        assertThat(PageExamples.run(node, folder, examples)).isEmpty();
+        assertThat(PageExamples.run(server, folder, examples)).isEmpty();
     }
 
     /** A reader can begin with any of these guides, on an empty server. */
@@ -237,7 +237,7 @@ final class PageExamplesTest {
         List<Example> examples = examples("docs/how-to/" + guide + ".md");
 
         assertThat(examples).isNotEmpty();
-        assertThat(PageExamples.run(node, folder, examples)).isEmpty();
+        assertThat(PageExamples.run(server, folder, examples)).isEmpty();
     }
 
     /** The pages use the schema of the first one, and the files of the second one. */
@@ -263,7 +263,7 @@ final class PageExamplesTest {
         examples.addAll(examples("docs/reference/dynamodb-api.md"));
 
         assertThat(examples).hasSizeGreaterThan(25);
-        assertThat(PageExamples.run(node, folder, examples)).isEmpty();
+        assertThat(PageExamples.run(server, folder, examples)).isEmpty();
     }
 
     /**
@@ -283,7 +283,7 @@ final class PageExamplesTest {
         examples.addAll(examples("docs/how-to/clients/stored-queries.md"));
 
         assertThat(examples).hasSizeGreaterThan(10);
-        assertThat(PageExamples.run(node, folder, examples)).isEmpty();
+        assertThat(PageExamples.run(server, folder, examples)).isEmpty();
     }
 
     /** Bodies with a line end inside a text, other status codes and other output are problems. */
@@ -308,9 +308,9 @@ final class PageExamplesTest {
                 hedgerow graph list --nothing
                 ```
                 """
-                        .formatted(node.url());
+                        .formatted(server.url());
 
-        assertThat(PageExamples.run(node, folder, PageExamples.of(page)))
+        assertThat(PageExamples.run(server, folder, PageExamples.of(page)))
                 .extracting(problem -> problem.substring(0, problem.indexOf(':')))
                 .containsExactly("line 7", "line 8", "line 10", "line 15");
     }
@@ -322,9 +322,9 @@ final class PageExamplesTest {
                 new ArrayList<>(
                         PageExamples.of(
                                 "```console\n$ export HEDGEROW_SOURCE_PASSWORD=%s\n```\n"
-                                        .formatted(node.token().orElseThrow())));
+                                        .formatted(server.token().orElseThrow())));
         examples.addAll(examples("docs/how-to/versions/offline.md"));
         assertThat(examples).hasSize(12);
-        assertThat(PageExamples.run(node, folder, examples)).isEmpty();
+        assertThat(PageExamples.run(server, folder, examples)).isEmpty();
     }
 }

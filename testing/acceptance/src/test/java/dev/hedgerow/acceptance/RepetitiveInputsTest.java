@@ -48,7 +48,7 @@ class RepetitiveInputsTest {
 
     @BeforeAll
     void start(@TempDir Path folder) {
-        server = AcceptanceFixture.node(folder);
+        server = AcceptanceFixture.server(folder);
         server.set("HEDGEROW_HEAP", "256m");
         server.start();
         ok(post("/v1/graphs", Map.of("name", "g", "schema", SCHEMA)));

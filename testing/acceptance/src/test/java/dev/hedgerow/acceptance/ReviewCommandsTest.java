@@ -19,8 +19,8 @@ import org.junit.jupiter.api.io.TempDir;
 class ReviewCommandsTest {
     @TempDir Path folder;
 
-    private String run(PackagedServer node, String... arguments) {
-        Result result = AcceptanceFixture.command(folder).run(node, arguments);
+    private String run(PackagedServer server, String... arguments) {
+        Result result = AcceptanceFixture.command(folder).run(server, arguments);
         assertThat(result.code()).as(result.err()).isZero();
         return result.out();
     }
@@ -32,29 +32,29 @@ class ReviewCommandsTest {
     @Test
     void printedCommandMergesTheDecidedReviewUntilItsBranchMoves() throws IOException {
         Files.writeString(folder.resolve("items.csv"), "id,price\na.b,1\n");
-        try (PackagedServer node = AcceptanceFixture.node(folder)) {
-            node.start();
-            run(node, "import", "shop", "items.csv", "--yes");
-            run(node, "branch", "create", "shop", "dev");
-            run(node, "query", "shop@dev", "MATCH (i:Item) SET i.price = 2");
-            run(node, "query", "shop", "MATCH (i:Item) SET i.price = 3");
-            String id = found("(?<=review )\\d+", run(node, "review", "open", "shop", "dev"));
-            run(node, "review", "resolve", "shop", id, "Item[a.b].price=theirs");
-            String shown = run(node, "review", "show", "shop", id);
+        try (PackagedServer server = AcceptanceFixture.server(folder)) {
+            server.start();
+            run(server, "import", "shop", "items.csv", "--yes");
+            run(server, "branch", "create", "shop", "dev");
+            run(server, "query", "shop@dev", "MATCH (i:Item) SET i.price = 2");
+            run(server, "query", "shop", "MATCH (i:Item) SET i.price = 3");
+            String id = found("(?<=review )\\d+", run(server, "review", "open", "shop", "dev"));
+            run(server, "review", "resolve", "shop", id, "Item[a.b].price=theirs");
+            String shown = run(server, "review", "show", "shop", id);
             assertThat(shown)
                     .contains("Item[a.b].price = theirs", "no conflicts", "--if-resolutions");
 
-            run(node, "query", "shop@dev", "CREATE (:Item {id: 'unseen', price: 0})");
+            run(server, "query", "shop@dev", "CREATE (:Item {id: 'unseen', price: 0})");
             Result stale =
                     AcceptanceFixture.command(folder)
-                            .run(node, found("review merge .*", shown).split(" ", -1));
+                            .run(server, found("review merge .*", shown).split(" ", -1));
             assertThat(stale.err()).contains("has new commits");
 
             run(
-                    node,
-                    found("review merge .*", run(node, "review", "show", "shop", id))
+                    server,
+                    found("review merge .*", run(server, "review", "show", "shop", id))
                             .split(" ", -1));
-            assertThat(run(node, "query", "shop", "MATCH (i:Item {price: 2}) RETURN i.id"))
+            assertThat(run(server, "query", "shop", "MATCH (i:Item {price: 2}) RETURN i.id"))
                     .contains("a.b");
         }
     }

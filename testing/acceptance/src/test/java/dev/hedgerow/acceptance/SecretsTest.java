@@ -32,12 +32,12 @@ class SecretsTest {
     @TempDir Path folder;
 
     @Test
-    void nodeKeepsNoTokenButTheAdministratorsAndThatInOneFile() throws Exception {
+    void serverKeepsNoTokenButTheAdministratorsAndThatInOneFile() throws Exception {
         var secrets = new ArrayList<String>(List.of(WRONG));
-        try (PackagedServer node = AcceptanceFixture.node(folder, "--log-level", "debug")) {
-            node.start();
-            String administrator = node.token().orElseThrow();
-            var client = node.client(Duration.ofMinutes(2));
+        try (PackagedServer server = AcceptanceFixture.server(folder, "--log-level", "debug")) {
+            server.start();
+            String administrator = server.token().orElseThrow();
+            var client = server.client(Duration.ofMinutes(2));
             var requested =
                     new Token.CreateToken(
                             "agent",
@@ -50,11 +50,11 @@ class SecretsTest {
                     client.call(AccessEndpoints.CREATE_TOKEN, requested).token().orElseThrow();
             secrets.addAll(List.of(administrator, made));
             for (String token : secrets) {
-                ask(node, "/v1/graphs", token);
-                ask(node, "/v1/graphs/none?token=" + token, token);
+                ask(server, "/v1/graphs", token);
+                ask(server, "/v1/graphs/none?token=" + token, token);
             }
-            node.terminate();
-            assertThat(node.ended()).hasValue(0);
+            server.terminate();
+            assertThat(server.ended()).hasValue(0);
         }
         List<Path> files = files();
         assertThat(files).anyMatch(file -> file.toString().contains("logs"));
@@ -66,9 +66,9 @@ class SecretsTest {
         }
     }
 
-    private static void ask(PackagedServer node, String path, String token) throws Exception {
+    private static void ask(PackagedServer server, String path, String token) throws Exception {
         var request =
-                HttpRequest.newBuilder(URI.create(node.url() + path))
+                HttpRequest.newBuilder(URI.create(server.url() + path))
                         .header("Authorization", "Bearer " + token)
                         .timeout(Duration.ofMinutes(2))
                         .build();

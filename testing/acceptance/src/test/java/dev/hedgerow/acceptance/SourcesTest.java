@@ -52,13 +52,13 @@ final class SourcesTest {
     @LongTier
     void guideWorksAsWritten() throws IOException {
         try (var postgres = Postgres.start();
-                var node =
+                var server =
                         new PackagedServer(
                                 PackagedServer.distribution(),
                                 folder.resolve("data"),
                                 ENVIRONMENT,
                                 List.of("--source-hosts", postgres.host()))) {
-            node.start();
+            server.start();
             String page =
                     Files.readString(Repository.file("docs/how-to/data/sources.md"))
                             .replace("127.0.0.1:5432", postgres.host())
@@ -71,18 +71,18 @@ final class SourcesTest {
                             .toList();
 
             assertThat(examples).hasSizeGreaterThan(10);
-            assertThat(PageExamples.run(node, folder, examples)).isEmpty();
+            assertThat(PageExamples.run(server, folder, examples)).isEmpty();
             String all =
                     "MATCH (a)-[r]->(b) RETURN type(r), properties(a), properties(r), properties(b) ORDER BY type(r)";
-            assertThat(rows(node.client(TIMEOUT).graph("shop-copy"), "main", all))
+            assertThat(rows(server.client(TIMEOUT).graph("shop-copy"), "main", all))
                     .hasSize(2)
-                    .isEqualTo(rows(node.client(TIMEOUT).graph("shop"), "main", all));
+                    .isEqualTo(rows(server.client(TIMEOUT).graph("shop"), "main", all));
         }
     }
 
     @Test
     @LongTier
-    void everyCommitHasTheTotalWhileNodesAndTheDatabaseAreKilled() throws IOException {
+    void everyCommitHasTheTotalWhileServersAndTheDatabaseAreKilled() throws IOException {
         var random = new Random(Seeds.next());
         try (var postgres = Postgres.start();
                 var cluster =
@@ -99,7 +99,7 @@ final class SourcesTest {
                     INSERT INTO accounts SELECT i, 100 FROM generate_series(0, 19) i
                     """);
             cluster.start();
-            cluster.nodes().forEach(PackagedServer::keepPort);
+            cluster.servers().forEach(PackagedServer::keepPort);
             HedgerowClient client = cluster.client(0, TIMEOUT);
             client.graphs().create("bank", "typed");
             var stop = new AtomicBoolean();
@@ -156,7 +156,7 @@ final class SourcesTest {
             return;
         }
         PackagedServer victim =
-                cluster.nodes()
+                cluster.servers()
                         .get(
                                 (cluster.leader(0) + (round % 4 == 2 ? 1 : 0))
                                         % PackagedCluster.size());

@@ -37,18 +37,18 @@ final class SparkTest {
     private static final List<Process> DAEMONS = new ArrayList<>();
 
     @TempDir static Path folder;
-    private static PackagedServer node;
+    private static PackagedServer server;
     private static String master;
 
     @BeforeAll
     @Timeout(300)
     static void start() throws IOException, InterruptedException {
-        node =
+        server =
                 new PackagedServer(
                         PackagedServer.distribution(),
                         folder.resolve("data"),
                         AcceptanceFixture.ENVIRONMENT);
-        node.start();
+        server.start();
         Assumptions.assumeTrue(
                 new ProcessBuilder("sh", "-c", "command -v spark-class").start().waitFor() == 0,
                 "needs Spark on the PATH: see docs/how-to/data/analytics.md");
@@ -91,14 +91,14 @@ final class SparkTest {
             daemon.descendants().forEach(ProcessHandle::destroyForcibly);
             daemon.destroyForcibly().onExit().join();
         }
-        node.close();
+        server.close();
     }
 
     private static void run(String page) {
         String all =
                 "```bash\nexport SPARK_LOCAL_IP=127.0.0.1\n```\n"
                         + page.replace("spark://127.0.0.1:7077", master);
-        assertThat(PageExamples.run(node, folder, PageExamples.of(all))).isEmpty();
+        assertThat(PageExamples.run(server, folder, PageExamples.of(all))).isEmpty();
     }
 
     private static Map<String, Double> values(String view, String property) {
@@ -107,7 +107,7 @@ final class SparkTest {
                         .formatted(property);
         var result =
                 new PackagedCommand(PackagedServer.distribution(), folder)
-                        .run(node, "query", view, cypher, "--format", "jsonl");
+                        .run(server, "query", view, cypher, "--format", "jsonl");
         assertThat(result.code()).as(result.err()).isZero();
         return result.out()
                 .lines()
@@ -118,7 +118,7 @@ final class SparkTest {
                                 row -> row.get("value").asDouble()));
     }
 
-    private static void nodeAgrees(String graph, String arguments, String property, int nodes) {
+    private static void serverAgrees(String graph, String arguments, String property, int nodes) {
         run(
                 "```console\n$ hedgerow graph analyze %s %s --branch node/%s"
                         .formatted(graph, arguments, property));
@@ -131,15 +131,15 @@ final class SparkTest {
     }
 
     @Test
-    void guideGivesTheResultsOfTheNode() throws IOException {
+    void guideGivesTheResultsOfTheServer() throws IOException {
         for (String file : List.of("flights.pg", "airports.csv", "flights-airport.csv")) {
             Files.copy(Repository.file("examples/flights/" + file), folder.resolve(file));
         }
         String page = Files.readString(Repository.file("docs/how-to/data/analytics.md"));
         run(page.substring(0, page.indexOf("## In a query")));
         run(page.substring(page.indexOf("## On Apache Spark")));
-        nodeAgrees("air", "pagerank --weight flights --iterations 10", "pagerank", 3376);
-        nodeAgrees("air", "communities --method label-propagation", "community", 3376);
+        serverAgrees("air", "pagerank --weight flights --iterations 10", "pagerank", 3376);
+        serverAgrees("air", "communities --method label-propagation", "community", 3376);
         assertThat(folder.resolve("staging")).isEmptyDirectory();
     }
 
@@ -155,7 +155,7 @@ final class SparkTest {
                   (:C {s: "a,]", t: datetime("2026-01-31T12:00:00.5Z")})-[:R]->(:D {id: 1}), (:C {s: "aB", t: datetime("2026-01-31T12:00Z")})'
                 $ hedgerow graph analyze keys components --types R --spark spark://127.0.0.1:7077 --staging .
                 """);
-        nodeAgrees("keys", "components --types R", "component", 7);
+        serverAgrees("keys", "components --types R", "component", 7);
     }
 
     @Test
@@ -174,6 +174,6 @@ final class SparkTest {
                 $ hedgerow graph analyze open %s --spark local
                 """
                         .formatted(arguments));
-        nodeAgrees("open", arguments, "pagerank", 3);
+        serverAgrees("open", arguments, "pagerank", 3);
     }
 }

@@ -31,23 +31,23 @@ class StopTest {
     private static final int ROWS = 60_000;
 
     @TempDir Path folder;
-    private PackagedServer node;
+    private PackagedServer server;
 
     @BeforeEach
     void start() {
-        node = AcceptanceFixture.node(folder);
-        node.start();
+        server = AcceptanceFixture.server(folder);
+        server.start();
     }
 
     @AfterEach
     void stop() {
-        node.close();
+        server.close();
     }
 
     @Test
-    void X4_stoppedNodeFinishesWhatItAcceptedAndEndsWithZero() throws Exception {
-        Ledger ledger = Ledger.create(node);
-        List<LedgerWriter> writers = LedgerWriter.start(4, node, 0);
+    void X4_stoppedServerFinishesWhatItAcceptedAndEndsWithZero() throws Exception {
+        Ledger ledger = Ledger.create(server);
+        List<LedgerWriter> writers = LedgerWriter.start(4, server, 0);
         for (LedgerWriter writer : writers) {
             writer.awaitFirst();
         }
@@ -56,10 +56,10 @@ class StopTest {
         Thread loading =
                 AcceptanceFixture.ENVIRONMENT
                         .threads()
-                        .start("load", () -> loaded.set(load(node, accepted)));
+                        .start("load", () -> loaded.set(load(server, accepted)));
         assertThat(accepted.await(240, TimeUnit.SECONDS)).isTrue();
-        node.terminate();
-        assertThat(node.ended()).as(node.logTail()).hasValue(0);
+        server.terminate();
+        assertThat(server.ended()).as(server.logTail()).hasValue(0);
         loading.join();
         for (LedgerWriter writer : writers) {
             writer.join();
@@ -67,8 +67,8 @@ class StopTest {
         assertThat(loaded.get()).as("the load that had been accepted").isPresent();
         assertThat(writers).allSatisfy(writer -> assertThat(writer.acknowledged()).isNotEmpty());
 
-        node.start();
-        ledger = ledger.on(node);
+        server.start();
+        ledger = ledger.on(server);
         Ledger.Content content = ledger.content();
         for (LedgerWriter writer : writers) {
             for (String entry : writer.acknowledged().keySet()) {

@@ -62,25 +62,25 @@ class StoryTest {
             "MATCH (:Airport)-[r:Route]->(:Airport) RETURN count(r), sum(r.flights)";
 
     @TempDir Path folder;
-    private PackagedServer node;
+    private PackagedServer server;
     private PackagedCommand command;
     private HedgerowClient client;
 
     @BeforeEach
     void start() {
-        node = AcceptanceFixture.node(folder);
+        server = AcceptanceFixture.server(folder);
         command = AcceptanceFixture.command(folder);
         started();
     }
 
     private void started() {
-        node.start();
-        client = node.client(PATIENCE);
+        server.start();
+        client = server.client(PATIENCE);
     }
 
     @AfterEach
     void stop() {
-        node.close();
+        server.close();
     }
 
     @Test
@@ -92,7 +92,7 @@ class StoryTest {
         releaseFailsNoReader(graph);
         Graph before = graph.show();
         List<History.Commit> log = graph.log("main", Optional.of(100), Optional.empty()).commits();
-        node.kill();
+        server.kill();
         started();
         GraphClient again = client.graph("flights");
         assertThat(again.show().commit()).isEqualTo(before.commit());
@@ -106,8 +106,8 @@ class StoryTest {
                                 .build());
         assertThat(queryResult.rows()).hasToString("[[3375]]");
         assertThat(again.release("main").freshness().state()).isEqualTo("fresh");
-        node.terminate();
-        assertThat(node.ended()).as(node.logTail()).hasValue(0);
+        server.terminate();
+        assertThat(server.ended()).as(server.logTail()).hasValue(0);
     }
 
     private GraphClient created() throws IOException {
@@ -226,7 +226,7 @@ class StoryTest {
     }
 
     private PackagedCommand.Result run(int code, String... arguments) {
-        PackagedCommand.Result ended = command.run(node, arguments);
+        PackagedCommand.Result ended = command.run(server, arguments);
         assertThat(ended.code())
                 .as(String.join(" ", arguments) + "\n" + ended.out() + ended.err())
                 .isEqualTo(code);
@@ -262,7 +262,7 @@ class StoryTest {
                 .isEqualTo(208);
         assertThat(run(0, "query", "flights", BUSIEST).out()).contains("ATL", "829034");
         theCommandMerges();
-        node.kill();
+        server.kill();
         run(7, "log", "flights");
         started();
         assertThat(json("graph", "show", "flights").at("/counts/Airport").asLong()).isEqualTo(3375);

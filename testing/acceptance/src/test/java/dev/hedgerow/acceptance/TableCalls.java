@@ -25,8 +25,8 @@ final class TableCalls implements AutoCloseable {
                     .build();
     private final URI url;
 
-    TableCalls(PackagedServer node) {
-        url = URI.create(node.dynamodb().orElseThrow());
+    TableCalls(PackagedServer server) {
+        url = URI.create(server.dynamodb().orElseThrow());
     }
 
     /** The response. */

@@ -41,8 +41,8 @@ final class TableWriter {
         void step(int number) throws IOException;
     }
 
-    private TableWriter(PackagedServer node, String name, long seed, int kind) {
-        calls = new TableCalls(node);
+    private TableWriter(PackagedServer server, String name, long seed, int kind) {
+        calls = new TableCalls(server);
         this.name = name;
         random = new SplittableRandom(seed);
         Work work =
@@ -57,10 +57,10 @@ final class TableWriter {
     /**
      * Starts writers: a third of them put items, a third make transfers, a third increase counters.
      */
-    static List<TableWriter> start(int count, PackagedServer node, int round, long seed) {
+    static List<TableWriter> start(int count, PackagedServer server, int round, long seed) {
         var writers = new ArrayList<TableWriter>();
         for (int i = 0; i < count; i++) {
-            writers.add(new TableWriter(node, "r%d-w%d".formatted(round, i), seed + i, i));
+            writers.add(new TableWriter(server, "r%d-w%d".formatted(round, i), seed + i, i));
         }
         return writers;
     }

@@ -36,40 +36,41 @@ class TablesKillTest {
     private final SplittableRandom random = new SplittableRandom(seed);
     private final Set<String> puts = new HashSet<>();
     private final Map<String, Transfer> transfers = new HashMap<>();
-    private PackagedServer node;
+    private PackagedServer server;
     private long countsLeast;
     private long countsMost;
 
     @BeforeEach
     void prepare() {
-        node = AcceptanceFixture.node(folder, "--dynamodb-port", "0", "--dynamodb-unsigned");
+        server = AcceptanceFixture.server(folder, "--dynamodb-port", "0", "--dynamodb-unsigned");
     }
 
     @AfterEach
     void stop() {
-        node.close();
+        server.close();
     }
 
     @Test
     @Timeout(300)
     void K12_T7_acknowledgedWritesSurviveAndTransactionsAreAtomic() throws Exception {
         System.out.println("tables K12 -Dseed=" + seed);
-        node.start();
+        server.start();
         opened();
         // a slow machine can need more rounds until each kind of write has succeeded
         for (int round = 0; round < ROUNDS || (round < 5 * ROUNDS && !isEachKindSeen()); round++) {
-            List<TableWriter> writers = TableWriter.start(WRITERS, node, round, random.nextLong());
+            List<TableWriter> writers =
+                    TableWriter.start(WRITERS, server, round, random.nextLong());
             AcceptanceFixture.ENVIRONMENT
                     .clock()
                     .sleep(Duration.ofMillis(random.nextInt(100, 2500)));
-            node.kill();
+            server.kill();
             for (TableWriter writer : writers) {
                 writer.join();
                 assertThat(writer.failure()).as("seed %d", seed).isEmpty();
                 remember(writer);
             }
-            node.start();
-            try (var calls = new TableCalls(node)) {
+            server.start();
+            try (var calls = new TableCalls(server)) {
                 List<JsonNode> items = items(calls);
                 nothingIsLost(items, writers);
                 everythingIsWhole(items);
@@ -92,7 +93,7 @@ class TablesKillTest {
     }
 
     private void opened() throws IOException {
-        try (var calls = new TableCalls(node)) {
+        try (var calls = new TableCalls(server)) {
             var index =
                     Map.of(
                             "IndexName",

@@ -105,8 +105,8 @@ record BoltBench(String python, Optional<Path> neo4j, Optional<Path> before, Lis
         throw new IOException("Neo4j did not start:\n" + output);
     }
 
-    private static List<String> server(int port, MeasuredServer node) {
-        return server(port, node.address().token().orElseThrow(), node.pid());
+    private static List<String> server(int port, MeasuredServer server) {
+        return server(port, server.address().token().orElseThrow(), server.pid());
     }
 
     private static List<String> server(int port, String password, long pid) {

@@ -46,12 +46,12 @@ final class FloorBench implements Benchmark {
     @Override
     public void run(Path folder, Report report) {
         var store = new CountingStore(Stores.open(folder.resolve("store"), Environment.system()));
-        try (var node = new EmbeddedServer(store, folder);
+        try (var server = new EmbeddedServer(store, folder);
                 var floor = Stores.open(folder.resolve("floor"), Environment.system())) {
             Graph graph =
-                    node.create(new CreateGraph("default", "items", SCHEMA, "items.pg", "bench"));
+                    server.create(new CreateGraph("default", "items", SCHEMA, "items.pg", "bench"));
             for (long first = 0; first < ITEMS; first += 500) {
-                node.write(
+                server.write(
                         graph,
                         CREATE,
                         Map.of("ids", LongStream.range(first, first + 500).boxed().toList()));
@@ -68,7 +68,7 @@ final class FloorBench implements Benchmark {
                                 .formatted(each.label());
                 Runnable statement =
                         () ->
-                                node.write(
+                                server.write(
                                         graph,
                                         cypher,
                                         Map.of(

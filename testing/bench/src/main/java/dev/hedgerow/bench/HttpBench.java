@@ -30,23 +30,23 @@ final class HttpBench implements Benchmark {
             side.load(graph, Files.readString(file));
             queryBench.inProcess(side, graph, report);
             report.doing("starting %s", DistributionFolder.folder());
-            try (var node = MeasuredServer.start(data)) {
+            try (var server = MeasuredServer.start(data)) {
                 report.line(
                         "first start, without data: %.0f ms, %d MiB resident",
-                        node.startMillis(), node.residentMebibytes());
-                fill(node, file, report);
-                queryBench.overHttp(node, side, graph, report);
-                report.line("resident memory of the server: %d MiB", node.residentMebibytes());
-                new HttpWrites(node).run(GRAPH, report);
-                report.line("resident memory of the server: %d MiB", node.residentMebibytes());
+                        server.startMillis(), server.residentMebibytes());
+                fill(server, file, report);
+                queryBench.overHttp(server, side, graph, report);
+                report.line("resident memory of the server: %d MiB", server.residentMebibytes());
+                new HttpWrites(server).run(GRAPH, report);
+                report.line("resident memory of the server: %d MiB", server.residentMebibytes());
             }
         }
         restarts(data, queryBench, report);
     }
 
-    private static void fill(MeasuredServer node, Path file, Report report) {
+    private static void fill(MeasuredServer server, Path file, Report report) {
         report.doing("loading over HTTP");
-        var client = node.client();
+        var client = server.client();
         var _ = client.graphs().create(GRAPH, SocialGraph.SCHEMA);
         long begin = System.nanoTime();
         var load = new Load("main", List.of(), List.of(), List.of(file), "people", null);
@@ -69,10 +69,10 @@ final class HttpBench implements Benchmark {
         var starts = new long[STARTS];
         long resident = 0;
         for (int i = 0; i < STARTS; i++) {
-            try (var node = MeasuredServer.start(data)) {
-                starts[i] = (long) (node.startMillis() * 1e6);
-                queryBench.askOnce(node);
-                resident = node.residentMebibytes();
+            try (var server = MeasuredServer.start(data)) {
+                starts[i] = (long) (server.startMillis() * 1e6);
+                queryBench.askOnce(server);
+                resident = server.residentMebibytes();
             }
         }
         report.line(

@@ -14,9 +14,9 @@ import java.util.function.LongSupplier;
  *
  * @param latencies of the single requests
  * @param perSecond of all connections together
- * @param nodeMillis of processors that the server used for a request, all its threads together
+ * @param serverMillis of processors that the server used for a request, all its threads together
  */
-public record HttpLoad(LatencySamples latencies, double perSecond, double nodeMillis) {
+public record HttpLoad(LatencySamples latencies, double perSecond, double serverMillis) {
     /** One request. */
     @FunctionalInterface
     public interface Request {
@@ -27,9 +27,16 @@ public record HttpLoad(LatencySamples latencies, double perSecond, double nodeMi
     }
 
     /** Sends requests until the time has passed or the count is reached. */
-    static HttpLoad of(MeasuredServer node, int connections, long nanos, long max, Request request)
+    static HttpLoad of(
+            MeasuredServer server, int connections, long nanos, long max, Request request)
             throws InterruptedException {
-        return of(List.of(node.address()), node::processorNanos, connections, nanos, max, request);
+        return of(
+                List.of(server.address()),
+                server::processorNanos,
+                connections,
+                nanos,
+                max,
+                request);
     }
 
     /**
@@ -38,7 +45,7 @@ public record HttpLoad(LatencySamples latencies, double perSecond, double nodeMi
      * @param processorNanos the processor time that all servers together have used
      */
     public static HttpLoad of(
-            List<Address> nodes,
+            List<Address> servers,
             LongSupplier processorNanos,
             int connections,
             long nanos,
@@ -52,7 +59,7 @@ public record HttpLoad(LatencySamples latencies, double perSecond, double nodeMi
         long processors = processorNanos.getAsLong();
         long begin = System.nanoTime();
         for (int i = 0; i < connections; i++) {
-            Address address = nodes.get(i % nodes.size());
+            Address address = servers.get(i % servers.size());
             Runnable one =
                     () -> {
                         try (var httpConnection = new HttpConnection(address)) {
@@ -92,6 +99,6 @@ public record HttpLoad(LatencySamples latencies, double perSecond, double nodeMi
                 "%s, %.0f/s, %.3f ms of the server's processors",
                 latencies,
                 perSecond,
-                nodeMillis);
+                serverMillis);
     }
 }

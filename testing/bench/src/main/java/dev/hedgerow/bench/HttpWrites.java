@@ -13,11 +13,11 @@ final class HttpWrites {
     private static final int WRITERS = 32;
     private static final long PATIENCE_MILLIS = 60_000;
 
-    private final MeasuredServer node;
+    private final MeasuredServer server;
     private final AtomicLong numbers = new AtomicLong(1_000_000);
 
-    HttpWrites(MeasuredServer node) {
-        this.node = node;
+    HttpWrites(MeasuredServer server) {
+        this.server = server;
     }
 
     void run(String graph, Report report) throws InterruptedException {
@@ -41,7 +41,7 @@ final class HttpWrites {
     private void writers(String graph, Report report) throws InterruptedException {
         var _ =
                 HttpLoad.of(
-                        node,
+                        server,
                         8,
                         WARM_NANOS,
                         Long.MAX_VALUE,
@@ -50,7 +50,7 @@ final class HttpWrites {
         for (int writers : List.of(1, 8, 32, 64)) {
             HttpLoad httpLoad =
                     HttpLoad.of(
-                            node,
+                            server,
                             writers,
                             NANOS,
                             Long.MAX_VALUE,
@@ -65,8 +65,8 @@ final class HttpWrites {
     /** Measures commits to a graph without queries. */
     private void history(Report report) throws InterruptedException {
         String graph = "history";
-        var _ = node.client().graphs().create(graph, SocialGraph.SCHEMA);
-        var _ = node.client().graphs().create("warm", SocialGraph.SCHEMA);
+        var _ = server.client().graphs().create(graph, SocialGraph.SCHEMA);
+        var _ = server.client().graphs().create("warm", SocialGraph.SCHEMA);
         report.doing("commits to a graph without queries");
         writers("warm", report);
         long first = numbers.get() + 1;
@@ -76,21 +76,21 @@ final class HttpWrites {
             long missing = commits - (numbers.get() + 1 - first);
             var _ =
                     HttpLoad.of(
-                            node,
+                            server,
                             64,
                             Long.MAX_VALUE / 2,
                             missing,
                             (httpConnection, _) -> commit(httpConnection, graph));
             HttpLoad writes =
                     HttpLoad.of(
-                            node,
+                            server,
                             1,
                             NANOS,
                             MEASURED,
                             (httpConnection, _) -> commit(httpConnection, graph));
             HttpLoad reads =
                     HttpLoad.of(
-                            node,
+                            server,
                             1,
                             NANOS,
                             MEASURED,
@@ -122,7 +122,7 @@ final class HttpWrites {
         var asking =
                 Thread.ofPlatform()
                         .start(() -> {
-                            try (var httpConnection = new HttpConnection(node.address())) {
+                            try (var httpConnection = new HttpConnection(server.address())) {
                                 while (System.nanoTime() - begin < NANOS) {
                                     String commit = last.get();
                                     if (!commit.isEmpty()) {
@@ -133,7 +133,7 @@ final class HttpWrites {
                         });
         HttpLoad httpLoad =
                 HttpLoad.of(
-                        node,
+                        server,
                         WRITERS,
                         NANOS,
                         Long.MAX_VALUE,
@@ -145,7 +145,7 @@ final class HttpWrites {
     }
 
     private void caughtUp(String graph) {
-        try (var httpConnection = new HttpConnection(node.address())) {
+        try (var httpConnection = new HttpConnection(server.address())) {
             long _ = seen(httpConnection, graph, commitOf(commit(httpConnection, graph)));
         }
     }

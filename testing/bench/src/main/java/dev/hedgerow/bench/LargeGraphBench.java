@@ -47,30 +47,31 @@ final class LargeGraphBench implements Benchmark {
 
     @Override
     public void run(Path folder, Report report) throws IOException {
-        try (var node = new EmbeddedServer(folder.resolve("dense"))) {
-            commits(node, report);
+        try (var server = new EmbeddedServer(folder.resolve("dense"))) {
+            commits(server, report);
         }
-        try (var node = new EmbeddedServer(folder.resolve("many"))) {
-            graphs(node, report);
+        try (var server = new EmbeddedServer(folder.resolve("many"))) {
+            graphs(server, report);
         }
         Path large = folder.resolve("large");
-        try (var node = new EmbeddedServer(large)) {
+        try (var server = new EmbeddedServer(large)) {
             report.doing("load of %,d relationships", LARGE * DEGREE);
-            Graph graph = node.create(SocialGraph.graph("large"));
+            Graph graph = server.create(SocialGraph.graph("large"));
             var source = new SocialGraph(LARGE, DEGREE).source();
             var _ = graph.load(LoadRequest.of("main", List.of(source), "bench")).orThrow();
-            queries(node, "in memory", report);
+            queries(server, "in memory", report);
         }
         for (String start : List.of("in a file", "in a file, after a restart")) {
-            try (var node = new EmbeddedServer(large, SMALL)) {
-                queries(node, start, report);
+            try (var server = new EmbeddedServer(large, SMALL)) {
+                queries(server, start, report);
             }
         }
     }
 
-    private static void commits(EmbeddedServer node, Report report) {
+    private static void commits(EmbeddedServer server, Report report) {
         report.doing("load of a node with %,d relationships", FOLLOWERS);
-        Graph graph = node.create(new CreateGraph("default", "dense", FOLLOW, "dense.pg", "bench"));
+        Graph graph =
+                server.create(new CreateGraph("default", "dense", FOLLOW, "dense.pg", "bench"));
         var lines = new StringBuilder();
         for (int i = 0; i < PEOPLE; i++) {
             lines.append(
@@ -89,7 +90,7 @@ final class LargeGraphBench implements Benchmark {
                         new ByteArrayInputStream(bytes), "people", OptionalLong.of(bytes.length));
         var _ = graph.load(LoadRequest.of("main", List.of(source), "bench")).orThrow();
         String count = "MATCH (:Person {number: 0})<-[f:Follows]-() RETURN count(f)";
-        report.line("followers: %s", node.query(graph, count, Map.of()).rows());
+        report.line("followers: %s", server.query(graph, count, Map.of()).rows());
         var kinds = List.of("one property", "a new node", "a deleted node", "a new relationship");
         for (int kind = 0; kind < kinds.size(); kind++) {
             var nanos = new long[COMMITS];
@@ -97,7 +98,7 @@ final class LargeGraphBench implements Benchmark {
                 Row row = row(kind, i);
                 var _ = graph.write(WriteRequest.of("main", List.of(row), "bench")).orThrow();
                 long begun = System.nanoTime();
-                var _ = node.query(graph, "RETURN 1", Map.of());
+                var _ = server.query(graph, "RETURN 1", Map.of());
                 nanos[i] = System.nanoTime() - begun;
             }
             report.line(
@@ -139,26 +140,26 @@ final class LargeGraphBench implements Benchmark {
         };
     }
 
-    private static void graphs(EmbeddedServer node, Report report) {
+    private static void graphs(EmbeddedServer server, Report report) {
         report.doing("%,d graphs", GRAPHS);
         var people = new SocialGraph(1_000, 2);
         String lines = people.nodes(0, people.count()) + people.edges(0, people.edges());
         long before = Memory.usedHeapBytes();
         for (int i = 0; i < GRAPHS; i++) {
-            Graph graph = node.create(SocialGraph.graph("g" + i));
-            node.load(graph, lines);
-            var _ = node.query(graph, SocialGraph.TWO_HOPS, Map.of("number", 7));
+            Graph graph = server.create(SocialGraph.graph("g" + i));
+            server.load(graph, lines);
+            var _ = server.query(graph, SocialGraph.TWO_HOPS, Map.of("number", 7));
         }
         report.line(
                 "%,d graphs of 1,000 nodes and 2,000 relationships in memory: %d MiB of heap, %d MiB by our count",
-                GRAPHS, (Memory.usedHeapBytes() - before) >> 20, node.queries().bytes() >> 20);
+                GRAPHS, (Memory.usedHeapBytes() - before) >> 20, server.queries().bytes() >> 20);
     }
 
     /** Queries on ten million relationships. */
-    private static void queries(EmbeddedServer node, String where, Report report) {
-        Graph graph = node.graph("large");
+    private static void queries(EmbeddedServer server, String where, Report report) {
+        Graph graph = server.graph("large");
         long begun = System.nanoTime();
-        var _ = node.query(graph, SocialGraph.TWO_HOPS, Map.of("number", 7));
+        var _ = server.query(graph, SocialGraph.TWO_HOPS, Map.of("number", 7));
         report.line(
                 "%,d relationships %s: first query %.0f ms",
                 LARGE * DEGREE, where, (System.nanoTime() - begun) / 1e6);
@@ -168,15 +169,15 @@ final class LargeGraphBench implements Benchmark {
                         i -> {
                             long person = i * 7919 % LARGE;
                             var _ =
-                                    node.query(
+                                    server.query(
                                             graph, SocialGraph.TWO_HOPS, Map.of("number", person));
                         });
         report.line("  two hops from a node: %s", samples);
         begun = System.nanoTime();
         String all = "MATCH (p:Person)-[k:Knows]->(q) RETURN p.age, count(*), avg(k.since)";
-        var _ = node.query(graph, all, Map.of());
+        var _ = server.query(graph, all, Map.of());
         report.line(
                 "  groups of all relationships: %.0f ms, %d MiB for graphs",
-                (System.nanoTime() - begun) / 1e6, node.queries().bytes() >> 20);
+                (System.nanoTime() - begun) / 1e6, server.queries().bytes() >> 20);
     }
 }

@@ -12,12 +12,12 @@ import java.util.Map;
 
 /** A running {@link PackagedServer} with its start-up time, memory and CPU time. */
 public final class MeasuredServer implements AutoCloseable {
-    private final PackagedServer node;
+    private final PackagedServer server;
     private final HedgerowClient client;
     private final double startMillis;
 
-    private MeasuredServer(PackagedServer node, double startMillis) {
-        this.node = node;
+    private MeasuredServer(PackagedServer server, double startMillis) {
+        this.server = server;
         this.client = HedgerowClient.connect(address());
         this.startMillis = startMillis;
     }
@@ -36,45 +36,45 @@ public final class MeasuredServer implements AutoCloseable {
     /** The same with another distribution. */
     public static MeasuredServer start(
             Path distribution, Path data, Map<String, String> environment, String... flags) {
-        var node = new PackagedServer(distribution, data, Environment.system(), List.of(flags));
-        return start(node, environment);
+        var server = new PackagedServer(distribution, data, Environment.system(), List.of(flags));
+        return start(server, environment);
     }
 
     /** Starts a server that can have at most so many file descriptors. */
     public static MeasuredServer withOpenFiles(int limit, Path data, String... flags) {
-        var node =
+        var server =
                 new PackagedServer(
                         DistributionFolder.folder(), data, Environment.system(), List.of(flags));
-        node.startWith(List.of("sh", "-c", "ulimit -n %d && exec \"$@\"".formatted(limit), "sh"));
-        return start(node, Map.of());
+        server.startWith(List.of("sh", "-c", "ulimit -n %d && exec \"$@\"".formatted(limit), "sh"));
+        return start(server, Map.of());
     }
 
-    private static MeasuredServer start(PackagedServer node, Map<String, String> environment) {
-        node.set("JAVA_HOME", System.getProperty("java.home"));
+    private static MeasuredServer start(PackagedServer server, Map<String, String> environment) {
+        server.set("JAVA_HOME", System.getProperty("java.home"));
         // servers announce themselves in this folder: no other server uses it
-        node.set("HOME", node.data().resolveSibling("home").toString());
-        environment.forEach(node::set);
+        server.set("HOME", server.data().resolveSibling("home").toString());
+        environment.forEach(server::set);
         long begin = System.nanoTime();
         try {
-            node.start();
+            server.start();
         } catch (RuntimeException e) {
-            node.kill();
+            server.kill();
             throw e;
         }
-        return new MeasuredServer(node, (System.nanoTime() - begin) / 1e6);
+        return new MeasuredServer(server, (System.nanoTime() - begin) / 1e6);
     }
 
     public Address address() {
-        return new Address(Address.url(node.url()), node.token());
+        return new Address(Address.url(server.url()), server.token());
     }
 
     /** The address of the DynamoDB API, which must be on. */
     public URI dynamodb() {
-        return URI.create(node.dynamodb().orElseThrow());
+        return URI.create(server.dynamodb().orElseThrow());
     }
 
     public long pid() {
-        return node.pid();
+        return server.pid();
     }
 
     public HedgerowClient client() {
@@ -87,17 +87,17 @@ public final class MeasuredServer implements AutoCloseable {
     }
 
     public long residentMebibytes() throws IOException {
-        return Memory.residentMebibytes(node.pid());
+        return Memory.residentMebibytes(server.pid());
     }
 
     /** Resets {@link #peakMebibytes}. */
     public void forgetPeak() throws IOException {
-        Memory.forgetPeak(node.pid());
+        Memory.forgetPeak(server.pid());
     }
 
     /** The peak memory since the last reset. */
     public long peakMebibytes() throws IOException {
-        return Memory.peakMebibytes(node.pid());
+        return Memory.peakMebibytes(server.pid());
     }
 
     /** The CPU time of all threads of the process. */
@@ -112,6 +112,6 @@ public final class MeasuredServer implements AutoCloseable {
 
     @Override
     public void close() {
-        node.close();
+        server.close();
     }
 }

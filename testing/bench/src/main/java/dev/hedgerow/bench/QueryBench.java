@@ -79,16 +79,16 @@ final class QueryBench {
         report.line("in process, %s: %s, %.3f ms of processors", name, latencySamples, each);
     }
 
-    void overHttp(MeasuredServer node, EmbeddedServer side, Graph open, Report report)
+    void overHttp(MeasuredServer server, EmbeddedServer side, Graph open, Report report)
             throws InterruptedException {
-        overHttp(NODE, node, (httpConnection, _) -> lookUp(httpConnection), report);
+        overHttp(NODE, server, (httpConnection, _) -> lookUp(httpConnection), report);
         for (var question : CYPHER.entrySet()) {
             overHttp(
                     question.getKey(),
-                    node,
+                    server,
                     (httpConnection, _) -> ask(httpConnection, question.getValue()),
                     report);
-            compareWithInProcess(question, node, asker(side, open, question.getValue()), report);
+            compareWithInProcess(question, server, asker(side, open, question.getValue()), report);
         }
     }
 
@@ -102,12 +102,12 @@ final class QueryBench {
      */
     private void compareWithInProcess(
             Map.Entry<String, String> question,
-            MeasuredServer node,
+            MeasuredServer server,
             Runnable inProcess,
             Report report) {
         var http = new ArrayList<Long>();
         var bare = new ArrayList<Long>();
-        try (var httpConnection = new HttpConnection(node.address())) {
+        try (var httpConnection = new HttpConnection(server.address())) {
             for (int turn = -WARM_TURNS; turn < TURNS; turn++) {
                 var local = taken(inProcess);
                 var fromNode = taken(() -> ask(httpConnection, question.getValue()));
@@ -139,14 +139,14 @@ final class QueryBench {
     }
 
     private static void overHttp(
-            String name, MeasuredServer node, HttpLoad.Request request, Report report)
+            String name, MeasuredServer server, HttpLoad.Request request, Report report)
             throws InterruptedException {
         report.doing("over HTTP: %s", name);
-        var _ = HttpLoad.of(node, 1, WARM_NANOS, WARM, request);
-        report.line("over HTTP, %s: %s", name, HttpLoad.of(node, 1, NANOS, ASKED, request));
+        var _ = HttpLoad.of(server, 1, WARM_NANOS, WARM, request);
+        report.line("over HTTP, %s: %s", name, HttpLoad.of(server, 1, NANOS, ASKED, request));
         report.line(
                 "over HTTP, %s, %d connections: %s",
-                name, MANY, HttpLoad.of(node, MANY, NANOS / 4, Long.MAX_VALUE, request));
+                name, MANY, HttpLoad.of(server, MANY, NANOS / 4, Long.MAX_VALUE, request));
     }
 
     private void lookUp(HttpConnection httpConnection) {
@@ -163,8 +163,8 @@ final class QueryBench {
     }
 
     /** Executes one query and reads its result. */
-    void askOnce(MeasuredServer node) {
-        try (var httpConnection = new HttpConnection(node.address())) {
+    void askOnce(MeasuredServer server) {
+        try (var httpConnection = new HttpConnection(server.address())) {
             ask(httpConnection, SocialGraph.LOOKUP);
         }
     }

@@ -36,17 +36,17 @@ final class ReviewBench implements Benchmark {
 
     @Override
     public void run(Path folder, Report report) throws IOException, InterruptedException {
-        try (var node = MeasuredServer.start(folder.resolve("data"));
+        try (var server = MeasuredServer.start(folder.resolve("data"));
                 var http = HttpClient.newHttpClient()) {
-            var requests = new Requests(http, node);
+            var requests = new Requests(http, server);
             report.doing("loading");
-            fill(node, requests, folder);
+            fill(server, requests, folder);
             var first = new ArrayList<Long>();
             var all = new ArrayList<Long>();
             for (int round = 0; round < ROUNDS; round++) {
                 // another branch, so that nothing of an earlier merge can be used
                 String branch = "work-" + round;
-                change(node, requests, folder, branch, round);
+                change(server, requests, folder, branch, round);
                 long begin = System.nanoTime();
                 var times = new ArrayList<Long>();
                 requests.lines(
@@ -69,12 +69,12 @@ final class ReviewBench implements Benchmark {
         }
     }
 
-    private static void fill(MeasuredServer node, Requests requests, Path folder)
+    private static void fill(MeasuredServer server, Requests requests, Path folder)
             throws IOException, InterruptedException {
         Path file = folder.resolve("people.jsonl");
         Files.writeString(file, PEOPLE.nodes(0, PEOPLE.count()) + PEOPLE.edges(0, PEOPLE.edges()));
-        var _ = node.client().graphs().create(GRAPH, SocialGraph.SCHEMA);
-        load(node, "main", file);
+        var _ = server.client().graphs().create(GRAPH, SocialGraph.SCHEMA);
+        load(server, "main", file);
         for (int i = 0; i < QUERIES; i++) {
             String cypher = FORMS.get(i % FORMS.size()).formatted(i);
             String kind = i < QUERIES / 2 ? "check" : "watched";
@@ -83,16 +83,19 @@ final class ReviewBench implements Benchmark {
                     "/v1/graphs/%s/stored-queries/query-%02d".formatted(GRAPH, i),
                     "{\"cypher\":\"%s\",\"kind\":\"%s\"}".formatted(cypher, kind));
         }
-        var _ = node.client().operations().watch(node.client().graph(GRAPH).warm().id(), _ -> {});
+        var _ =
+                server.client()
+                        .operations()
+                        .watch(server.client().graph(GRAPH).warm().id(), _ -> {});
     }
 
-    private static void load(MeasuredServer node, String branch, Path file) {
+    private static void load(MeasuredServer server, String branch, Path file) {
         var load = new Load(branch, List.of(), List.of(), List.of(file), "people", null);
-        var _ = node.client().graph(GRAPH).load(load, Load.Listener.NONE);
+        var _ = server.client().graph(GRAPH).load(load, Load.Listener.NONE);
     }
 
     private static void change(
-            MeasuredServer node, Requests requests, Path folder, String branch, int round)
+            MeasuredServer server, Requests requests, Path folder, String branch, int round)
             throws IOException, InterruptedException {
         requests.send(
                 "POST",
@@ -102,14 +105,14 @@ final class ReviewBench implements Benchmark {
         int from = round * CHANGES;
         String changed = PEOPLE.nodes(from, from + CHANGES).replace("\"age\":", "\"age\":1");
         Files.writeString(file, changed);
-        load(node, branch, file);
+        load(server, branch, file);
     }
 
-    private record Requests(HttpClient http, MeasuredServer node) {
+    private record Requests(HttpClient http, MeasuredServer server) {
         private HttpRequest request(String method, String path, String body) {
-            URI url = node.address().url().resolve(path);
+            URI url = server.address().url().resolve(path);
             return HttpRequest.newBuilder(url)
-                    .header("Authorization", "Bearer " + node.address().token().orElse(""))
+                    .header("Authorization", "Bearer " + server.address().token().orElse(""))
                     .header("Content-Type", "application/json")
                     .method(method, BodyPublishers.ofString(body))
                     .build();

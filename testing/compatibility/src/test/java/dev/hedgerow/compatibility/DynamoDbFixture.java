@@ -25,22 +25,22 @@ final class DynamoDbFixture implements AutoCloseable {
     static final Environment ENVIRONMENT = Environment.system();
     static final Region REGION = Region.EU_CENTRAL_1;
 
-    private final PackagedServer node;
+    private final PackagedServer server;
     private final AccessKey admin;
 
     DynamoDbFixture(Path folder) {
-        node =
+        server =
                 new PackagedServer(
                         PackagedServer.distribution(),
                         folder.resolve("data"),
                         ENVIRONMENT,
                         List.of("--dynamodb-port", "0"));
-        node.start();
+        server.start();
         admin = key("tests", List.of("*"), List.of("admin"));
     }
 
     AccessKey key(String name, List<String> tables, List<String> actions) {
-        return node.client(Duration.ofSeconds(10))
+        return server.client(Duration.ofSeconds(10))
                 .call(
                         TableEndpoints.CREATE_KEY,
                         new AccessKey.CreateKey(
@@ -49,16 +49,16 @@ final class DynamoDbFixture implements AutoCloseable {
 
     void revoke(AccessKey key) {
         var _ =
-                node.client(Duration.ofSeconds(10))
+                server.client(Duration.ofSeconds(10))
                         .call(TableEndpoints.REVOKE_KEY, new OfKey(key.id()));
     }
 
     PackagedServer packaged() {
-        return node;
+        return server;
     }
 
     URI endpoint() {
-        return URI.create(node.dynamodb().orElseThrow());
+        return URI.create(server.dynamodb().orElseThrow());
     }
 
     static StaticCredentialsProvider credentials(AccessKey key) {
@@ -97,8 +97,8 @@ final class DynamoDbFixture implements AutoCloseable {
 
     /** Kills the server and starts it again, with another port. */
     void crash() {
-        node.kill();
-        node.start();
+        server.kill();
+        server.start();
     }
 
     /** Waits until the table is active. The waiter of the SDK checks only every 20 s. */
@@ -122,6 +122,6 @@ final class DynamoDbFixture implements AutoCloseable {
 
     @Override
     public void close() {
-        node.close();
+        server.close();
     }
 }

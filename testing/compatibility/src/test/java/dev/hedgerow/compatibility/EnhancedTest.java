@@ -92,8 +92,8 @@ final class EnhancedTest {
 
     @Test
     void beansAreStoredFoundVersionedAndDeleted() {
-        try (var node = new DynamoDbFixture(folder);
-                var low = node.client()) {
+        try (var server = new DynamoDbFixture(folder);
+                var low = server.client()) {
             var enhanced = DynamoDbEnhancedClient.builder().dynamoDbClient(low).build();
             var table = enhanced.table("readings", TableSchema.fromBean(Reading.class));
             table.createTable();

@@ -30,10 +30,10 @@ final class IcebergTest {
 
     @TempDir Path folder;
 
-    private static DynamoDbCatalog catalog(DynamoDbFixture node) {
+    private static DynamoDbCatalog catalog(DynamoDbFixture server) {
         // the catalog creates its own client, which reads its key from there
-        System.setProperty("aws.accessKeyId", node.admin().id());
-        System.setProperty("aws.secretAccessKey", node.admin().secret().orElse(""));
+        System.setProperty("aws.accessKeyId", server.admin().id());
+        System.setProperty("aws.secretAccessKey", server.admin().secret().orElse(""));
         var catalog = new DynamoDbCatalog();
         catalog.initialize(
                 "lake",
@@ -43,7 +43,7 @@ final class IcebergTest {
                         "io-impl",
                         InMemoryFileIO.class.getName(),
                         "dynamodb.endpoint",
-                        node.endpoint().toString(),
+                        server.endpoint().toString(),
                         "dynamodb.table-name",
                         "iceberg",
                         "client.region",
@@ -55,9 +55,9 @@ final class IcebergTest {
 
     @Test
     void tablesAreMadeCommittedRenamedAndDropped() throws Exception {
-        try (var node = new DynamoDbFixture(folder);
-                var catalog = catalog(node);
-                var other = catalog(node)) {
+        try (var server = new DynamoDbFixture(folder);
+                var catalog = catalog(server);
+                var other = catalog(server)) {
             var space = Namespace.of("shop");
             catalog.createNamespace(space, Map.of("owner", "ada"));
             assertThat(other.loadNamespaceMetadata(space)).containsEntry("owner", "ada");

@@ -37,15 +37,15 @@ final class JavaScriptTest {
     @ParameterizedTest
     @ValueSource(strings = {"document.js", "electro.js"})
     void scriptSucceeds(String script) throws IOException, InterruptedException {
-        try (var node = new DynamoDbFixture(folder)) {
+        try (var server = new DynamoDbFixture(folder)) {
             var environment =
                     Map.of(
                             "ENDPOINT",
-                            node.endpoint().toString(),
+                            server.endpoint().toString(),
                             "AWS_ACCESS_KEY_ID",
-                            node.admin().id(),
+                            server.admin().id(),
                             "AWS_SECRET_ACCESS_KEY",
-                            node.admin().secret().orElse(""));
+                            server.admin().secret().orElse(""));
             assertThat(output(environment, "node", script)).contains("all as expected");
         }
     }
@@ -67,9 +67,9 @@ final class JavaScriptTest {
     @Test
     @LongTier
     void inspectorCallsToolsForAgents() throws IOException, InterruptedException {
-        try (var node = new DynamoDbFixture(folder)) {
-            String url = node.packaged().url() + "/mcp";
-            String token = "Authorization: Bearer " + node.packaged().token().orElseThrow();
+        try (var server = new DynamoDbFixture(folder)) {
+            String url = server.packaged().url() + "/mcp";
+            String token = "Authorization: Bearer " + server.packaged().token().orElseThrow();
             String[] inspector = {
                 "node_modules/.bin/mcp-inspector",
                 "--cli",

@@ -47,14 +47,14 @@ final class KinesisLibraryTest {
         private final Scheduler scheduler;
         private final Thread thread;
 
-        Worker(DynamoDbFixture node, String arn, String name, RecordingProcessor consumed) {
-            streams = node.streams();
-            leases = node.asynchronous();
+        Worker(DynamoDbFixture server, String arn, String name, RecordingProcessor consumed) {
+            streams = server.streams();
+            leases = server.asynchronous();
             metrics =
                     CloudWatchAsyncClient.builder()
-                            .endpointOverride(node.endpoint())
+                            .endpointOverride(server.endpoint())
                             .region(DynamoDbFixture.REGION)
-                            .credentialsProvider(DynamoDbFixture.credentials(node.admin()))
+                            .credentialsProvider(DynamoDbFixture.credentials(server.admin()))
                             .build();
             var adapter = new AmazonDynamoDBStreamsAdapterClient(streams, DynamoDbFixture.REGION);
             var start =
@@ -123,30 +123,30 @@ final class KinesisLibraryTest {
         var table = new StreamFixture("events");
         var made = new ArrayList<Change>();
         var first = new RecordingProcessor(100);
-        try (var node = new DynamoDbFixture(folder)) {
+        try (var server = new DynamoDbFixture(folder)) {
             String arn;
-            try (DynamoDbClient client = node.client()) {
+            try (DynamoDbClient client = server.client()) {
                 arn = table.create(client);
                 made.addAll(table.change(client, 9, 0, 200));
-                try (var _ = new Worker(node, arn, "first", first)) {
+                try (var _ = new Worker(server, arn, "first", first)) {
                     await(() -> first.seen().size() >= 200);
                 }
             }
             assertThat(first.seen()).isEqualTo(made);
             int known = first.checkpointed();
             assertThat(known).isBetween(100, 199);
-            node.crash();
-            try (DynamoDbClient client = node.client()) {
+            server.crash();
+            try (DynamoDbClient client = server.client()) {
                 made.addAll(table.change(client, 9, 200, 300));
                 var second = new RecordingProcessor(Integer.MAX_VALUE);
-                try (var worker = new Worker(node, arn, "second", second)) {
+                try (var worker = new Worker(server, arn, "second", second)) {
                     await(() -> second.seen().size() >= 300 - known);
                     worker.finish();
                 }
                 assertThat(second.seen()).isEqualTo(made.subList(known, 300));
                 List<Change> last = table.change(client, 9, 300, 320);
                 var third = new RecordingProcessor(Integer.MAX_VALUE);
-                try (var _ = new Worker(node, arn, "third", third)) {
+                try (var _ = new Worker(server, arn, "third", third)) {
                     await(() -> third.seen().size() >= 20);
                     table.stop(client);
                     await(third::ended);

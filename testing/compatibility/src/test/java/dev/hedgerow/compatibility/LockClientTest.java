@@ -54,8 +54,8 @@ final class LockClientTest {
 
     @Test
     void lockHasOneHolderUntilItIsReleased() throws IOException, InterruptedException {
-        try (var node = new DynamoDbFixture(folder);
-                var client = node.client()) {
+        try (var server = new DynamoDbFixture(folder);
+                var client = server.client()) {
             AmazonDynamoDBLockClient.createLockTableInDynamoDB(
                     CreateDynamoDBTableOptions.builder(
                                     client,

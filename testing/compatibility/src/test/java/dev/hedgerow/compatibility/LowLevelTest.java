@@ -45,20 +45,20 @@ import software.amazon.awssdk.services.dynamodb.model.WriteRequest;
 @SystemTier
 final class LowLevelTest {
     @TempDir static Path folder;
-    private static DynamoDbFixture node;
+    private static DynamoDbFixture server;
     private static DynamoDbClient client;
 
     @BeforeAll
     static void start() {
-        node = new DynamoDbFixture(folder);
-        client = node.client();
+        server = new DynamoDbFixture(folder);
+        client = server.client();
         create(client, "orders");
     }
 
     @AfterAll
     static void stop() {
         client.close();
-        node.close();
+        server.close();
     }
 
     static AttributeValue text(String value) {
@@ -277,8 +277,8 @@ final class LowLevelTest {
 
     @Test
     void wrongSecretAndAKeyForSomethingElseAreRefused() {
-        AccessKey reader = node.key("reader", List.of("orders"), List.of("read"));
-        try (DynamoDbClient reading = node.client(reader)) {
+        AccessKey reader = server.key("reader", List.of("orders"), List.of("read"));
+        try (DynamoDbClient reading = server.client(reader)) {
             assertThat(reading.scan(scan -> scan.tableName("orders").limit(1)).count())
                     .isLessThanOrEqualTo(1);
             var denied =
@@ -289,7 +289,7 @@ final class LowLevelTest {
                                             put.tableName("orders").item(order("denied", 1))));
             assertThat(denied.awsErrorDetails().errorCode()).isEqualTo("AccessDeniedException");
             assertThat(denied.getMessage()).contains("user/reader is not authorized to perform");
-            node.revoke(reader);
+            server.revoke(reader);
             var revoked =
                     catchThrowableOfType(
                             DynamoDbException.class, () -> reading.listTables(_ -> {}));
@@ -298,10 +298,10 @@ final class LowLevelTest {
         }
         var wrong =
                 StaticCredentialsProvider.create(
-                        AwsBasicCredentials.create(node.admin().id(), "wrong"));
+                        AwsBasicCredentials.create(server.admin().id(), "wrong"));
         try (DynamoDbClient forged =
                 DynamoDbClient.builder()
-                        .endpointOverride(node.endpoint())
+                        .endpointOverride(server.endpoint())
                         .region(DynamoDbFixture.REGION)
                         .credentialsProvider(wrong)
                         .build()) {
@@ -314,7 +314,7 @@ final class LowLevelTest {
 
     @Test
     void concurrentRequestsOfTheAsynchronousClientSucceed() {
-        try (DynamoDbAsyncClient async = node.asynchronous()) {
+        try (DynamoDbAsyncClient async = server.asynchronous()) {
             var puts =
                     IntStream.range(0, 200)
                             .mapToObj(n ->

@@ -80,8 +80,8 @@ final class ReadmeTest {
     @LongTier
     void exampleRunsWithTheKeyOfThePage() throws IOException {
         List<Example> examples = PageExamples.of(Files.readString(PAGE));
-        try (var node = new DynamoDbFixture(folder)) {
-            PackagedServer packaged = node.packaged();
+        try (var server = new DynamoDbFixture(folder)) {
+            PackagedServer packaged = server.packaged();
             List<Example> key =
                     examples.stream()
                             .filter(example ->
@@ -97,7 +97,7 @@ final class ReadmeTest {
 
             assertThat(
                             run(
-                                    node.endpoint(),
+                                    server.endpoint(),
                                     variables.getOrDefault("AWS_ACCESS_KEY_ID", ""),
                                     variables.getOrDefault("AWS_SECRET_ACCESS_KEY", "")))
                     .containsEntry("price", AttributeValue.fromN("12"));

@@ -31,16 +31,16 @@ import software.amazon.awssdk.services.dynamodb.streams.DynamoDbStreamsClient;
 @LongTier
 final class StreamsTest {
     @TempDir static Path folder;
-    private static DynamoDbFixture node;
+    private static DynamoDbFixture server;
 
     @BeforeAll
     static void start() {
-        node = new DynamoDbFixture(folder);
+        server = new DynamoDbFixture(folder);
     }
 
     @AfterAll
     static void stop() {
-        node.close();
+        server.close();
     }
 
     private static StreamDescription describe(DynamoDbStreamsClient streams, String arn) {
@@ -90,8 +90,8 @@ final class StreamsTest {
     @Test
     void everyKindOfIteratorBeginsWhereItSays() {
         var table = new StreamFixture("iterators");
-        try (DynamoDbClient client = node.client();
-                DynamoDbStreamsClient streams = node.streams()) {
+        try (DynamoDbClient client = server.client();
+                DynamoDbStreamsClient streams = server.streams()) {
             String arn = table.create(client);
             List<Change> changes = table.change(client, 3, 0, 25);
             var all =
@@ -126,8 +126,8 @@ final class StreamsTest {
         String arn;
         String iterator;
         String last;
-        try (DynamoDbClient client = node.client();
-                DynamoDbStreamsClient streams = node.streams()) {
+        try (DynamoDbClient client = server.client();
+                DynamoDbStreamsClient streams = server.streams()) {
             arn = table.create(client);
             made.addAll(table.change(client, 7, 0, 120));
             var reading =
@@ -140,9 +140,9 @@ final class StreamsTest {
             last = reading.sequence(119);
             made.addAll(table.change(client, 7, 120, 150));
         }
-        node.crash();
-        try (DynamoDbClient client = node.client();
-                DynamoDbStreamsClient streams = node.streams()) {
+        server.crash();
+        try (DynamoDbClient client = server.client();
+                DynamoDbStreamsClient streams = server.streams()) {
             assertThat(table.arn(client)).isEqualTo(arn);
             made.addAll(table.change(client, 7, 150, 180));
             var byNumber =
@@ -160,8 +160,8 @@ final class StreamsTest {
     @Test
     void shardOfAStreamThatEndedIsClosedAndReadToItsEnd() {
         var table = new StreamFixture("closing");
-        try (DynamoDbClient client = node.client();
-                DynamoDbStreamsClient streams = node.streams()) {
+        try (DynamoDbClient client = server.client();
+                DynamoDbStreamsClient streams = server.streams()) {
             String arn = table.create(client);
             StreamDescription open = describe(streams, arn);
             assertThat(open.streamStatus()).isEqualTo(StreamStatus.ENABLED);
@@ -193,8 +193,8 @@ final class StreamsTest {
     @Test
     void shardIsAskedForItsChildrenAndHasNone() {
         var table = new StreamFixture("children");
-        try (DynamoDbClient client = node.client();
-                DynamoDbStreamsClient streams = node.streams()) {
+        try (DynamoDbClient client = server.client();
+                DynamoDbStreamsClient streams = server.streams()) {
             String arn = table.create(client);
             String shard = describe(streams, arn).shards().getFirst().shardId();
             assertThat(children(streams, arn, shard).shards()).isEmpty();

@@ -41,11 +41,11 @@ import org.springframework.transaction.support.TransactionTemplate;
 @SystemTier
 final class ApplicationsTest {
     @TempDir static Path folder;
-    private static BoltFixture node;
+    private static BoltFixture server;
 
     @BeforeAll
     static void start() {
-        node =
+        server =
                 new BoltFixture(
                         folder,
                         "--bolt-origins",
@@ -58,12 +58,12 @@ final class ApplicationsTest {
 
     @AfterAll
     static void stop() {
-        node.close();
+        server.close();
     }
 
     private static void run(String user, String... command)
             throws IOException, InterruptedException {
-        assertThat(output(user, node.token(), new ProcessBuilder(command)))
+        assertThat(output(user, server.token(), new ProcessBuilder(command)))
                 .contains("all as expected");
     }
 
@@ -74,7 +74,7 @@ final class ApplicationsTest {
                 .putAll(
                         Map.of(
                                 "NEO4J_URI",
-                                node.url(),
+                                server.url(),
                                 "NEO4J_USERNAME",
                                 user,
                                 "NEO4J_PASSWORD",
@@ -101,7 +101,7 @@ final class ApplicationsTest {
     @ValueSource(strings = {"driver", "browser", "graphql"})
     void javaScriptWorks(String script) throws IOException, InterruptedException {
         assumeTrue(Files.exists(Path.of("js/node_modules")), "npm has installed nothing");
-        run(node.graph(script), "node", "js/%s.js".formatted(script));
+        run(server.graph(script), "node", "js/%s.js".formatted(script));
     }
 
     @Test
@@ -112,7 +112,7 @@ final class ApplicationsTest {
                 Files.readString(Repository.file("docs/how-to/versions/versions-in-cypher.md"));
         String script = guide.substring(guide.indexOf("```js") + 5, guide.lastIndexOf("```"));
         String token =
-                node.command(
+                server.command(
                                 "",
                                 "token",
                                 "create",
@@ -127,7 +127,7 @@ final class ApplicationsTest {
                         .orElseThrow();
         assertThat(
                         output(
-                                node.graph("shop"),
+                                server.graph("shop"),
                                 token,
                                 new ProcessBuilder("node", "--input-type=module", "-e", script)
                                         .directory(Path.of("js").toFile())))
@@ -137,18 +137,18 @@ final class ApplicationsTest {
     @Test
     @LongTier
     void neomodelWorks() throws IOException, InterruptedException {
-        python("neomodel", "with_neomodel.py", node.graph("neomodel"));
+        python("neomodel", "with_neomodel.py", server.graph("neomodel"));
     }
 
     @Test
     void langChainWritesOnABranchAndAReviewBringsItToMain()
             throws IOException, InterruptedException {
-        GraphClient graph = node.rest().graph(node.graph("knowledge"));
+        GraphClient graph = server.rest().graph(server.graph("knowledge"));
         var _ = graph.createBranch("agent/7", "main");
 
         python("langchain", "with_langchain.py", "knowledge@agent/7");
 
-        try (Driver main = node.driver("knowledge")) {
+        try (Driver main = server.driver("knowledge")) {
             String facts = "MATCH (p:Person)-[r]->(m) RETURN p.id + ' ' + type(r) + ' ' + m.id";
             assertThat(main.executableQuery(facts).execute().records()).isEmpty();
             Review review = graph.openReview("agent/7", "main", "What the agent has read");
@@ -176,38 +176,38 @@ final class ApplicationsTest {
     @Test
     @LongTier
     void langChainSearchesItsVectorStore() throws IOException, InterruptedException {
-        python("langchain", "with_langchain_vectors.py", node.graph("vectors"));
+        python("langchain", "with_langchain_vectors.py", server.graph("vectors"));
     }
 
     @Test
     @LongTier
     void llamaIndexSearchesItsStores() throws IOException, InterruptedException {
-        python("retrieval", "with_llama_index.py", node.graph("llama"));
+        python("retrieval", "with_llama_index.py", server.graph("llama"));
     }
 
     @Test
     @LongTier
     void graphitiAddsSearchesAndInvalidatesAFact() throws IOException, InterruptedException {
-        python("retrieval", "with_graphiti.py", node.graph("graphiti"));
+        python("retrieval", "with_graphiti.py", server.graph("graphiti"));
     }
 
     @Test
     @LongTier
     void lightRagKeepsItsGraph() throws IOException, InterruptedException {
-        python("retrieval", "with_lightrag.py", node.graph("rag"));
+        python("retrieval", "with_lightrag.py", server.graph("rag"));
     }
 
     @Test
     @LongTier
     void nanoGraphRagAndTheClientOfGdsWorkOnTwoBranchesAtOnce()
             throws IOException, InterruptedException {
-        python("retrieval", "with_communities.py", node.graph("communities"));
+        python("retrieval", "with_communities.py", server.graph("communities"));
     }
 
     @Test
     void springDataSavesAndFindsAggregates() {
         try (var context = new AnnotationConfigApplicationContext()) {
-            context.registerBean(Driver.class, () -> node.driver(node.graph("spring")));
+            context.registerBean(Driver.class, () -> server.driver(server.graph("spring")));
             context.register(Library.class);
             context.refresh();
             Library.Books books = context.getBean(Library.Books.class);
@@ -260,9 +260,9 @@ final class ApplicationsTest {
                 .putAll(
                         Map.of(
                                 "HEDGEROW_URL",
-                                node.httpUrl(),
+                                server.httpUrl(),
                                 "HEDGEROW_TOKEN",
-                                node.token(),
+                                server.token(),
                                 "PATH",
                                 String.join(
                                         ":",
@@ -270,6 +270,6 @@ final class ApplicationsTest {
                                         System.getProperty("java.home") + "/bin",
                                         System.getenv("PATH"))));
 
-        assertThat(output("neo4j", node.token(), script)).contains("all as expected");
+        assertThat(output("neo4j", server.token(), script)).contains("all as expected");
     }
 }

@@ -44,7 +44,7 @@ record BoltClient(Session session) implements ClientScenario.Client {
                     return new ClientScenario.Entity(
                             entity.elementId(),
                             entity instanceof Node,
-                            entity instanceof Node node ? node.labels() : List.of(),
+                            entity instanceof Node server ? server.labels() : List.of(),
                             entity.asMap());
                 });
     }
@@ -65,13 +65,13 @@ record BoltClient(Session session) implements ClientScenario.Client {
                             .entrySet().stream()
                                     .map(each -> each.getKey() + ": " + text(each.getValue()))
                                     .collect(Collectors.joining(", ", "{", "}"));
-            case Node node -> {
+            case Node server -> {
                 String labels =
-                        StreamSupport.stream(node.labels().spliterator(), false)
+                        StreamSupport.stream(server.labels().spliterator(), false)
                                 .sorted()
                                 .map(label -> ":" + label)
                                 .collect(Collectors.joining());
-                yield "(" + (labels + properties(node.asMap())).strip() + ")";
+                yield "(" + (labels + properties(server.asMap())).strip() + ")";
             }
             case Relationship relationship ->
                     "[:" + relationship.type() + properties(relationship.asMap()) + "]";

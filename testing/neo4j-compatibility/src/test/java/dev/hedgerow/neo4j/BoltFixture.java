@@ -14,7 +14,7 @@ import org.neo4j.driver.GraphDatabase;
 
 /** The packaged server with Bolt, one for all tests of a class. */
 final class BoltFixture implements AutoCloseable {
-    private final PackagedServer node;
+    private final PackagedServer server;
     private final Path folder;
 
     /**
@@ -22,29 +22,29 @@ final class BoltFixture implements AutoCloseable {
      */
     BoltFixture(Path folder, String... flags) {
         this.folder = folder;
-        node =
+        server =
                 new PackagedServer(
                         PackagedServer.distribution(),
                         folder.resolve("data"),
                         Environment.system(),
                         Stream.concat(Stream.of("--bolt-port", "0"), Stream.of(flags)).toList());
-        node.start();
+        server.start();
     }
 
     HedgerowClient rest() {
-        return node.client(Duration.ofSeconds(10));
+        return server.client(Duration.ofSeconds(10));
     }
 
     String url() {
-        return node.bolt().orElseThrow();
+        return server.bolt().orElseThrow();
     }
 
     String httpUrl() {
-        return node.url();
+        return server.url();
     }
 
     String token() {
-        return node.token().orElseThrow();
+        return server.token().orElseThrow();
     }
 
     /**
@@ -60,7 +60,7 @@ final class BoltFixture implements AutoCloseable {
                 .run(
                         Map.of(
                                 "HEDGEROW_URL",
-                                node.url(),
+                                server.url(),
                                 "HEDGEROW_TOKEN",
                                 token(),
                                 "NEO4J_PASSWORD",
@@ -76,6 +76,6 @@ final class BoltFixture implements AutoCloseable {
 
     @Override
     public void close() {
-        node.close();
+        server.close();
     }
 }

@@ -23,12 +23,12 @@ final class CopyTest {
             "MATCH (a) OPTIONAL MATCH (a)-[r]->(b) RETURN labels(a), properties(a), type(r), properties(r), b.mail ORDER BY a.mail, r.n";
 
     @TempDir static Path folder;
-    private static BoltFixture node;
+    private static BoltFixture server;
 
     @BeforeAll
     static void start() {
-        node = new BoltFixture(folder);
-        String graph = node.graph("source");
+        server = new BoltFixture(folder);
+        String graph = server.graph("source");
         rows(graph, "CREATE CONSTRAINT mail FOR (p:Person) REQUIRE p.mail IS UNIQUE");
         rows(graph, "CREATE INDEX age FOR (p:Person) ON (p.i)");
         rows(
@@ -39,17 +39,17 @@ final class CopyTest {
 
     @AfterAll
     static void stop() {
-        node.close();
+        server.close();
     }
 
     private static List<?> rows(String graph, String cypher) {
-        return node.rest().graph(graph).query(Query.of(cypher)).rows();
+        return server.rest().graph(graph).query(Query.of(cypher)).rows();
     }
 
     @Test
     void importCopiesEntitiesConstraintsAndIndexes() {
-        Result refused = node.command("wrong", "import", "copy", node.url() + "/source");
-        Result copied = node.command(node.token(), "import", "copy", node.url() + "/source");
+        Result refused = server.command("wrong", "import", "copy", server.url() + "/source");
+        Result copied = server.command(server.token(), "import", "copy", server.url() + "/source");
 
         assertThat(refused.err()).contains("set NEO4J_PASSWORD");
         assertThat(copied.out())
@@ -65,7 +65,7 @@ final class CopyTest {
 
     @Test
     void convertProposesASchemaThatHoldsAllValues() {
-        Result converted = node.command("", "graph", "convert", "source", "typed");
+        Result converted = server.command("", "graph", "convert", "source", "typed");
 
         assertThat(converted.out())
                 .as(converted.err())

@@ -24,7 +24,7 @@ final class DefaultPortTest {
     @TempDir Path folder;
 
     @Test
-    void nodeRunsWithoutBoltIfTheDefaultPortIsTakenUnlessItWasAskedFor() throws Exception {
+    void serverRunsWithoutBoltIfTheDefaultPortIsTakenUnlessItWasAskedFor() throws Exception {
         try (var other = new ServerSocket()) {
             try {
                 other.bind(new InetSocketAddress(InetAddress.getLoopbackAddress(), 7687));
@@ -53,8 +53,8 @@ final class DefaultPortTest {
         command.addAll(List.of(flags));
         var builder = new ProcessBuilder(command).redirectErrorStream(true);
         builder.environment().put("HOME", folder.toString());
-        Process node = builder.start();
-        try (BufferedReader lines = node.inputReader()) {
+        Process server = builder.start();
+        try (BufferedReader lines = server.inputReader()) {
             var printed = new StringBuilder();
             for (String line = lines.readLine();
                     line != null;
@@ -63,7 +63,7 @@ final class DefaultPortTest {
             }
             return printed.toString();
         } finally {
-            node.destroyForcibly().waitFor();
+            server.destroyForcibly().waitFor();
         }
     }
 }

@@ -42,8 +42,8 @@ final class KeycloakTest {
         try (var free = new ServerSocket(0)) {
             port = free.getLocalPort();
         }
-        try (var node = new BoltFixture(folder, "--oidc-hosts", "127.0.0.1:" + port)) {
-            String url = node.rest().address().url().toString();
+        try (var server = new BoltFixture(folder, "--oidc-hosts", "127.0.0.1:" + port)) {
+            String url = server.rest().address().url().toString();
             Process keycloak = keycloak(port, url);
             try {
                 var script = new ProcessBuilder("node", "js/keycloak.js").redirectErrorStream(true);
@@ -57,11 +57,11 @@ final class KeycloakTest {
                                                 .resolve("bin/hedgerow")
                                                 .toString(),
                                         "ADMIN_TOKEN",
-                                        node.token(),
+                                        server.token(),
                                         "ISSUER",
                                         "http://127.0.0.1:%d/realms/hedgerow".formatted(port),
                                         "BOLT",
-                                        node.url(),
+                                        server.url(),
                                         "HOME",
                                         folder.toString()));
                 Process process = script.start();

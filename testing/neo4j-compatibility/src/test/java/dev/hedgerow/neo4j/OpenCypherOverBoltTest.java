@@ -43,8 +43,8 @@ final class OpenCypherOverBoltTest {
         int count = open.size();
         Map<String, String> problems = new ConcurrentSkipListMap<>();
 
-        try (var node = new BoltFixture(folder);
-                Driver driver = node.driver("neo4j");
+        try (var server = new BoltFixture(folder);
+                Driver driver = server.driver("neo4j");
                 var threads = Executors.newFixedThreadPool(GRAPHS)) {
             List<Callable<Object>> workers =
                     IntStream.range(0, GRAPHS)
@@ -53,7 +53,7 @@ final class OpenCypherOverBoltTest {
                                         try (Session session =
                                                 driver.session(
                                                         SessionConfig.forDatabase(
-                                                                node.graph("tck" + number)))) {
+                                                                server.graph("tck" + number)))) {
                                             for (Scenario next = open.poll();
                                                     next != null;
                                                     next = open.poll()) {

@@ -48,20 +48,20 @@ final class OpenGdsTest {
                     "MATCH (a) OPTIONAL MATCH (a)-[r]->(b) RETURN gds.graph.project('g', a, b, {relationshipType: type(r), relationshipProperties: {w: coalesce(r.w, r.v, 0.0)}}, {undirectedRelationshipTypes: ['S']})");
 
     @TempDir static Path folder;
-    private static BoltFixture node;
+    private static BoltFixture server;
     private static Neo4jProcess oracle;
     private static Driver ours;
     private static Driver theirs;
 
     @BeforeAll
     static void start() throws IOException, InterruptedException {
-        node = new BoltFixture(folder);
+        server = new BoltFixture(folder);
         int port;
         try (var free = new ServerSocket(0)) {
             port = free.getLocalPort();
         }
         oracle = Neo4jProcess.withOpenGds(Files.createDirectory(folder.resolve("oracle")), port);
-        ours = node.driver(node.graph("compared"));
+        ours = server.driver(server.graph("compared"));
         theirs = GraphDatabase.driver("bolt://127.0.0.1:" + port);
     }
 
@@ -70,7 +70,7 @@ final class OpenGdsTest {
         ours.close();
         theirs.close();
         oracle.close();
-        node.close();
+        server.close();
     }
 
     private static List<Record> run(Driver driver, String cypher) {

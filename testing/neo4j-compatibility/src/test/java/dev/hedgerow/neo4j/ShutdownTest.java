@@ -167,16 +167,16 @@ final class ShutdownTest {
             await(() ->
                     rest.call(ClusterEndpoints.SHOW_CLUSTER).members().stream()
                             .noneMatch(each -> each.role().equals("learner")));
-            String token = cluster.nodes().getFirst().token().orElseThrow();
+            String token = cluster.servers().getFirst().token().orElseThrow();
             var isDone = new AtomicBoolean();
             // Two of the direct connections are forwarded to the graph's writer.
             var urls =
                     new ArrayList<>(
-                            cluster.nodes().stream()
+                            cluster.servers().stream()
                                     .map(each -> each.bolt().orElseThrow())
                                     .toList());
             urls.add(urls.getFirst().replace("bolt:", "neo4j:"));
-            Process python = python(cluster.nodes());
+            Process python = python(cluster.servers());
             List<Task<Long>> drivers =
                     urls.stream()
                             .map(url ->
@@ -186,7 +186,7 @@ final class ShutdownTest {
                                             () -> writeUntil(isDone, url, token)))
                             .toList();
             try {
-                for (PackagedServer member : cluster.nodes()) {
+                for (PackagedServer member : cluster.servers()) {
                     long before = count(rest.graph("g"), "Python");
                     await(() ->
                             !python.isAlive() || count(rest.graph("g"), "Python") > before + 20);

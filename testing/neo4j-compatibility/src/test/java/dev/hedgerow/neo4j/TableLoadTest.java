@@ -79,9 +79,9 @@ final class TableLoadTest {
 
     @Test
     void loadGivesTheGraphAndTheIdsOfMerge() throws IOException {
-        try (var node = new BoltFixture(folder)) {
+        try (var server = new BoltFixture(folder)) {
             for (int round = 0; round < Scale.of(100); round++) {
-                GraphClient graph = start(node, List.of());
+                GraphClient graph = start(server, List.of());
                 for (int load = 0; load < LOADS; load++) {
                     var _ = graph.createBranch("twin" + load, "main");
                     compare(graph, at(graph, "twin" + load), DERIVED_ID);
@@ -97,7 +97,7 @@ final class TableLoadTest {
         try (var free = new ServerSocket(0)) {
             port = free.getLocalPort();
         }
-        try (var node = new BoltFixture(folder);
+        try (var server = new BoltFixture(folder);
                 var _ =
                         Neo4jProcess.withOpenGds(
                                 Files.createDirectory(folder.resolve("oracle")), port);
@@ -109,7 +109,7 @@ final class TableLoadTest {
                                     .toList();
             for (int round = 0; round < Scale.of(50); round++) {
                 var _ = neo4j.apply("MATCH (n) DETACH DELETE n");
-                GraphClient graph = start(node, List.of(neo4j));
+                GraphClient graph = start(server, List.of(neo4j));
                 for (int load = 0; load < LOADS; load++) {
                     compare(graph, neo4j, "0");
                 }
@@ -128,8 +128,8 @@ final class TableLoadTest {
      * A graph that {@code CREATE} has made, with nodes of two labels or without a key, and parallel
      * relationships.
      */
-    private GraphClient start(BoltFixture node, List<Database> others) {
-        GraphClient graph = node.rest().graph(node.graph("g" + serial++));
+    private GraphClient start(BoltFixture server, List<Database> others) {
+        GraphClient graph = server.rest().graph(server.graph("g" + serial++));
         if (random.nextBoolean()) {
             var _ = at(graph, "main").apply("CREATE CONSTRAINT FOR (a:A) REQUIRE a.id IS UNIQUE");
         }

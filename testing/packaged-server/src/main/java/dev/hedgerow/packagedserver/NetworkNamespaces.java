@@ -101,19 +101,19 @@ public final class NetworkNamespaces implements AutoCloseable {
         commands.add("ip -n %s link set clients up".formatted(router));
         commands.add("ip route add %s0/24 via %s1".formatted(addresses, addresses));
         for (int host = 0; host < hosts; host++) {
-            String node = namespace(host);
+            String server = namespace(host);
             String gateway = addresses + (4 * host + 5);
-            commands.add("ip netns add " + node);
+            commands.add("ip netns add " + server);
             commands.add(
                     "ip link add %s netns %s type veth peer name uplink netns %s"
-                            .formatted(port(host), router, node));
+                            .formatted(port(host), router, server));
             commands.add(
                     "ip -n %s address add %s/30 dev %s".formatted(router, gateway, port(host)));
             commands.add("ip -n %s link set %s up".formatted(router, port(host)));
-            commands.add("ip -n %s link set lo up".formatted(node));
-            commands.add("ip -n %s address add %s/30 dev uplink".formatted(node, address(host)));
-            commands.add("ip -n %s link set uplink up".formatted(node));
-            commands.add("ip -n %s route add default via %s".formatted(node, gateway));
+            commands.add("ip -n %s link set lo up".formatted(server));
+            commands.add("ip -n %s address add %s/30 dev uplink".formatted(server, address(host)));
+            commands.add("ip -n %s link set uplink up".formatted(server));
+            commands.add("ip -n %s route add default via %s".formatted(server, gateway));
         }
         return commands;
     }

@@ -33,7 +33,7 @@ public final class PackagedCluster implements AutoCloseable {
     private final Environment environment;
     private final Optional<NetworkNamespaces> network;
     private final List<String> flags;
-    private final List<PackagedServer> nodes = new ArrayList<>();
+    private final List<PackagedServer> servers = new ArrayList<>();
     private final Map<String, String> variables = new HashMap<>();
     private boolean usesSessions;
 
@@ -100,11 +100,11 @@ public final class PackagedCluster implements AutoCloseable {
             throw HedgerowException.of(
                     Failure.UNAVAILABLE, "The cluster could not be made: %s".formatted(made.err()));
         }
-        nodes.add(node(0, List.of()));
-        nodes.getFirst().start();
+        servers.add(server(0, List.of()));
+        servers.getFirst().start();
         for (int number = 1; number < NAMES.size(); number++) {
-            nodes.add(joining(number, nodes.getFirst()));
-            nodes.get(number).start();
+            servers.add(joining(number, servers.getFirst()));
+            servers.get(number).start();
         }
     }
 
@@ -118,18 +118,18 @@ public final class PackagedCluster implements AutoCloseable {
         String token = member.client(PATIENCE).call(ClusterEndpoints.CREATE_JOIN_TOKEN).token();
         var join = new ArrayList<>(List.of("--join", member.url(), "--join-token", token));
         join.addAll(address(number));
-        return node(number, join);
+        return server(number, join);
     }
 
-    private PackagedServer node(int number, List<String> more) {
+    private PackagedServer server(int number, List<String> more) {
         var all = new ArrayList<>(flags);
         all.addAll(more);
         network.ifPresent(hosts -> all.addAll(List.of("--bind", hosts.address(number))));
         network.ifPresent(_ -> all.add("--insecure"));
-        var node = new PackagedServer(distribution, data(number), environment, all);
-        variables.forEach(node::set);
-        node.startWith(launcher(number));
-        return node;
+        var server = new PackagedServer(distribution, data(number), environment, all);
+        variables.forEach(server::set);
+        server.startWith(launcher(number));
+        return server;
     }
 
     /**
@@ -156,17 +156,17 @@ public final class PackagedCluster implements AutoCloseable {
      * @param ahead of the clocks of this machine
      */
     public void killAndShiftClocks(int number, Duration ahead) {
-        nodes.get(number).kill();
+        servers.get(number).kill();
         String seconds = Long.toString(ahead.toSeconds());
         var words = new ArrayList<>(launcher(number));
         words.addAll(
                 List.of("unshare", "--time", "--monotonic", seconds, "--boottime", seconds, "--"));
-        nodes.get(number).startWith(words);
+        servers.get(number).startWith(words);
     }
 
     /** Removes a server from the cluster permanently. Its process goes on. */
     public void remove(int number) {
-        int other = (number + 1) % nodes.size();
+        int other = (number + 1) % servers.size();
         var _ =
                 client(other, PATIENCE)
                         .call(ClusterEndpoints.REMOVE_MEMBER, new OfMember(id(number)));
@@ -174,7 +174,7 @@ public final class PackagedCluster implements AutoCloseable {
 
     /** Kills a server, deletes its data, and lets a new one join in its place. */
     public void replace(int number) {
-        nodes.get(number).kill();
+        servers.get(number).kill();
         try (Stream<Path> files = Files.walk(data(number))) {
             for (Path file : files.sorted(Comparator.reverseOrder()).toList()) {
                 if (!file.equals(data(number))) {
@@ -184,12 +184,12 @@ public final class PackagedCluster implements AutoCloseable {
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
-        nodes.set(number, joining(number, nodes.get((number + 1) % nodes.size())));
-        nodes.get(number).start();
+        servers.set(number, joining(number, servers.get((number + 1) % servers.size())));
+        servers.get(number).start();
     }
 
-    public List<PackagedServer> nodes() {
-        return List.copyOf(nodes);
+    public List<PackagedServer> servers() {
+        return List.copyOf(servers);
     }
 
     /**
@@ -198,19 +198,20 @@ public final class PackagedCluster implements AutoCloseable {
      * @param first the server that it asks first
      */
     public HedgerowClient client(int first, Duration patience) {
-        var urls = new ArrayList<>(nodes.stream().map(node -> Address.url(node.url())).toList());
+        var urls =
+                new ArrayList<>(servers.stream().map(server -> Address.url(server.url())).toList());
         urls.addFirst(urls.remove(first));
-        var address = new Address(urls, nodes.getFirst().token(), nodes.getFirst().trust());
+        var address = new Address(urls, servers.getFirst().token(), servers.getFirst().trust());
         return HedgerowClient.connect(address, environment, patience);
     }
 
     /** The id of a running server, as the cluster shows it. */
-    public String id(int node) {
-        return client(node, PATIENCE).pages(FleetEndpoints.LIST_INSTANCES, page -> page).stream()
+    public String id(int server) {
+        return client(server, PATIENCE).pages(FleetEndpoints.LIST_INSTANCES, page -> page).stream()
                 .flatMap(page -> page.instances().stream())
                 .toList()
                 .stream()
-                .filter(instance -> nodes.get(node).url().endsWith(instance.address()))
+                .filter(instance -> servers.get(server).url().endsWith(instance.address()))
                 .map(Instance::id)
                 .findFirst()
                 .orElseThrow();
@@ -234,8 +235,8 @@ public final class PackagedCluster implements AutoCloseable {
                         .map(Instance::address)
                         .findFirst()
                         .orElse("none");
-        for (int i = 0; i < nodes.size(); i++) {
-            if (nodes.get(i).url().endsWith(address)) {
+        for (int i = 0; i < servers.size(); i++) {
+            if (servers.get(i).url().endsWith(address)) {
                 return i;
             }
         }
@@ -244,7 +245,7 @@ public final class PackagedCluster implements AutoCloseable {
 
     @Override
     public void close() {
-        nodes.forEach(PackagedServer::terminate);
-        nodes.forEach(PackagedServer::close);
+        servers.forEach(PackagedServer::terminate);
+        servers.forEach(PackagedServer::close);
     }
 }

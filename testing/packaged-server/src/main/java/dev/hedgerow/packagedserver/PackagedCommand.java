@@ -53,9 +53,9 @@ public final class PackagedCommand {
     }
 
     /** Runs one command against a server. */
-    public Result run(PackagedServer node, String... arguments) {
+    public Result run(PackagedServer server, String... arguments) {
         return run(
-                Map.of("HEDGEROW_URL", node.url(), "HEDGEROW_TOKEN", node.token().orElse("")),
+                Map.of("HEDGEROW_URL", server.url(), "HEDGEROW_TOKEN", server.token().orElse("")),
                 arguments);
     }
 

@@ -92,14 +92,14 @@ public final class PageExamples {
      * @param folder the working folder
      * @return the problems: examples that failed, or printed something else than the page shows
      */
-    public static List<String> run(PackagedServer node, Path folder, List<Example> examples) {
+    public static List<String> run(PackagedServer server, Path folder, List<Example> examples) {
         var script = new StringBuilder(PREAMBLE);
         for (Example example : examples) {
             script.append("{ ").append(example.command()).append("\n} 2>&1\n");
             script.append("printf '%s%d%s' '").append(END).append("' $? '").append(END);
             script.append("'\n");
         }
-        String[] printed = printed(node, folder, script.toString()).split(END, -1);
+        String[] printed = printed(server, folder, script.toString()).split(END, -1);
         var problems = new ArrayList<String>();
         for (int i = 0; i < examples.size(); i++) {
             Example example = examples.get(i);
@@ -119,7 +119,7 @@ public final class PageExamples {
         return problems;
     }
 
-    private static String printed(PackagedServer node, Path folder, String script) {
+    private static String printed(PackagedServer server, Path folder, String script) {
         try {
             Path file = Files.writeString(folder.resolve("examples.sh"), script);
             Path out = folder.resolve("examples.out");
@@ -131,9 +131,9 @@ public final class PageExamples {
                             .redirectOutput(out.toFile());
             Map<String, String> environment = builder.environment();
             environment.put("HOME", folder.toString());
-            environment.put("HEDGEROW_URL", node.url());
-            environment.put("HEDGEROW_TOKEN", node.token().orElse(""));
-            node.trust()
+            environment.put("HEDGEROW_URL", server.url());
+            environment.put("HEDGEROW_TOKEN", server.token().orElse(""));
+            server.trust()
                     .authorities()
                     .ifPresent(ca -> environment.put("HEDGEROW_CA", ca.toString()));
             environment.merge(

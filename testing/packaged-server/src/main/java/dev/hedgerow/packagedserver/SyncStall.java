@@ -41,7 +41,7 @@ public record SyncStall(Path file) {
      * Runs the start of a server so that its process has this disk. Later starts have the
      * machine's.
      */
-    public void start(PackagedServer node, Runnable start) {
+    public void start(PackagedServer server, Runnable start) {
         // a running process can have loaded an earlier library, which must not be overwritten
         Path library = Path.of(file + ".so");
         if (!Files.exists(library)) {
@@ -59,10 +59,10 @@ public record SyncStall(Path file) {
                 throw new UncheckedIOException(e);
             }
         }
-        node.set("STALL_FILE", file.toString());
-        node.set("LD_PRELOAD", library.toString());
+        server.set("STALL_FILE", file.toString());
+        server.set("LD_PRELOAD", library.toString());
         start.run();
-        node.set("LD_PRELOAD", "");
+        server.set("LD_PRELOAD", "");
     }
 
     /** Returns the result of something that runs while the disk hangs. */

@@ -5,16 +5,16 @@ package dev.hedgerow.simulationruntime;
  * began.
  */
 final class ProcessLifetime {
-    private final String node;
+    private final String server;
     private boolean over;
     private boolean paused;
 
-    ProcessLifetime(String node) {
-        this.node = node;
+    ProcessLifetime(String server) {
+        this.server = server;
     }
 
-    String node() {
-        return node;
+    String server() {
+        return server;
     }
 
     boolean isOver() {

@@ -120,7 +120,7 @@ final class Scheduler implements Executor {
         if (processLifetime.isOver() || closed) {
             throw new IllegalStateException(
                     "%s was started in a life of %s that is over"
-                            .formatted(name, processLifetime.node()));
+                            .formatted(name, processLifetime.server()));
         }
         Thread virtual = SchedulerHook.builder(this).name(name).unstarted(() -> live(thread, body));
         thread.attach(virtual);
@@ -159,13 +159,13 @@ final class Scheduler implements Executor {
 
     /** Stops the threads of a process at their current position, until it is resumed. */
     void pause(ProcessLifetime processLifetime) {
-        trace.add(nanos, processLifetime.node(), "pause");
+        trace.add(nanos, processLifetime.server(), "pause");
         processLifetime.pause(true);
         move(processLifetime, runnable, paused);
     }
 
     void resume(ProcessLifetime processLifetime) {
-        trace.add(nanos, processLifetime.node(), "resume");
+        trace.add(nanos, processLifetime.server(), "resume");
         processLifetime.pause(false);
         move(processLifetime, paused, runnable);
     }
@@ -179,7 +179,7 @@ final class Scheduler implements Executor {
 
     /** Kills the threads of a process at their current position. They do not unwind. */
     void kill(ProcessLifetime processLifetime) {
-        trace.add(nanos, processLifetime.node(), "crash");
+        trace.add(nanos, processLifetime.server(), "crash");
         processLifetime.end();
         runnable.removeIf(thread -> thread.life() == processLifetime);
         paused.removeIf(thread -> thread.life() == processLifetime);
@@ -266,7 +266,7 @@ final class Scheduler implements Executor {
         }
         if (!timer.cancelled && !timer.processLifetime.isOver()) {
             nanos = Math.max(nanos, timer.nanos);
-            trace.add(nanos, timer.processLifetime.node(), "timer");
+            trace.add(nanos, timer.processLifetime.server(), "timer");
             timer.action.run();
         }
     }

@@ -16,7 +16,7 @@ final class ServerThreads implements Threads {
 
     @Override
     public Thread start(String name, Runnable body) {
-        return scheduler.start(processLifetime.node() + "/" + name, processLifetime, body);
+        return scheduler.start(processLifetime.server() + "/" + name, processLifetime, body);
     }
 
     @Override

@@ -29,7 +29,7 @@ public final class SimulatedWorld {
     private final Trace trace;
     private final Scheduler scheduler;
     private final SimulatedServer outside;
-    private final List<SimulatedServer> nodes = new ArrayList<>();
+    private final List<SimulatedServer> servers = new ArrayList<>();
 
     public SimulatedWorld(long seed) {
         this(seed, EVENTS_MAX, false);
@@ -47,10 +47,10 @@ public final class SimulatedWorld {
     }
 
     /** A new machine with this name. */
-    public SimulatedServer node(String name) {
-        var node = new SimulatedServer(scheduler, name, root.split());
-        nodes.add(node);
-        return node;
+    public SimulatedServer server(String name) {
+        var server = new SimulatedServer(scheduler, name, root.split());
+        servers.add(server);
+        return server;
     }
 
     /** An environment that belongs to no server and survives every crash. */
@@ -107,7 +107,7 @@ public final class SimulatedWorld {
 
     /** The number of crashes of all servers. */
     public int crashes() {
-        return nodes.stream().mapToInt(SimulatedServer::crashes).sum();
+        return servers.stream().mapToInt(SimulatedServer::crashes).sum();
     }
 
     /** A hash that is equal for all runs of a seed. */

@@ -53,8 +53,8 @@ final class SimulatedWorldTest {
             var outside = world.outside();
             for (int i = 0; i < 5; i++) {
                 int id = i;
-                var node = world.node("n" + id).environment();
-                node.threads().start("worker", () -> work(node, lock, queue, order, id));
+                var server = world.server("n" + id).environment();
+                server.threads().start("worker", () -> work(server, lock, queue, order, id));
             }
             var taken =
                     outside.threads()
@@ -73,16 +73,16 @@ final class SimulatedWorldTest {
     }
 
     private static void work(
-            dev.hedgerow.kernel.Environment node,
+            dev.hedgerow.kernel.Environment server,
             ReentrantLock lock,
             LinkedBlockingQueue<Integer> queue,
             StringBuilder order,
             int id) {
         for (int round = 0; round < 20; round++) {
-            node.clock().sleep(Duration.ofNanos(node.random().nextInt(1000)));
+            server.clock().sleep(Duration.ofNanos(server.random().nextInt(1000)));
             lock.lock();
             try {
-                node.clock().sleep(Duration.ofNanos(5));
+                server.clock().sleep(Duration.ofNanos(5));
                 order.append((char) ('a' + id));
             } finally {
                 lock.unlock();
@@ -185,26 +185,26 @@ final class SimulatedWorldTest {
     }
 
     @Test
-    void crashedNodeStopsAndOthersContinue() {
+    void crashedServerStopsAndOthersContinue() {
         var world = new SimulatedWorld(5);
         var ticks = new AtomicLong();
         var others = new AtomicLong();
         world.play(() -> {
-            var node = world.node("a");
-            var other = world.node("b");
+            var server = world.server("a");
+            var other = world.server("b");
             for (int i = 0; i < 3; i++) {
-                ticker(node, ticks, SECOND);
+                ticker(server, ticks, SECOND);
             }
             ticker(other, others, SECOND);
             world.outside().clock().sleep(Duration.ofMillis(4500));
-            var old = node.environment();
-            node.crash();
+            var old = server.environment();
+            server.crash();
             assertThatThrownBy(() -> old.threads().start("late", () -> {}))
                     .isInstanceOf(IllegalStateException.class);
             world.outside().clock().sleep(Duration.ofSeconds(5));
             assertThat(ticks).hasValue(12);
             assertThat(others).hasValue(9);
-            ticker(node, ticks, SECOND);
+            ticker(server, ticks, SECOND);
             world.outside().clock().sleep(Duration.ofMillis(2500));
             assertThat(ticks).as("the server's next life").hasValue(14);
         });
@@ -212,28 +212,28 @@ final class SimulatedWorldTest {
     }
 
     @Test
-    void pausedNodeContinuesWhereItStoppedWithClocksThatWentOn() {
+    void pausedServerContinuesWhereItStoppedWithClocksThatWentOn() {
         var world = new SimulatedWorld(13);
         var ticks = new AtomicLong();
         world.play(() -> {
-            var node = world.node("a");
+            var server = world.server("a");
             var outside = world.outside().clock();
-            ticker(node, ticks, SECOND);
+            ticker(server, ticks, SECOND);
             outside.sleep(Duration.ofMillis(1500));
-            long before = node.environment().clock().nanos();
-            node.pause();
-            ticker(node, ticks, SECOND);
+            long before = server.environment().clock().nanos();
+            server.pause();
+            ticker(server, ticks, SECOND);
             outside.sleep(Duration.ofSeconds(10));
             assertThat(ticks).as("while paused").hasValue(1);
-            node.resume();
-            assertThat(node.environment().clock().nanos() - before).isEqualTo(10_000_000_000L);
+            server.resume();
+            assertThat(server.environment().clock().nanos() - before).isEqualTo(10_000_000_000L);
             outside.sleep(Duration.ofMillis(500));
             assertThat(ticks).as("the timer that passed").hasValue(2);
             outside.sleep(SECOND);
             assertThat(ticks).as("both threads").hasValue(4);
-            node.pause();
-            node.crash();
-            ticker(node, ticks, SECOND);
+            server.pause();
+            server.crash();
+            ticker(server, ticks, SECOND);
             outside.sleep(Duration.ofMillis(1500));
             assertThat(ticks).as("only the server's next life").hasValue(5);
         });
@@ -253,32 +253,32 @@ final class SimulatedWorldTest {
     }
 
     @Test
-    void threadThatCrashesItsOwnNodeStopsThere() {
+    void threadThatCrashesItsOwnServerStopsThere() {
         var world = new SimulatedWorld(6);
         var after = new AtomicBoolean();
         world.play(() -> {
-            var node = world.node("a");
-            node.environment()
+            var server = world.server("a");
+            server.environment()
                     .threads()
                     .start(
                             "suicide",
                             () -> {
                                 LockSupport.unpark(Thread.currentThread());
-                                node.crash();
+                                server.crash();
                                 after.set(true);
                             });
             world.outside().clock().sleep(SECOND);
-            assertThat(node.crashes()).isEqualTo(1);
+            assertThat(server.crashes()).isEqualTo(1);
         });
         assertThat(after).isFalse();
     }
 
     @Test
-    void nodesHaveClocksOfTheirOwn() {
+    void serversHaveClocksOfTheirOwn() {
         var world = new SimulatedWorld(7);
         world.play(() -> {
-            var right = world.node("right").environment().clock();
-            var fast = world.node("fast");
+            var right = world.server("right").environment().clock();
+            var fast = world.server("fast");
             var clock = fast.environment().clock();
             fast.rate(1.5);
             long before = clock.nanos();
@@ -401,7 +401,7 @@ final class SimulatedWorldTest {
     }
 
     @Test
-    void resourcesOfACrashedNodeAreReleased() {
+    void resourcesOfACrashedServerAreReleased() {
         var held = play(15);
         for (int i = 0; i < 50 && held.get() != null; i++) {
             System.gc();
@@ -415,25 +415,25 @@ final class SimulatedWorldTest {
         var world = new SimulatedWorld(seed);
         var held = new ArrayList<WeakReference<Object>>();
         world.play(() -> {
-            var node = world.node("a");
-            node.environment()
+            var server = world.server("a");
+            server.environment()
                     .threads()
                     .start(
                             "holder",
                             () -> {
                                 var object = new Object();
                                 held.add(new WeakReference<>(object));
-                                node.environment().clock().sleep(SECOND);
+                                server.environment().clock().sleep(SECOND);
                                 assertThat(object).isNotNull();
                             });
             world.outside().clock().sleep(Duration.ofMillis(1));
-            node.crash();
+            server.crash();
         });
         return held.getFirst();
     }
 
-    private static void ticker(SimulatedServer node, AtomicLong ticks, Duration each) {
-        var mine = node.environment();
+    private static void ticker(SimulatedServer server, AtomicLong ticks, Duration each) {
+        var mine = server.environment();
         mine.threads()
                 .start(
                         "ticker",

@@ -29,10 +29,10 @@ public final class ClusterMachine {
     /** What runs on a server as soon as its store is open. */
     public interface Work {
         /**
-         * @param node its number, from 0
+         * @param server its number, from 0
          * @param environment of the process, in which the threads of the work end with it
          */
-        void start(int node, Store store, Environment environment);
+        void start(int server, Store store, Environment environment);
     }
 
     private final SimulatedWorld world;
@@ -44,8 +44,8 @@ public final class ClusterMachine {
     private Work work = (_, _, _) -> {};
 
     /** A cluster in which every server votes at first. */
-    public ClusterMachine(SimulatedWorld world, int nodes, StoreOptions options) {
-        this(world, nodes, options, (_, log) -> log);
+    public ClusterMachine(SimulatedWorld world, int servers, StoreOptions options) {
+        this(world, servers, options, (_, log) -> log);
     }
 
     /**
@@ -53,7 +53,7 @@ public final class ClusterMachine {
      */
     public ClusterMachine(
             SimulatedWorld world,
-            int nodes,
+            int servers,
             StoreOptions options,
             BiFunction<Environment, ReplicatedLog, ReplicatedLog> logs) {
         this.world = world;
@@ -62,7 +62,7 @@ public final class ClusterMachine {
         random = world.random();
         cluster =
                 new SimulatedCluster<>(
-                        world, new SimulatedCluster.Options(nodes, nodes, false), this::open);
+                        world, new SimulatedCluster.Options(servers, servers, false), this::open);
     }
 
     private Store open(ServerProcess process) {
@@ -75,7 +75,7 @@ public final class ClusterMachine {
                         process.environment(),
                         options,
                         process.groups(log -> logs.apply(process.environment(), log)));
-        var ids = cluster.nodes().stream().map(ClusterServer::id).toList();
+        var ids = cluster.servers().stream().map(ClusterServer::id).toList();
         work.start(ids.indexOf(process.id()), store, process.environment());
         return store;
     }
@@ -92,8 +92,8 @@ public final class ClusterMachine {
     }
 
     /** Ends the process of a server. */
-    public void crash(int node) {
-        cluster.crash(cluster.nodes().get(node));
+    public void crash(int server) {
+        cluster.crash(cluster.servers().get(server));
     }
 
     /** Restarts every server with this work, and causes faults for this time. */
@@ -110,25 +110,25 @@ public final class ClusterMachine {
 
     private void restart(Work next) {
         work = next;
-        cluster.nodes().forEach(cluster::crash);
+        cluster.servers().forEach(cluster::crash);
         cluster.start();
     }
 
     /** The stores of the running processes, as soon as they are open. */
     public List<Store> awaitStores() {
         var stores = new ArrayList<Store>();
-        for (ClusterServer<Store> node : cluster.nodes()) {
-            while (node.program().isEmpty()) {
+        for (ClusterServer<Store> server : cluster.servers()) {
+            while (server.program().isEmpty()) {
                 world.outside().clock().sleep(Duration.ofMillis(10));
             }
-            stores.add(node.program().get());
+            stores.add(server.program().get());
         }
         return stores;
     }
 
     @Override
     public String toString() {
-        return cluster.nodes().toString();
+        return cluster.servers().toString();
     }
 
     /** Applying an entry depends only on the entry and the state, so all replicas are equal. */

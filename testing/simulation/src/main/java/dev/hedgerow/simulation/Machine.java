@@ -17,7 +17,7 @@ import org.jspecify.annotations.Nullable;
  * full or broken, its process is killed, and its power fails.
  */
 public final class Machine {
-    private final SimulatedServer node;
+    private final SimulatedServer server;
     private final Clock clock;
     private final RandomGenerator random;
     private final MemoryDisk disk;
@@ -37,20 +37,20 @@ public final class Machine {
     public Machine(SimulatedWorld world, boolean syncLies, Duration jump, StoreOptions options) {
         this.jump = jump;
         this.options = options;
-        node = world.node("node");
+        server = world.server("node");
         clock = world.outside().clock();
         random = world.random();
         disk = new MemoryDisk(clock);
         disk.syncLies(syncLies);
     }
 
-    public SimulatedServer node() {
-        return node;
+    public SimulatedServer server() {
+        return server;
     }
 
     /** Opens the store with the present content of the disk. */
     public Store open() {
-        var opened = Stores.open(disk.attach(), node.environment(), options);
+        var opened = Stores.open(disk.attach(), server.environment(), options);
         store = opened;
         return opened;
     }
@@ -63,8 +63,8 @@ public final class Machine {
     public void runWithFaults(Duration phase, Consumer<Store> work) {
         store = null;
         disk.latency(Duration.ofNanos(random.nextInt(3) == 0 ? 0 : random.nextLong(4_000_000)));
-        node.rate(random.nextDouble(0.8, 1.25));
-        node.environment().threads().start("boot", () -> work.accept(open()));
+        server.rate(random.nextDouble(0.8, 1.25));
+        server.environment().threads().start("boot", () -> work.accept(open()));
         for (int phases = random.nextInt(1, 5); phases > 0; phases--) {
             clock.sleep(Duration.ofNanos(random.nextLong(phase.toNanos())));
             jump();
@@ -76,14 +76,15 @@ public final class Machine {
 
     /** Runs the server without further faults. */
     public Store runWithoutFaults() {
-        node.rate(1);
+        server.rate(1);
         return open();
     }
 
     private void jump() {
         switch (random.nextInt(12)) {
-            case 0, 1, 2 -> node.jump(Duration.ofSeconds(random.nextInt(-20, 20)));
-            case 3 -> node.jump(Duration.ofNanos(random.nextLong(-jump.toNanos(), jump.toNanos())));
+            case 0, 1, 2 -> server.jump(Duration.ofSeconds(random.nextInt(-20, 20)));
+            case 3 ->
+                    server.jump(Duration.ofNanos(random.nextLong(-jump.toNanos(), jump.toNanos())));
             default -> {}
         }
     }
@@ -101,7 +102,7 @@ public final class Machine {
         if (random.nextInt(3) > 0) {
             disk.crash(random);
         }
-        node.crash();
+        server.crash();
         disk.full(false);
         disk.low(false);
         disk.failing(false);

@@ -15,7 +15,7 @@ final class ConsistencySimulationTest {
     private static final int GROUP_SEEDS = Scale.of(150);
 
     @Test
-    void K4_K5_K6_K7_clientsOfAllNodesSeeOneHistory() {
+    void K4_K5_K6_K7_clientsOfAllServersSeeOneHistory() {
         var statistics = play(new ConsistencyScenario(1), SEEDS);
         if (statistics.plays() >= SEEDS) {
             assertThat(statistics.acknowledged())

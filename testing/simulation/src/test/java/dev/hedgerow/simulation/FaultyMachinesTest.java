@@ -61,7 +61,7 @@ final class FaultyMachinesTest {
         var leads = new AtomicBoolean();
         world.play(() -> {
             var _ = write(machine.start().getFirst());
-            machine.cluster().nodes().getFirst().machine().jump(error);
+            machine.cluster().servers().getFirst().machine().jump(error);
             List<Store> stores = machine.runWithoutFaults((_, _, _) -> {});
             if (isThirdDown) {
                 machine.crash(2);
@@ -92,7 +92,9 @@ final class FaultyMachinesTest {
         var machine = new ClusterMachine(world, 3, StoreOptions.DEFAULT);
         world.play(() -> {
             Instant before = write(machine.start().getFirst()).instant();
-            machine.cluster().nodes().forEach(node -> node.machine().jump(Duration.ofDays(3)));
+            machine.cluster()
+                    .servers()
+                    .forEach(server -> server.machine().jump(Duration.ofDays(3)));
             for (Store store : machine.runWithoutFaults((_, _, _) -> {})) {
                 assertThat(write(store).instant()).isAfter(before.plus(Duration.ofDays(2)));
                 assertThat(store.expiryTime()).isBefore(before.plus(CLOSE));

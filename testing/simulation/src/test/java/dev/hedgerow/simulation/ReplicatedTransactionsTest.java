@@ -75,19 +75,19 @@ final class ReplicatedTransactionsTest {
 
     @Test
     void followerCommitsToARowThatTheLeaderChangesAllTheTime() {
-        play(nodes -> {
+        play(servers -> {
             var isDone = new AtomicBoolean();
             Task<?> writer =
                     Task.start(
-                            nodes.environment.threads(),
+                            servers.environment.threads(),
                             "writer",
                             () -> {
                                 while (!isDone.get()) {
-                                    increment(nodes.leader(), "hot");
+                                    increment(servers.leader(), "hot");
                                 }
                             });
             for (int i = 0; i < 20; i++) {
-                increment(nodes.follower(), "hot");
+                increment(servers.follower(), "hot");
             }
             isDone.set(true);
             writer.await();
@@ -96,14 +96,14 @@ final class ReplicatedTransactionsTest {
 
     @Test
     void clientsOfOneFollowerTakeTurnsAtARow() {
-        play(nodes -> {
-            Store follower = nodes.follower();
+        play(servers -> {
+            Store follower = servers.follower();
             var clients = new ArrayList<Task<?>>();
             for (int i = 0; i < 12; i++) {
                 int client = i;
                 clients.add(
                         Task.start(
-                                nodes.environment.threads(),
+                                servers.environment.threads(),
                                 "client",
                                 () -> incrementTenTimes(follower, client)));
             }
@@ -153,8 +153,8 @@ final class ReplicatedTransactionsTest {
 
     /** The outer transaction loses to inner ones, and has the turn during the fourth. */
     private static void nestDuringATurn(TransactionOptions inner) {
-        play(nodes -> {
-            Store store = nodes.follower();
+        play(servers -> {
+            Store store = servers.follower();
             long last =
                     store.transact(outer -> {
                         long next = increment(outer, "hot");
@@ -169,14 +169,14 @@ final class ReplicatedTransactionsTest {
 
     @Test
     void commitOfAnotherRowCausesNoConflictOnAFollower() {
-        play(nodes -> {
+        play(servers -> {
             Function<Transaction, Long> overlapping =
                     tx -> {
-                        increment(nodes.leader(), "other");
+                        increment(servers.leader(), "other");
                         return increment(tx, "own");
                     };
             assertThat(
-                            nodes.follower()
+                            servers.follower()
                                     .transact(
                                             TransactionOptions.DEFAULT.withAttempts(1), overlapping)
                                     .committed()
@@ -187,10 +187,10 @@ final class ReplicatedTransactionsTest {
 
     @Test
     void nextLeaderKeepsTheClaimOfABulkLoad() {
-        play(nodes -> {
-            Store follower = nodes.follower();
+        play(servers -> {
+            Store follower = servers.follower();
             var _ = follower.bulkLoad(List.of(KeyRange.all(ROWS)));
-            nodes.machine.crash(nodes.stores.indexOf(nodes.leader()));
+            servers.machine.crash(servers.stores.indexOf(servers.leader()));
 
             assertThatThrownBy(() -> increment(follower, "row"))
                     .hasMessageContaining("bulk load is writing");
@@ -199,16 +199,16 @@ final class ReplicatedTransactionsTest {
 
     @Test
     void K13_transactionWithoutALeaderEndsAtItsOwnDeadline() {
-        play(nodes -> {
-            Store alone = nodes.follower();
-            nodes.stores.stream()
+        play(servers -> {
+            Store alone = servers.follower();
+            servers.stores.stream()
                     .filter(store -> !store.equals(alone))
-                    .forEach(store -> nodes.machine.crash(nodes.stores.indexOf(store)));
+                    .forEach(store -> servers.machine.crash(servers.stores.indexOf(store)));
             TransactionOptions options = TransactionOptions.DEFAULT.withCheckedReads();
-            Clock clock = nodes.environment.clock();
+            Clock clock = servers.environment.clock();
             var _ =
                     Task.call(
-                            nodes.environment.threads(),
+                            servers.environment.threads(),
                             "patient",
                             () ->
                                     alone.transact(

@@ -43,25 +43,25 @@ final class SeveralGroupsTest {
     }
 
     @Test
-    void K15_anotherNodeFinishesACommitWhoseCoordinatorHasCrashed() {
+    void K15_anotherServerFinishesACommitWhoseCoordinatorHasCrashed() {
         play(groups -> {
             groups.holdAfter(1, 1);
             increment(groups.store(1), 0, 100);
             // long enough for a deletion of the record that comes too early
             groups.sleep(1_000);
-            groups.cluster().crash(groups.node(1));
+            groups.cluster().crash(groups.server(1));
             groups.release();
             assertThat(rowValues(groups.store(2), 0, 100)).as("both rows").containsExactly(1L, 1L);
         });
     }
 
     @Test
-    void K15_anotherNodeAbortsAPrepareWhoseCoordinatorHasCrashed() {
+    void K15_anotherServerAbortsAPrepareWhoseCoordinatorHasCrashed() {
         play(groups -> {
             groups.holdAfter(1, 0);
             var _ = groups.call(() -> increment(groups.store(1), 100, 200));
             groups.sleep(200);
-            groups.cluster().crash(groups.node(1));
+            groups.cluster().crash(groups.server(1));
             groups.release();
             groups.sleep(3_000);
             increment(groups.store(0), 200);
@@ -107,8 +107,8 @@ final class SeveralGroupsTest {
     @Test
     void K16_laterWriteInAnotherGroupHasALaterTimestampWhateverTheClocksSay() {
         play(groups -> {
-            groups.node(1).machine().jump(Duration.ofSeconds(8));
-            groups.node(2).machine().jump(Duration.ofSeconds(-8));
+            groups.server(1).machine().jump(Duration.ofSeconds(8));
+            groups.server(2).machine().jump(Duration.ofSeconds(-8));
             increment(groups.store(1), 100);
             try (var second = groups.store(0).snapshot(increment(groups.store(2), 200))) {
                 assertThat(List.of(value(second, 100), value(second, 200))).containsExactly(1L, 1L);
@@ -119,7 +119,7 @@ final class SeveralGroupsTest {
     @Test
     void K16_nextOracleContinuesAfterAllTimestampsOfTheLastOne() {
         play(groups -> {
-            groups.node(0).machine().jump(Duration.ofSeconds(8));
+            groups.server(0).machine().jump(Duration.ofSeconds(8));
             increment(groups.store(0), 100);
             CommitTimestamp first = increment(groups.store(0), 100);
             groups.lead(0, 2);
@@ -145,7 +145,7 @@ final class SeveralGroupsTest {
     @Test
     void K19_readerThatDiscoversAGroupWaitsForItsEntries() {
         play(groups -> {
-            groups.cluster().cutLog(groups.node(0), 2);
+            groups.cluster().cutLog(groups.server(0), 2);
             increment(groups.store(2), 200);
             var read =
                     groups.call(() ->
@@ -222,10 +222,10 @@ final class SeveralGroupsTest {
     }
 
     @Test
-    void K20_movedRangeHasItsHistoryAndItsCountersOnANodeWithoutTheLastEntries() {
+    void K20_movedRangeHasItsHistoryAndItsCountersOnAServerWithoutTheLastEntries() {
         play(groups -> {
             CommitTimestamp first = increment(groups.store(0), 100);
-            groups.cluster().cutLog(groups.node(2), 1);
+            groups.cluster().cutLog(groups.server(2), 1);
             increment(groups.store(0), 100);
             groups.store(0).move(List.of(rows(100, 150)), 2);
             var read = groups.call(() -> rowValues(groups.store(2), 100));
@@ -246,9 +246,10 @@ final class SeveralGroupsTest {
     void G4_blindWritesAcrossGroupsWaitInsteadOfConflicting() {
         play(groups -> {
             IntStream.of(0, 0, 1)
-                    .mapToObj(node ->
+                    .mapToObj(server ->
                             groups.call(() ->
-                                    groups.store(node).transact(ONCE, tx -> increment(tx, 0, 100))))
+                                    groups.store(server)
+                                            .transact(ONCE, tx -> increment(tx, 0, 100))))
                     .toList()
                     .forEach(Task::await);
             assertThat(rowValues(groups.store(0), 0, 100)).containsOnly(3L);
@@ -260,8 +261,8 @@ final class SeveralGroupsTest {
         play(groups -> {
             CommitTimestamp written = increment(groups.store(0), 0, 100);
             groups.sleep(1_000);
-            groups.cluster().crash(groups.node(0));
-            groups.cluster().crash(groups.node(1));
+            groups.cluster().crash(groups.server(0));
+            groups.cluster().crash(groups.server(1));
             groups.sleep(2_000);
             try (var then = groups.store(2).snapshot(written)) {
                 assertThat(List.of(value(then, 0), value(then, 100), value(then, 200)))
@@ -274,7 +275,7 @@ final class SeveralGroupsTest {
     @Test
     void K13_groupWithoutALeaderStopsOnlyItsKeys() {
         play(groups -> {
-            groups.cluster().nodes().forEach(node -> groups.cluster().cutLog(node, 2));
+            groups.cluster().servers().forEach(server -> groups.cluster().cutLog(server, 2));
             groups.sleep(3_000);
             increment(groups.store(2), 0, 100);
             assertThat(rowValues(groups.store(2), 0, 100)).containsOnly(1L);
@@ -287,7 +288,7 @@ final class SeveralGroupsTest {
     void rangeCountsAsModifiedWhileItsGroupIsNotAppliedHere() {
         play(groups -> {
             Store.LastModified modified = groups.store(0).lastModified(rows(200, 201));
-            groups.cluster().cutLog(groups.node(0), 2);
+            groups.cluster().cutLog(groups.server(0), 2);
             CommitTimestamp written = increment(groups.store(2), 200);
             groups.store(0).snapshot().close();
             assertThat(modified.stamp()).isGreaterThanOrEqualTo(written);
@@ -351,7 +352,7 @@ final class SeveralGroupsTest {
             groups.holdAfter(0, 2);
             increment(groups.store(0), 0, 100);
             groups.store(0).catchUp();
-            groups.cluster().nodes().forEach(node -> groups.cluster().cutLog(node, 2));
+            groups.cluster().servers().forEach(server -> groups.cluster().cutLog(server, 2));
             groups.sleep(3_000);
             long entries = groups.entries(0);
             groups.release();
@@ -363,9 +364,9 @@ final class SeveralGroupsTest {
     @Test
     void K4_T6_readOfAllGroupsSeesEveryAcknowledgedWrite() {
         play(groups -> {
-            IntStream.range(0, 3).forEach(node -> increment(groups.store(node), 100 * node));
-            for (int node = 0; node < 3; node++) {
-                assertThat(rowValues(groups.store(node), 0, 100, 200)).containsOnly(1L);
+            IntStream.range(0, 3).forEach(server -> increment(groups.store(server), 100 * server));
+            for (int server = 0; server < 3; server++) {
+                assertThat(rowValues(groups.store(server), 0, 100, 200)).containsOnly(1L);
             }
         });
     }
@@ -376,8 +377,8 @@ final class SeveralGroupsTest {
             increment(groups.store(2), IntStream.range(200, 300).toArray());
             try (var snapshot = groups.store(0).snapshot()) {
                 assertThat(value(snapshot, 200)).isEqualTo(1);
-                groups.cluster().crash(groups.node(1));
-                groups.cluster().crash(groups.node(2));
+                groups.cluster().crash(groups.server(1));
+                groups.cluster().crash(groups.server(2));
                 assertThat(snapshot.scan(rows(200, 300), 200, Reader.Direction.ASCENDING))
                         .hasSize(100);
             }
@@ -385,10 +386,10 @@ final class SeveralGroupsTest {
     }
 
     @Test
-    void T6_nodeThatMissesAWriteFailsWithinFiveSecondsAndNeverAnswersStale() {
+    void T6_serverThatMissesAWriteFailsWithinFiveSecondsAndNeverAnswersStale() {
         play(groups -> {
-            groups.cluster().cutLog(groups.node(0), 1);
-            groups.cluster().cutLog(groups.node(0), 2);
+            groups.cluster().cutLog(groups.server(0), 1);
+            groups.cluster().cutLog(groups.server(0), 2);
             increment(groups.store(1), 100);
             increment(groups.store(2), 200);
             try (var snapshot = groups.store(0).snapshot()) {
@@ -411,7 +412,7 @@ final class SeveralGroupsTest {
     @Test
     void T6_rowIsReportedMissingOnlyAfterItsGroupIsConfirmed() {
         play(groups -> {
-            groups.cluster().cutLog(groups.node(0), 2);
+            groups.cluster().cutLog(groups.server(0), 2);
             increment(groups.store(2), 250);
             assertThatThrownBy(() -> rowValues(groups.store(0), 250))
                     .isInstanceOf(HedgerowException.class);
@@ -427,7 +428,7 @@ final class SeveralGroupsTest {
             assertThat(rowValues(groups.store(0), 100)).containsExactly(1L);
             groups.store(1).move(List.of(rows(100, 150)), 2);
             groups.store(0).catchUp();
-            groups.cluster().cutLog(groups.node(0), 2);
+            groups.cluster().cutLog(groups.server(0), 2);
             increment(groups.store(2), 100);
             var read = groups.call(() -> rowValues(groups.store(0), 100));
             groups.sleep(100);

@@ -76,13 +76,13 @@ final class ThreeGroups {
     }
 
     /** Transfers the leadership of a group. */
-    void lead(int group, int node) {
-        while (node(node).leads(group) == 0) {
+    void lead(int group, int server) {
+        while (server(server).leads(group) == 0) {
             machine.cluster()
-                    .nodes()
+                    .servers()
                     .forEach(each ->
                             machine.cluster()
-                                    .run(each, group, log -> log.transfer(node(node).id())));
+                                    .run(each, group, log -> log.transfer(server(server).id())));
             sleep(50);
         }
     }
@@ -112,12 +112,12 @@ final class ThreeGroups {
         return machine.cluster();
     }
 
-    ClusterServer<Store> node(int number) {
-        return machine.cluster().nodes().get(number);
+    ClusterServer<Store> server(int number) {
+        return machine.cluster().servers().get(number);
     }
 
-    Store store(int node) {
-        return node(node).program().orElseThrow();
+    Store store(int server) {
+        return server(server).program().orElseThrow();
     }
 
     /** Runs work in another thread. */

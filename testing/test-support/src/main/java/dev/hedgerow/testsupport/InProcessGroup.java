@@ -121,11 +121,12 @@ final class InProcessGroup {
         }
 
         @Override
-        public byte[] request(InstanceId node, String service, byte[] request, Duration timeout) {
-            Member target = node.equals(leader.id) ? leader : follower;
+        public byte[] request(InstanceId server, String service, byte[] request, Duration timeout) {
+            Member target = server.equals(leader.id) ? leader : follower;
             Handler handler = target.handlers.get(service);
             if (handler == null) {
-                throw HedgerowException.of(Failure.UNAVAILABLE, node + " has not opened the group");
+                throw HedgerowException.of(
+                        Failure.UNAVAILABLE, server + " has not opened the group");
             }
             return handler.answer(id, request);
         }

@@ -55,7 +55,7 @@ record CellTorture(
     String run(Duration time, long seed) throws IOException {
         try (var fleet = new PackagedFleet(distribution, folder, environment)) {
             fleet.start();
-            try (var endpoints = new Endpoints(fleet.nodes(), false)) {
+            try (var endpoints = new Endpoints(fleet.servers(), false)) {
                 return run(fleet, endpoints, time, new SplittableRandom(seed));
             }
         }
@@ -90,7 +90,7 @@ record CellTorture(
                 String event = round(fleet, endpoints, clients, graph, random);
                 progress.accept(graph + ": " + event);
                 events.merge(event, 1, Integer::sum);
-                clients.readEverywhere(node -> workloads.getFirst().read(node, random));
+                clients.readEverywhere(server -> workloads.getFirst().read(server, random));
             }
         } finally {
             clients.stop();
@@ -109,15 +109,16 @@ record CellTorture(
                 + events;
     }
 
-    private void lose(PackagedFleet fleet, Endpoints endpoints, int node) throws IOException {
-        Duration took = fleet.lose(node, node == 1 ? PackagedServer::kill : PackagedServer::pause);
-        endpoints.connect(node, fleet.nodes().get(node));
+    private void lose(PackagedFleet fleet, Endpoints endpoints, int server) throws IOException {
+        Duration took =
+                fleet.lose(server, server == 1 ? PackagedServer::kill : PackagedServer::pause);
+        endpoints.connect(server, fleet.servers().get(server));
         progress.accept(
                 "%s: replaced %d s after %s"
                         .formatted(
-                                CELLS.get(node),
+                                CELLS.get(server),
                                 took.toSeconds(),
-                                node == 1 ? "SIGKILL" : "SIGSTOP"));
+                                server == 1 ? "SIGKILL" : "SIGSTOP"));
     }
 
     private String round(
@@ -126,7 +127,7 @@ record CellTorture(
             Clients clients,
             String graph,
             RandomGenerator random) {
-        List<PackagedServer> nodes = fleet.nodes();
+        List<PackagedServer> servers = fleet.servers();
         HedgerowClient control = fleet.control();
         Clock clock = environment.clock();
         boolean hibernates = random.nextInt(5) == 0;
@@ -139,20 +140,20 @@ record CellTorture(
             Operation started =
                     hibernates ? control.graphs().hibernate(graph) : start(control, graph, random);
             clock.sleep(Duration.ofMillis(random.nextInt(300)));
-            int victim = random.nextInt(nodes.size());
-            PackagedServer node = nodes.get(victim);
+            int victim = random.nextInt(servers.size());
+            PackagedServer server = servers.get(victim);
             String fault =
                     switch (random.nextInt(10)) {
                         case 0 -> {
-                            node.kill();
-                            node.start();
-                            endpoints.connect(victim, node);
+                            server.kill();
+                            server.start();
+                            endpoints.connect(victim, server);
                             yield " with a kill";
                         }
                         case 1 -> {
-                            node.pause();
+                            server.pause();
                             clock.sleep(Duration.ofMillis(random.nextInt(8_000)));
-                            node.resume();
+                            server.resume();
                             yield " with a pause";
                         }
                         default -> "";

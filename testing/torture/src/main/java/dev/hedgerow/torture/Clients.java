@@ -43,7 +43,7 @@ final class Clients {
 
     void start(Workload workload, int writers, int readers) {
         for (int i = 0; i < writers + readers; i++) {
-            int node = i % endpoints.size();
+            int server = i % endpoints.size();
             boolean writes = i < writers;
             RandomGenerator random = new SplittableRandom(i);
             running.add(
@@ -52,7 +52,7 @@ final class Clients {
                             "client-" + i,
                             () -> {
                                 while (!stopped) {
-                                    Endpoint endpoint = endpoints.get(node);
+                                    Endpoint endpoint = endpoints.get(server);
                                     if (writes && idle.passed(environment.clock())) {
                                         workload.write(endpoint, random);
                                     } else {
@@ -79,13 +79,13 @@ final class Clients {
 
     /** Repeats a read at each server until it answers. */
     void readEverywhere(Predicate<Endpoint> read) {
-        for (int node = 0; node < endpoints.size(); node++) {
+        for (int server = 0; server < endpoints.size(); server++) {
             Deadline deadline = environment.clock().deadline(RECOVERY_MAX);
-            while (!read.test(endpoints.get(node))) {
+            while (!read.test(endpoints.get(server))) {
                 InvariantViolation.unless(
                         !deadline.passed(environment.clock()),
                         "server %d has refused reads for %s, although all servers run",
-                        node,
+                        server,
                         RECOVERY_MAX);
                 environment.clock().sleep(PAUSE);
             }

@@ -28,21 +28,21 @@ final class Endpoints implements AutoCloseable {
      * @param isCluster a server that runs alone routes to the name that the driver has used, which
      *     does not exist here
      */
-    Endpoints(List<PackagedServer> nodes, boolean isCluster) {
+    Endpoints(List<PackagedServer> servers, boolean isCluster) {
         this.isCluster = isCluster;
-        tables = new TableClients(nodes.getFirst());
-        drivers = new BoltDrivers(nodes.getFirst().token().orElseThrow());
-        all = new AtomicReferenceArray<>(nodes.size());
-        for (int node = 0; node < nodes.size(); node++) {
-            connect(node, nodes.get(node));
+        tables = new TableClients(servers.getFirst());
+        drivers = new BoltDrivers(servers.getFirst().token().orElseThrow());
+        all = new AtomicReferenceArray<>(servers.size());
+        for (int server = 0; server < servers.size(); server++) {
+            connect(server, servers.get(server));
         }
     }
 
     /** The clients of a server continue at the address of its newest start. */
-    void connect(int node, PackagedServer started) {
-        Driver direct = drivers.connect(node, started);
+    void connect(int server, PackagedServer started) {
+        Driver direct = drivers.connect(server, started);
         all.set(
-                node,
+                server,
                 new Endpoint(
                         started.client(Duration.ZERO),
                         tables.connect(started),
@@ -54,8 +54,8 @@ final class Endpoints implements AutoCloseable {
         return all.length();
     }
 
-    Endpoint get(int node) {
-        return all.get(node);
+    Endpoint get(int server) {
+        return all.get(server);
     }
 
     @Override
@@ -100,11 +100,11 @@ final class Endpoints implements AutoCloseable {
         }
 
         /** The driver for the newest start of a server. */
-        Driver connect(int node, PackagedServer started) {
+        Driver connect(int server, PackagedServer started) {
             URI address = URI.create(started.bolt().orElseThrow());
-            addresses.put(node, address);
+            addresses.put(server, address);
             Driver driver = driver(address, Config.builder());
-            Optional.ofNullable(direct.put(node, driver)).ifPresent(Driver::close);
+            Optional.ofNullable(direct.put(server, driver)).ifPresent(Driver::close);
             return driver;
         }
 

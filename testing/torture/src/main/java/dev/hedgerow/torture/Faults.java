@@ -92,34 +92,34 @@ final class Faults {
     String cause(Fault fault) {
         int other = random.nextInt(PackagedCluster.size());
 
-        int node = random.nextInt(4) == 0 ? other : leader(other);
+        int server = random.nextInt(4) == 0 ? other : leader(other);
         return "%s at server %d%s"
                 .formatted(
                         fault,
-                        node,
+                        server,
                         switch (fault) {
-                            case STOP -> stop(node);
+                            case STOP -> stop(server);
                             case STOP_LEADER -> stopLeader();
-                            case KILL, SHIFT_CLOCKS -> kill(node, fault == Fault.SHIFT_CLOCKS);
-                            case JUMP_CLOCK -> jumpClock(node);
-                            case WRONG_CLOCK_AT_START -> startWithWrongClock(node);
-                            case HANG_DISK -> hangDisk(node);
-                            case KILL_TWO -> killTwo(node);
+                            case KILL, SHIFT_CLOCKS -> kill(server, fault == Fault.SHIFT_CLOCKS);
+                            case JUMP_CLOCK -> jumpClock(server);
+                            case WRONG_CLOCK_AT_START -> startWithWrongClock(server);
+                            case HANG_DISK -> hangDisk(server);
+                            case KILL_TWO -> killTwo(server);
                             case TRANSFER -> transfer(other) + transferGroups();
                             case MOVE -> move(other);
-                            case REPLACE -> replace(node);
-                            case REPLACE_LOST -> replaceLost(node);
-                            case FALL_BEHIND -> fallBehind(node);
+                            case REPLACE -> replace(server);
+                            case REPLACE_LOST -> replaceLost(server);
+                            case FALL_BEHIND -> fallBehind(server);
                             case FILL_DISK -> fillDisk();
                             case ISOLATE, ISOLATE_ALL, LOSE_SENT, LOSE_RECEIVED, BRIDGE ->
-                                    cut(fault, node);
+                                    cut(fault, server);
                         });
     }
 
     /** Starts servers that have ended by themselves, as a service manager does, and reports why. */
     void startEnded(Consumer<String> progress) {
         for (int number = 0; number < PackagedCluster.size(); number++) {
-            if (!node(number).isRunning()) {
+            if (!server(number).isRunning()) {
                 progress.accept("server %d has ended: %s".formatted(number, lastLine(number)));
                 start(number);
             }
@@ -127,7 +127,7 @@ final class Faults {
     }
 
     private String lastLine(int number) {
-        return node(number).logTail().strip().lines().reduce("", (_, line) -> line);
+        return server(number).logTail().strip().lines().reduce("", (_, line) -> line);
     }
 
     private int leader(int asked) {
@@ -138,14 +138,14 @@ final class Faults {
         }
     }
 
-    private PackagedServer node(int number) {
-        return cluster.nodes().get(number);
+    private PackagedServer server(int number) {
+        return cluster.servers().get(number);
     }
 
-    private String stop(int node) {
-        node(node).pause();
+    private String stop(int server) {
+        server(server).pause();
         sleep(500, 5_000);
-        node(node).resume();
+        server(server).resume();
         return "";
     }
 
@@ -161,37 +161,37 @@ final class Faults {
         int leader = leader(0);
         NetworkNamespaces hosts = network;
         Runnable isolation = hosts == null ? () -> {} : () -> hosts.isolate(leader);
-        String answers = stoppedLeader.run(node(leader), endpoints.get(leader), isolation);
+        String answers = stoppedLeader.run(server(leader), endpoints.get(leader), isolation);
         if (hosts != null) {
             hosts.heal();
         }
         return " was server %d; %s".formatted(leader, answers);
     }
 
-    private String kill(int node, boolean shiftsClocks) {
+    private String kill(int server, boolean shiftsClocks) {
         String clocks = "";
         if (shiftsClocks) {
             Duration ahead = Duration.ofSeconds(random.nextInt(1, 10_000_000));
-            cluster.killAndShiftClocks(node, ahead);
+            cluster.killAndShiftClocks(server, ahead);
             clocks = ", whose clocks show " + ahead + " more";
         } else {
-            node(node).kill();
+            server(server).kill();
         }
         sleep(0, 3_000);
-        start(node);
+        start(server);
         return clocks;
     }
 
-    private void start(int node) {
-        node(node).start();
-        endpoints.connect(node, node(node));
+    private void start(int server) {
+        server(server).start();
+        endpoints.connect(server, server(server));
     }
 
-    private String jumpClock(int node) {
-        var wall = new WallClock(node(node).data().resolveSibling("clock-" + node));
-        node(node).kill();
-        wall.start(node(node), Duration.ZERO, () -> start(node));
-        String leads = random.nextInt(4) > 0 ? transfer(node) : "";
+    private String jumpClock(int server) {
+        var wall = new WallClock(server(server).data().resolveSibling("clock-" + server));
+        server(server).kill();
+        wall.start(server(server), Duration.ZERO, () -> start(server));
+        String leads = random.nextInt(4) > 0 ? transfer(server) : "";
         // the store follows a small step at once, and ignores a large one
         List<Duration> offsets =
                 List.of(
@@ -206,20 +206,20 @@ final class Faults {
         return "%s, by %s".formatted(leads, offsets);
     }
 
-    private String startWithWrongClock(int node) {
-        int second = (node + 1) % PackagedCluster.size();
-        int third = (node + 2) % PackagedCluster.size();
+    private String startWithWrongClock(int server) {
+        int second = (server + 1) % PackagedCluster.size();
+        int third = (server + 2) % PackagedCluster.size();
         // the server with the wrong clock gets the longer log, so it wins the election
-        node(second).kill();
-        var _ = awaitWrite(node, PATIENCE);
-        node(node).kill();
-        node(third).kill();
+        server(second).kill();
+        var _ = awaitWrite(server, PATIENCE);
+        server(server).kill();
+        server(third).kill();
         Duration offset = Duration.ofDays(random.nextInt(4) == 0 ? -40 : 40);
-        var wall = new WallClock(node(node).data().resolveSibling("clock-" + node));
-        wall.start(node(node), offset, node(node)::begin);
+        var wall = new WallClock(server(server).data().resolveSibling("clock-" + server));
+        wall.start(server(server), offset, server(server)::begin);
         start(second);
-        node(node).awaitStart();
-        endpoints.connect(node, node(node));
+        server(server).awaitStart();
+        endpoints.connect(server, server(server));
         Instant time = newestCommit(second);
         InvariantViolation.unless(
                 Duration.between(clock.instant(), time).abs().compareTo(TIME_ERROR_MAX) < 0,
@@ -231,24 +231,25 @@ final class Faults {
         return ", by " + offset;
     }
 
-    private Instant newestCommit(int node) {
+    private Instant newestCommit(int server) {
         String at =
-                cluster.client(node, PATIENCE)
+                cluster.client(server, PATIENCE)
                         .call(
                                 ClusterEndpoints.CHECKSUM_MEMBER,
-                                new ChecksumMemberRequest(cluster.id(node), Optional.empty()))
+                                new ChecksumMemberRequest(cluster.id(server), Optional.empty()))
                         .at();
         return CommitTimestamp.parse(at).orElseThrow().instant();
     }
 
-    private String hangDisk(int node) {
-        var stall = new SyncStall(node(node).data().resolveSibling("stall-" + node));
-        node(node).kill();
-        stall.start(node(node), () -> start(node));
-        String leads = random.nextInt(4) > 0 ? transfer(node) : "";
+    private String hangDisk(int server) {
+        var stall = new SyncStall(server(server).data().resolveSibling("stall-" + server));
+        server(server).kill();
+        stall.start(server(server), () -> start(server));
+        String leads = random.nextInt(4) > 0 ? transfer(server) : "";
         Duration pause =
                 stall.during(() -> {
-                    Duration first = awaitWrite((node + 1) % PackagedCluster.size(), FAILOVER_MAX);
+                    Duration first =
+                            awaitWrite((server + 1) % PackagedCluster.size(), FAILOVER_MAX);
                     sleep(0, 8_000);
                     return first;
                 });
@@ -256,16 +257,16 @@ final class Faults {
     }
 
     /** The time until a write through a server succeeds. */
-    private Duration awaitWrite(int node, Duration max) {
+    private Duration awaitWrite(int server, Duration max) {
         long start = clock.nanos();
         boolean isWritten = false;
         Duration waited = Duration.ZERO;
         while (!isWritten && waited.compareTo(max) <= 0) {
-            isWritten = TableRegisters.writeLarge(endpoints.get(node)) > 0;
+            isWritten = TableRegisters.writeLarge(endpoints.get(server)) > 0;
             waited = Duration.ofNanos(clock.nanos() - start);
         }
         InvariantViolation.unless(
-                waited.compareTo(max) <= 0, "no write through server %d within %s", node, max);
+                waited.compareTo(max) <= 0, "no write through server %d within %s", server, max);
         return waited;
     }
 
@@ -276,11 +277,11 @@ final class Faults {
                 client.call(
                         ClusterEndpoints.CHECKSUM_MEMBER,
                         new ChecksumMemberRequest(cluster.id(0), Optional.empty()));
-        for (int node = 1; node < PackagedCluster.size(); node++) {
+        for (int server = 1; server < PackagedCluster.size(); server++) {
             var other =
                     client.call(
                             ClusterEndpoints.CHECKSUM_MEMBER,
-                            new ChecksumMemberRequest(cluster.id(node), Optional.of(first.at())));
+                            new ChecksumMemberRequest(cluster.id(server), Optional.of(first.at())));
             InvariantViolation.unless(
                     other.crc().equals(first.crc()),
                     "the replicas differ: %s and %s",
@@ -289,14 +290,14 @@ final class Faults {
         }
     }
 
-    private String killTwo(int node) {
-        int next = (node + 1) % PackagedCluster.size();
-        node(node).kill();
-        node(next).kill();
-        var _ = node(next).begin();
-        start(node);
-        node(next).awaitStart();
-        endpoints.connect(next, node(next));
+    private String killTwo(int server) {
+        int next = (server + 1) % PackagedCluster.size();
+        server(server).kill();
+        server(next).kill();
+        var _ = server(next).begin();
+        start(server);
+        server(next).awaitStart();
+        endpoints.connect(next, server(next));
         return " and server " + next;
     }
 
@@ -371,70 +372,70 @@ final class Faults {
         }
     }
 
-    private String replace(int node) {
+    private String replace(int server) {
         try {
-            cluster.remove(node);
+            cluster.remove(server);
         } catch (ClientException e) {
             return ", not removed: " + e.getMessage();
         }
         sleep(0, 2_000);
-        cluster.replace(node);
-        endpoints.connect(node, node(node));
+        cluster.replace(server);
+        endpoints.connect(server, server(server));
         return "";
     }
 
-    private String replaceLost(int node) {
-        String lost = cluster.id(node);
-        cluster.replace(node);
-        endpoints.connect(node, node(node));
+    private String replaceLost(int server) {
+        String lost = cluster.id(server);
+        cluster.replace(server);
+        endpoints.connect(server, server(server));
         sleep(0, 2_000);
         var _ =
-                cluster.client(node, PATIENCE)
+                cluster.client(server, PATIENCE)
                         .call(ClusterEndpoints.REMOVE_MEMBER, new OfMember(lost));
         return "";
     }
 
-    private String fallBehind(int node) {
+    private String fallBehind(int server) {
         boolean isKilled = random.nextBoolean();
         if (isKilled) {
-            node(node).kill();
+            server(server).kill();
         } else {
-            node(node).pause();
+            server(server).pause();
         }
-        Endpoint other = endpoints.get((node + 1) % PackagedCluster.size());
+        Endpoint other = endpoints.get((server + 1) % PackagedCluster.size());
         var end = clock.deadline(PATIENCE);
         long bytes = 0;
         while (bytes < MISSED_BYTES && !end.passed(clock)) {
             bytes += TableRegisters.writeLarge(other);
         }
         if (isKilled) {
-            start(node);
+            start(server);
         } else {
-            node(node).resume();
+            server(server).resume();
         }
         return ", %s during %d MiB of writes"
                 .formatted(isKilled ? "killed" : "stopped", bytes >> 20);
     }
 
-    private String cut(Fault fault, int node) {
+    private String cut(Fault fault, int server) {
         NetworkNamespaces hosts = Objects.requireNonNull(network);
-        int second = (node + 1) % PackagedCluster.size();
-        int third = (node + 2) % PackagedCluster.size();
+        int second = (server + 1) % PackagedCluster.size();
+        int third = (server + 2) % PackagedCluster.size();
         switch (fault) {
             case ISOLATE_ALL -> {
-                hosts.isolate(node);
+                hosts.isolate(server);
                 hosts.separate(second, third);
             }
             case LOSE_SENT -> {
-                hosts.cut(node, second);
-                hosts.cut(node, third);
+                hosts.cut(server, second);
+                hosts.cut(server, third);
             }
             case LOSE_RECEIVED -> {
-                hosts.cut(second, node);
-                hosts.cut(third, node);
+                hosts.cut(second, server);
+                hosts.cut(third, server);
             }
-            case BRIDGE -> hosts.separate(node, second);
-            default -> hosts.isolate(node);
+            case BRIDGE -> hosts.separate(server, second);
+            default -> hosts.isolate(server);
         }
         sleep(1_000, 8_000);
         hosts.heal();
@@ -451,7 +452,7 @@ final class Faults {
             long _ = TableRegisters.writeLarge(endpoints.get((SMALL + 1) % PackagedCluster.size()));
         }
         full.makeRoom();
-        boolean runs = node(SMALL).isRunning();
+        boolean runs = server(SMALL).isRunning();
         if (!runs) {
             start(SMALL);
         }

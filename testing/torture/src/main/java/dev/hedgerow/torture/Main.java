@@ -90,7 +90,7 @@ public final class Main {
                     Matcher matcher = NAME.matcher(String.valueOf(file.getFileName()));
                     if (matcher.matches()
                             && ProcessHandle.of(Long.parseLong(matcher.group(1))).isEmpty()) {
-                        killNodes(file);
+                        killServers(file);
                         delete(file);
                     }
                 }
@@ -98,8 +98,8 @@ public final class Main {
             return Files.createDirectory(PARENT.resolve(PREFIX + ProcessHandle.current().pid()));
         }
 
-        private static void killNodes(Path folder) {
-            List<ProcessHandle> nodes =
+        private static void killServers(Path folder) {
+            List<ProcessHandle> servers =
                     ProcessHandle.allProcesses()
                             .filter(process ->
                                     process.info()
@@ -107,8 +107,8 @@ public final class Main {
                                             .filter(line -> line.contains(folder + "/"))
                                             .isPresent())
                             .toList();
-            nodes.forEach(ProcessHandle::destroyForcibly);
-            nodes.forEach(node -> node.onExit().join());
+            servers.forEach(ProcessHandle::destroyForcibly);
+            servers.forEach(server -> server.onExit().join());
         }
 
         static void delete(Path folder) throws IOException {

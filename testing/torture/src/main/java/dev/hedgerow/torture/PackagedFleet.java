@@ -33,7 +33,7 @@ final class PackagedFleet implements AutoCloseable {
     private final Path folder;
     private final Environment environment;
     private final List<PackagedServer> started = new ArrayList<>();
-    private final List<PackagedServer> nodes = new ArrayList<>();
+    private final List<PackagedServer> servers = new ArrayList<>();
 
     PackagedFleet(Path distribution, Path folder, Environment environment) {
         this.distribution = distribution;
@@ -42,44 +42,44 @@ final class PackagedFleet implements AutoCloseable {
     }
 
     /** Those that serve, in the order of {@link #CELLS}. */
-    List<PackagedServer> nodes() {
-        return nodes;
+    List<PackagedServer> servers() {
+        return servers;
     }
 
     HedgerowClient control() {
-        return nodes.getFirst().client(PATIENCE);
+        return servers.getFirst().client(PATIENCE);
     }
 
     void start() throws IOException {
         Files.createDirectories(folder.resolve("archive"));
         Files.writeString(folder.resolve("key"), Base64.getEncoder().encodeToString(new byte[32]));
-        PackagedServer control = node("control", "--replace-after", "30s");
+        PackagedServer control = server("control", "--replace-after", "30s");
         control.start();
         control.keepPort();
-        nodes.add(control);
+        servers.add(control);
         for (String cell : CELLS.subList(1, 3)) {
-            PackagedServer node = node(cell, "--on-volume", "--cell-token", invite(cell));
+            PackagedServer server = server(cell, "--on-volume", "--cell-token", invite(cell));
             var _ =
                     control()
                             .call(
                                     FleetEndpoints.START_PROVIDER_TASK,
                                     Volume.ProviderTask.sized(
-                                            "create-volume", begin(node, "new"), VOLUME_GIB));
-            nodes.add(awaited(node));
+                                            "create-volume", begin(server, "new"), VOLUME_GIB));
+            servers.add(awaited(server));
         }
-        PackagedServer first = node("ring", "--cell-token", invite("ring"));
+        PackagedServer first = server("ring", "--cell-token", invite("ring"));
         first.foundCluster(PEER);
         joined(first);
         for (String member : List.of("ring2", "ring3")) {
             String token = first.client(PATIENCE).call(ClusterEndpoints.CREATE_JOIN_TOKEN).token();
-            joined(node(member, "--join", first.url(), "--join-token", token));
+            joined(server(member, "--join", first.url(), "--join-token", token));
         }
     }
 
     private void joined(PackagedServer member) throws IOException {
         member.addFlags(PEER);
         var _ = member.begin();
-        nodes.add(awaited(member));
+        servers.add(awaited(member));
     }
 
     private String invite(String cell) {
@@ -89,10 +89,10 @@ final class PackagedFleet implements AutoCloseable {
                 .orElseThrow();
     }
 
-    private PackagedServer node(String name, String... flags) {
-        var node =
+    private PackagedServer server(String name, String... flags) {
+        var server =
                 new PackagedServer(distribution, folder.resolve(name), environment, List.of(flags));
-        node.addFlags(
+        server.addFlags(
                 List.of(
                         "--dynamodb-port",
                         "0",
@@ -106,16 +106,16 @@ final class PackagedFleet implements AutoCloseable {
                         folder.resolve("archive").toString(),
                         "--provider",
                         "local:" + folder.resolve("pool")));
-        started.add(node);
-        return node;
+        started.add(server);
+        return server;
     }
 
     /** Starts an instance, and returns its id once the provider has it in this state. */
-    private String begin(PackagedServer node, String state) {
-        var _ = node.begin();
+    private String begin(PackagedServer server, String state) {
+        var _ = server.begin();
         while (true) {
             InvariantViolation.unless(
-                    node.isRunning(), "an instance has ended: %s", node.logTail());
+                    server.isRunning(), "an instance has ended: %s", server.logTail());
             for (Volume.Machine each : control().call(FleetEndpoints.SHOW_PROVIDER).instances()) {
                 if (each.state().equals(state)) {
                     return each.id();
@@ -125,25 +125,25 @@ final class PackagedFleet implements AutoCloseable {
         }
     }
 
-    private PackagedServer awaited(PackagedServer node) throws IOException {
-        node.awaitStart();
-        node.keepPort();
-        Files.writeString(node.data().resolve("token"), nodes.getFirst().token().orElseThrow());
-        return node;
+    private PackagedServer awaited(PackagedServer server) throws IOException {
+        server.awaitStart();
+        server.keepPort();
+        Files.writeString(server.data().resolve("token"), servers.getFirst().token().orElseThrow());
+        return server;
     }
 
     /**
      * Starts a spare, causes a fault of the server on a volume, and only waits. Returns the time
      * until the spare listens.
      */
-    Duration lose(int node, Consumer<PackagedServer> fault) throws IOException {
-        PackagedServer spare = node("spare" + node, "--on-volume");
+    Duration lose(int server, Consumer<PackagedServer> fault) throws IOException {
+        PackagedServer spare = server("spare" + server, "--on-volume");
         var _ = begin(spare, "spare");
         long begun = environment.clock().nanos();
-        fault.accept(nodes.get(node));
-        PackagedServer lost = nodes.set(node, awaited(spare));
+        fault.accept(servers.get(server));
+        PackagedServer lost = servers.set(server, awaited(spare));
         InvariantViolation.unless(
-                !lost.isRunning(), "the replaced instance of %s still runs", CELLS.get(node));
+                !lost.isRunning(), "the replaced instance of %s still runs", CELLS.get(server));
         return Duration.ofNanos(environment.clock().nanos() - begun);
     }
 

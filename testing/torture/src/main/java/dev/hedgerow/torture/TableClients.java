@@ -29,9 +29,9 @@ public final class TableClients {
     private final StaticCredentialsProvider credentials;
 
     /** Creates an access key with all permissions. */
-    public TableClients(PackagedServer node) {
+    public TableClients(PackagedServer server) {
         AccessKey key =
-                node.client(PATIENCE)
+                server.client(PATIENCE)
                         .call(
                                 TableEndpoints.CREATE_KEY,
                                 new AccessKey.CreateKey(
@@ -45,9 +45,9 @@ public final class TableClients {
     }
 
     /** A client of one server, whose DynamoDB API must be on. */
-    public DynamoDbClient connect(PackagedServer node) {
+    public DynamoDbClient connect(PackagedServer server) {
         return DynamoDbClient.builder()
-                .endpointOverride(URI.create(node.dynamodb().orElseThrow()))
+                .endpointOverride(URI.create(server.dynamodb().orElseThrow()))
                 .region(Region.EU_CENTRAL_1)
                 .credentialsProvider(credentials)
                 .httpClient(UrlConnectionHttpClient.builder().socketTimeout(ANSWER_MAX).build())

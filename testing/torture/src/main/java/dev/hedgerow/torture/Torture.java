@@ -120,7 +120,7 @@ public final class Torture {
                 cluster.useSessions();
             }
             cluster.start();
-            var endpoints = new Endpoints(cluster.nodes(), true);
+            var endpoints = new Endpoints(cluster.servers(), true);
             var registers =
                     List.of(
                             new RegisterWorkload(
@@ -192,9 +192,9 @@ public final class Torture {
                 environment.clock().sleep(CALM);
 
                 // otherwise the next restart would hide a server that does not recover
-                clients.readEverywhere(node -> {
+                clients.readEverywhere(server -> {
                     causes.startEnded(progress);
-                    return registers.getLast().read(node, environment.random());
+                    return registers.getLast().read(server, environment.random());
                 });
             }
             clients.stop();

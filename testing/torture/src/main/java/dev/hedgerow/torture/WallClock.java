@@ -33,16 +33,16 @@ record WallClock(Path file) {
      * Runs the start of a server so that its process has this clock. Later starts have the
      * machine's.
      */
-    void start(PackagedServer node, Duration offset, Runnable start) {
+    void start(PackagedServer server, Duration offset, Runnable start) {
         set(offset);
-        node.set("FAKETIME_TIMESTAMP_FILE", file.toString());
-        node.set("FAKETIME_CACHE_DURATION", "1");
-        node.set("FAKETIME_DONT_FAKE_MONOTONIC", "1");
+        server.set("FAKETIME_TIMESTAMP_FILE", file.toString());
+        server.set("FAKETIME_CACHE_DURATION", "1");
+        server.set("FAKETIME_DONT_FAKE_MONOTONIC", "1");
         // with this workaround, timed waits of the JVM return at once
-        node.set("FAKETIME_FORCE_MONOTONIC_FIX", "0");
-        node.set("LD_PRELOAD", library().orElseThrow().toString());
+        server.set("FAKETIME_FORCE_MONOTONIC_FIX", "0");
+        server.set("LD_PRELOAD", library().orElseThrow().toString());
         start.run();
-        node.set("LD_PRELOAD", "");
+        server.set("LD_PRELOAD", "");
     }
 
     void set(Duration offset) {

@@ -59,7 +59,7 @@ public final class AuditCommand {
         while (true) {
             var next = new PageRequest(PageRequest.LIMIT_MAX, cursor);
             var request = new UserEndpoints.ListAuditRequest(from, user, graph, false, next);
-            AuditEntry.Page page = session.node().call(UserEndpoints.LIST_AUDIT, request);
+            AuditEntry.Page page = session.server().call(UserEndpoints.LIST_AUDIT, request);
             print(page);
             mayBeMisspelt &= page.entries().isEmpty();
             if (mayBeMisspelt && !page.more()) {

@@ -51,11 +51,11 @@ public final class LoginCommands {
             @Option(names = "--tenant", paramLabel = "NAME") Optional<String> tenant)
             throws IOException {
         String url = Address.url(address).toString();
-        HedgerowClient node = session.connect(url, Optional.empty());
+        HedgerowClient server = session.connect(url, Optional.empty());
         SavedLogin login;
         if (user.isPresent()) {
             SignIn.SessionToken given =
-                    node.call(
+                    server.call(
                             UserEndpoints.SIGN_IN,
                             new SignIn.Credentials(
                                     tenant.map(name -> name + "/").orElse("") + user.get(),
@@ -70,7 +70,7 @@ public final class LoginCommands {
             login =
                     atProvider(
                             url,
-                            node.call(
+                            server.call(
                                             UserEndpoints.SHOW_SIGN_IN,
                                             new UserEndpoints.SignInOptionsRequest(tenant))
                                     .provider()

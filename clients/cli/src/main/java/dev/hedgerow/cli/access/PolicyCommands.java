@@ -51,7 +51,7 @@ public final class PolicyCommands implements PlainCommand.Group {
             throw HedgerowException.ofFile(e, "Cannot read " + file);
         }
         AccessPolicy policy =
-                session.node()
+                session.server()
                         .call(
                                 UserEndpoints.APPLY_POLICY,
                                 new AccessPolicy.ApplyPolicy(text, Optional.of(preview), version));
@@ -77,7 +77,7 @@ public final class PolicyCommands implements PlainCommand.Group {
             @Parameters(paramLabel = "GRAPH[@BRANCH]") String address) {
         String[] parts = address.split("@", 2);
         var found =
-                session.node()
+                session.server()
                         .call(
                                 UserEndpoints.EXPLAIN_POLICY,
                                 new UserEndpoints.ExplainRequest(

@@ -56,7 +56,7 @@ public final class UserCommands implements PlainCommand.Group {
     @Command(name = "create")
     int create(@Parameters(paramLabel = "NAME") String name) throws IOException {
         User.Changed user =
-                session.node()
+                session.server()
                         .call(
                                 UserEndpoints.CREATE_USER,
                                 new User.CreateUser(name, new PasswordPrompt().readNew()));
@@ -76,7 +76,7 @@ public final class UserCommands implements PlainCommand.Group {
                 "Changed the password, and ended the sessions, of",
                 name.isPresent()
                         ? reset(name.get(), prompt.readNew())
-                        : session.node()
+                        : session.server()
                                 .call(
                                         UserEndpoints.CHANGE_PASSWORD,
                                         new User.ChangePassword(
@@ -107,7 +107,7 @@ public final class UserCommands implements PlainCommand.Group {
 
     private User.Changed change(
             String name, Optional<String> password, Optional<Boolean> disabled) {
-        return session.node()
+        return session.server()
                 .call(
                         UserEndpoints.CHANGE_USER,
                         new UserEndpoints.ChangeUserRequest(

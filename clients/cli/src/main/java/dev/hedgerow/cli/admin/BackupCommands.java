@@ -39,14 +39,14 @@ public final class BackupCommands {
             throw UsageErrors.of("Give exactly one of a directory, --graph and --cell");
         }
         if (directory.isEmpty()) {
-            var graphs = session.node().graphs();
+            var graphs = session.server().graphs();
             Operation started =
                     graph.map(each -> graphs.backUp(each.graph())).orElseGet(graphs::backUpCell);
             return OperationCommands.watch(session, started.id());
         }
         String path = directory.get().toAbsolutePath().normalize().toString();
         return session.answer(
-                session.node()
+                session.server()
                         .call(
                                 StorageEndpoints.BACK_UP_LOCALLY,
                                 new ServerStatus.Backup.CreateBackup(path)),
@@ -72,7 +72,7 @@ public final class BackupCommands {
         }
         return OperationCommands.watch(
                 session,
-                session.node().graphs().checkBackup(graph.map(GraphAddress::graph), backup).id());
+                session.server().graphs().checkBackup(graph.map(GraphAddress::graph), backup).id());
     }
 
     @Command(name = "restore")
@@ -97,7 +97,7 @@ public final class BackupCommands {
         }
         String graph = options.graph.get();
         String name = options.name.orElse(graph);
-        var graphs = session.node().graphs();
+        var graphs = session.server().graphs();
         return session.answer(
                 options.inPlace
                         ? graphs.restoreInPlace(
@@ -140,7 +140,7 @@ public final class BackupCommands {
 
     @Command(name = "list")
     int list(@Parameters(arity = "0..1", paramLabel = "GRAPH") Optional<String> graph) {
-        Graph.ArchivedBackups all = session.node().graphs().backups(graph);
+        Graph.ArchivedBackups all = session.server().graphs().backups(graph);
         Table table = Table.of("BACKUP", "TIME");
         all.backups().forEach(each -> table.row(each.id(), TextFormat.moment(each.at())));
         return session.answer(all, _ -> session.table(table, "There are no backups."));

@@ -109,7 +109,7 @@ public final class CellCommands implements PlainCommand.Group {
                 ? FleetCommands.plan(session, Optional.of(name))
                 : OperationCommands.watch(
                         session,
-                        session.node().call(FleetEndpoints.DRAIN_CELL, new OfCell(name)).id());
+                        session.server().call(FleetEndpoints.DRAIN_CELL, new OfCell(name)).id());
     }
 
     @Command(name = "maintain")
@@ -123,7 +123,7 @@ public final class CellCommands implements PlainCommand.Group {
                                 0,
                                 Integer.MAX_VALUE));
         return session.answer(
-                session.node()
+                session.server()
                         .call(
                                 FleetEndpoints.MAINTAIN_CELL,
                                 new FleetEndpoints.MaintainCellRequest(name, body)),

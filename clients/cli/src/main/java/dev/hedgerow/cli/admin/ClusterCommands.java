@@ -104,11 +104,11 @@ public final class ClusterCommands implements PlainCommand.Group {
     int retention(@Parameters(paramLabel = "DURATION", arity = "0..1") Optional<String> days) {
         return session.answer(
                 days.isPresent()
-                        ? session.node()
+                        ? session.server()
                                 .call(
                                         ClusterEndpoints.CHANGE_RETENTION,
                                         new Cluster.ChangeRetention(Quantities.days(days.get())))
-                        : session.node().call(ClusterEndpoints.SHOW_CLUSTER),
+                        : session.server().call(ClusterEndpoints.SHOW_CLUSTER),
                 shown ->
                         session.print(
                                 "The cluster keeps old versions of tables for "
@@ -116,7 +116,7 @@ public final class ClusterCommands implements PlainCommand.Group {
     }
 
     private void printToken(Cluster.JoinToken token) {
-        String url = session.node().address().url().toString();
+        String url = session.server().address().url().toString();
         session.print(
                 "hedgerow up --data DIR --join %s --join-token %s".formatted(url, token.token()));
         session.terminal()
@@ -131,9 +131,10 @@ public final class ClusterCommands implements PlainCommand.Group {
         var checksums = new ArrayList<Cluster.Checksum>();
 
         Optional<String> at = Optional.empty();
-        for (Cluster.Member member : session.node().call(ClusterEndpoints.SHOW_CLUSTER).members()) {
+        for (Cluster.Member member :
+                session.server().call(ClusterEndpoints.SHOW_CLUSTER).members()) {
             checksums.add(
-                    session.node()
+                    session.server()
                             .call(
                                     ClusterEndpoints.CHECKSUM_MEMBER,
                                     new ChecksumMemberRequest(member.id(), at)));
@@ -163,7 +164,7 @@ public final class ClusterCommands implements PlainCommand.Group {
             @Option(names = "--segment", paramLabel = "I/N") Optional<String> segment,
             @Option(names = "--range", paramLabel = "KEY") Optional<String> range) {
         return session.answer(
-                session.node()
+                session.server()
                         .call(
                                 ClusterEndpoints.MOVE_RANGE,
                                 new Cluster.Move(group, table, segment, range)),
@@ -206,42 +207,42 @@ public final class ClusterCommands implements PlainCommand.Group {
 
     @Command(name = "transfer")
     int transfer(
-            @Parameters(paramLabel = "MEMBER") String node,
+            @Parameters(paramLabel = "MEMBER") String server,
             @Option(names = "--group", paramLabel = "N", defaultValue = "0") int group) {
         return session.answer(
-                session.node()
+                session.server()
                         .call(
                                 ClusterEndpoints.CHANGE_LEADER,
-                                new Cluster.ChangeLeader(id(node), Optional.of(group))),
+                                new Cluster.ChangeLeader(id(server), Optional.of(group))),
                 shown -> session.table(table(shown), ""));
     }
 
     @Command(name = "remove")
-    int remove(@Parameters(paramLabel = "MEMBER") String node) {
+    int remove(@Parameters(paramLabel = "MEMBER") String server) {
         return session.answer(
-                session.node().call(ClusterEndpoints.REMOVE_MEMBER, new OfMember(id(node))),
+                session.server().call(ClusterEndpoints.REMOVE_MEMBER, new OfMember(id(server))),
                 shown -> session.table(table(shown), ""));
     }
 
     @Command(name = "rotate")
-    int rotate(@Parameters(paramLabel = "MEMBER") String node) {
+    int rotate(@Parameters(paramLabel = "MEMBER") String server) {
         return session.answer(
-                session.node().call(ClusterEndpoints.ROTATE_MEMBER_KEY, new OfMember(id(node))),
+                session.server().call(ClusterEndpoints.ROTATE_MEMBER_KEY, new OfMember(id(server))),
                 key ->
                         session.print(
                                 "%s has a key of generation %d, and the members refuse its older ones"
                                         .formatted(key.member(), key.generation())));
     }
 
-    private String id(String node) {
-        return session.node().call(ClusterEndpoints.SHOW_CLUSTER).members().stream()
-                .filter(member -> member.id().equals(node) || member.address().equals(node))
+    private String id(String server) {
+        return session.server().call(ClusterEndpoints.SHOW_CLUSTER).members().stream()
+                .filter(member -> member.id().equals(server) || member.address().equals(server))
                 .map(Cluster.Member::id)
                 .findFirst()
                 .orElseThrow(() ->
                         HedgerowException.of(
                                 Failure.NOT_FOUND,
                                 "The cluster has no member '%s'; 'hedgerow cluster members' lists them"
-                                        .formatted(node)));
+                                        .formatted(server)));
     }
 }

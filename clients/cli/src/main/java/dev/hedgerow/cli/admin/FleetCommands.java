@@ -38,7 +38,7 @@ public final class FleetCommands {
     private int runReconciliation(boolean dryRun) {
         var request = new Cell.Reconcile(Optional.of(dryRun));
         return OperationCommands.watch(
-                session, session.node().call(FleetEndpoints.RECONCILE_FLEET, request).id());
+                session, session.server().call(FleetEndpoints.RECONCILE_FLEET, request).id());
     }
 
     @Command(name = "rebalance")
@@ -46,12 +46,12 @@ public final class FleetCommands {
         return dryRun
                 ? plan(session, Optional.empty())
                 : OperationCommands.watch(
-                        session, session.node().call(FleetEndpoints.REBALANCE_FLEET).id());
+                        session, session.server().call(FleetEndpoints.REBALANCE_FLEET).id());
     }
 
     static int plan(Session session, Optional<String> drain) {
         Cell.Plan plan =
-                session.node().call(FleetEndpoints.DRY_RUN_MOVES, new DryRunMovesRequest(drain));
+                session.server().call(FleetEndpoints.DRY_RUN_MOVES, new DryRunMovesRequest(drain));
         Table table = Table.of("FROM", "TO", ">GRAPHS");
         plan.transfers()
                 .forEach(each ->

@@ -25,10 +25,10 @@ public final class InstanceCommands {
     @Command(name = "list")
     int list(@Option(names = "--provider") boolean ofProvider) {
         if (ofProvider) {
-            return session.answer(session.node().call(FleetEndpoints.SHOW_PROVIDER), this::print);
+            return session.answer(session.server().call(FleetEndpoints.SHOW_PROVIDER), this::print);
         }
         List<Instance.Page> pages =
-                session.node().pages(FleetEndpoints.LIST_INSTANCES, page -> page);
+                session.server().pages(FleetEndpoints.LIST_INSTANCES, page -> page);
         List<Instance> instances =
                 pages.stream().flatMap(page -> page.instances().stream()).toList();
         pages.stream()
@@ -85,7 +85,7 @@ public final class InstanceCommands {
             @Option(names = "--with", paramLabel = "INSTANCE") Optional<String> spare) {
         return OperationCommands.watch(
                 session,
-                session.node()
+                session.server()
                         .call(
                                 FleetEndpoints.START_PROVIDER_TASK,
                                 Volume.ProviderTask.replace(instance, spare))

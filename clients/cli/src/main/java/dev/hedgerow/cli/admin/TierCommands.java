@@ -40,7 +40,7 @@ public final class TierCommands implements PlainCommand.Group {
             @Option(names = "--tenants", paramLabel = "TENANT", split = ",")
                     @Nullable List<String> tenants) {
         Cell.Tier tier =
-                session.node()
+                session.server()
                         .call(
                                 FleetEndpoints.PUT_TIER,
                                 new PutTierRequest(

@@ -25,9 +25,9 @@ public final class VolumeCommands {
     @Command(name = "list")
     int list(@Option(names = "--provider") boolean ofProvider) {
         if (ofProvider) {
-            return session.answer(session.node().call(FleetEndpoints.SHOW_PROVIDER), this::print);
+            return session.answer(session.server().call(FleetEndpoints.SHOW_PROVIDER), this::print);
         }
-        List<Volume.Page> pages = session.node().pages(FleetEndpoints.LIST_VOLUMES, page -> page);
+        List<Volume.Page> pages = session.server().pages(FleetEndpoints.LIST_VOLUMES, page -> page);
         List<Volume> volumes = pages.stream().flatMap(page -> page.volumes().stream()).toList();
         pages.stream()
                 .flatMap(page -> page.silentCells().orElse(List.of()).stream())
@@ -97,7 +97,7 @@ public final class VolumeCommands {
             @Option(names = "--size", required = true, paramLabel = "SIZE") String size) {
         return OperationCommands.watch(
                 session,
-                session.node()
+                session.server()
                         .call(
                                 FleetEndpoints.START_PROVIDER_TASK,
                                 Volume.ProviderTask.sized(
@@ -111,7 +111,7 @@ public final class VolumeCommands {
             @Option(names = "--size", required = true, paramLabel = "SIZE") String size) {
         return OperationCommands.watch(
                 session,
-                session.node()
+                session.server()
                         .call(
                                 FleetEndpoints.START_PROVIDER_TASK,
                                 Volume.ProviderTask.sized(
@@ -128,6 +128,6 @@ public final class VolumeCommands {
                 Volume.ProviderTask.named(
                         deletes ? "delete-snapshot" : "snapshot-volume", volume, name);
         return OperationCommands.watch(
-                session, session.node().call(FleetEndpoints.START_PROVIDER_TASK, task).id());
+                session, session.server().call(FleetEndpoints.START_PROVIDER_TASK, task).id());
     }
 }

@@ -43,14 +43,14 @@ final class AgentOptions {
         }
         var settings = new HashMap<>(given);
         model.ifPresent(each -> settings.put("embedding-model", each));
-        Optional<ManagedServer> node = session.managed(settings);
-        if (node.isEmpty()
+        Optional<ManagedServer> server = session.managed(settings);
+        if (server.isEmpty()
                 && (!settings.isEmpty() || (name.isPresent() && !session.isSignedIn()))) {
             throw HedgerowException.of(
                     Failure.INVALID_REQUEST,
                     "--set and --embedding-model need --open, and --as that or a login. For a server, make a token with 'hedgerow token create'");
         }
-        return node;
+        return server;
     }
 
     /**
@@ -66,13 +66,13 @@ final class AgentOptions {
                                     Failure.INVALID_REQUEST,
                                     "An agent must have a name after a login, because branches and memories belong to that name: add --as NAME, with a different name for each agent"));
             var tokens = new AgentTokens(session, agent, branches, memory);
-            return new Connection(session.node(tokens::current), tokens::revoke);
+            return new Connection(session.server(tokens::current), tokens::revoke);
         }
         if (name.isEmpty()) {
-            return new Connection(session.node(), () -> {});
+            return new Connection(session.server(), () -> {});
         }
-        ManagedServer node = managed.orElseThrow();
-        HedgerowClient administrator = node.client(Optional.empty());
+        ManagedServer server = managed.orElseThrow();
+        HedgerowClient administrator = server.client(Optional.empty());
         Token token =
                 administrator.call(
                         AccessEndpoints.CREATE_TOKEN,
@@ -82,9 +82,9 @@ final class AgentOptions {
                                 memory,
                                 Optional.empty()));
         return new Connection(
-                node.client(token.token()),
+                server.client(token.token()),
                 () -> {
-                    if (node.isRunning()) {
+                    if (server.isRunning()) {
                         var _ =
                                 administrator.call(
                                         AccessEndpoints.REVOKE_TOKEN,

@@ -68,11 +68,11 @@ final class AgentTokens {
                 branches.orElseGet(() ->
                         "agent/%s/"
                                 .formatted(
-                                        session.node()
+                                        session.server()
                                                 .call(AccessEndpoints.SHOW_OWN_TOKEN)
                                                 .name()));
         Token created =
-                session.node()
+                session.server()
                         .call(
                                 AccessEndpoints.CREATE_TOKEN,
                                 Token.CreateToken.ofAgent(
@@ -93,7 +93,7 @@ final class AgentTokens {
         try {
             if (token != null) {
                 var _ =
-                        session.node()
+                        session.server()
                                 .call(
                                         AccessEndpoints.REVOKE_TOKEN,
                                         new AccessEndpoints.OfToken(token.id()));

@@ -49,12 +49,12 @@ public final class ConsoleCommand {
             return hold(managed.get());
         }
         return session.answer(
-                new Link(session.node().signInLink("/")),
+                new Link(session.server().signInLink("/")),
                 made -> session.print("Sign in, once, at " + made.link()));
     }
 
-    private int hold(ManagedServer node) throws IOException {
-        List<Review> waiting = waiting(session.node());
+    private int hold(ManagedServer server) throws IOException {
+        List<Review> waiting = waiting(session.server());
         String page =
                 switch (waiting.size()) {
                     case 0 -> "/";
@@ -63,8 +63,8 @@ public final class ConsoleCommand {
                 };
         var opened =
                 new Opened(
-                        session.node().signInLink(page),
-                        waiting.stream().map(each -> node.url() + path(each)).toList());
+                        session.server().signInLink(page),
+                        waiting.stream().map(each -> server.url() + path(each)).toList());
         var _ =
                 session.answer(
                         opened,
@@ -73,7 +73,7 @@ public final class ConsoleCommand {
                                     session.print(
                                             "%s%s  %s: %s"
                                                     .formatted(
-                                                            node.url(),
+                                                            server.url(),
                                                             path(each),
                                                             each.author(),
                                                             each.title())));
@@ -82,24 +82,25 @@ public final class ConsoleCommand {
                             session.print("The console runs until you press Ctrl-C.");
                         });
         session.terminal().check();
-        browse(node, page);
+        browse(server, page);
         while (true) {
             session.environment().clock().sleep(POLL);
             // this starts the node again after a crash, and fails if the directory is gone
-            var _ = node.url();
+            var _ = server.url();
         }
     }
 
-    private static List<Review> waiting(HedgerowClient node) {
+    private static List<Review> waiting(HedgerowClient server) {
         var waiting = new ArrayList<Review>();
-        for (Graph graph : node.graphs().list(Optional.of(GRAPHS_MAX), Optional.empty()).graphs()) {
+        for (Graph graph :
+                server.graphs().list(Optional.of(GRAPHS_MAX), Optional.empty()).graphs()) {
             if (waiting.size() < REVIEWS_MAX) {
                 var request =
                         new ReviewEndpoints.ListReviewsRequest(
                                 graph.name(),
                                 Optional.of("open"),
                                 PageRequest.first(REVIEWS_MAX - waiting.size()));
-                waiting.addAll(node.call(ReviewEndpoints.LIST_REVIEWS, request).reviews());
+                waiting.addAll(server.call(ReviewEndpoints.LIST_REVIEWS, request).reviews());
             }
         }
         return waiting;
@@ -118,7 +119,7 @@ public final class ConsoleCommand {
      * Other users can read a command line, so the browser gets its link from a private file, as in
      * Jupyter. That link has its own code, so the printed one stays valid.
      */
-    private void browse(ManagedServer node, String page) {
+    private void browse(ManagedServer server, String page) {
         Optional<String> browser =
                 session.variable("BROWSER")
                         .or(() ->
@@ -128,11 +129,11 @@ public final class ConsoleCommand {
             return;
         }
         try {
-            Path file = node.directory().resolve("scratch/console.html");
+            Path file = server.directory().resolve("scratch/console.html");
             Files.writeString(
                     file,
                     "<!doctype html><meta http-equiv=\"refresh\" content=\"0;url=%s\">"
-                            .formatted(session.node().signInLink(page)));
+                            .formatted(session.server().signInLink(page)));
             var _ =
                     Platform.detached(List.of(browser.get(), file.toString()))
                             .redirectOutput(Redirect.DISCARD)

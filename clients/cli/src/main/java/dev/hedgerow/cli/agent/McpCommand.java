@@ -63,12 +63,12 @@ public final class McpCommand {
         if (session.opensDirectory()) {
             relay.greetAfter(HANDSHAKE_WAIT, memory.isPresent());
         }
-        Optional<ManagedServer> node = agent.managed(session);
-        if (node.isPresent() && memory.isPresent()) {
+        Optional<ManagedServer> server = agent.managed(session);
+        if (server.isPresent() && memory.isPresent()) {
             prepareMemory(
-                    node.get().client(Optional.empty()), memory.get(), agent.name.isPresent());
-        } else if (node.isPresent() && agent.branches.isPresent()) {
-            Graphs graphs = node.get().client(Optional.empty()).graphs();
+                    server.get().client(Optional.empty()), memory.get(), agent.name.isPresent());
+        } else if (server.isPresent() && agent.branches.isPresent()) {
+            Graphs graphs = server.get().client(Optional.empty()).graphs();
             // An agent that is restricted to branches cannot create a graph.
             if (graphs.list(Optional.of(1), Optional.empty()).graphs().isEmpty()) {
                 createGraph(graphs, MEMORY);

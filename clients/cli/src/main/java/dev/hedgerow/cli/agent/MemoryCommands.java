@@ -72,7 +72,7 @@ public final class MemoryCommands {
             @Parameters(paramLabel = "GRAPH") String graph,
             @Option(names = "--scope", paramLabel = "NAME") Optional<String> scope) {
         List<Memory.Facts> pages =
-                session.node()
+                session.server()
                         .pages(
                                 MemoryEndpoints.LIST_FACTS,
                                 page -> new MemoryEndpoints.ListFactsRequest(graph, scope, page));
@@ -108,7 +108,7 @@ public final class MemoryCommands {
         }
         var request = new MemoryEndpoints.EraseScopeRequest(graph, new Memory.EraseScope(scope));
         return HistoryCommands.awaitErasure(
-                session, session.node().call(MemoryEndpoints.ERASE_SCOPE, request).id());
+                session, session.server().call(MemoryEndpoints.ERASE_SCOPE, request).id());
     }
 
     private Optional<Memory.Brief> read(AgentOptions agent, String graph, Optional<String> scope) {

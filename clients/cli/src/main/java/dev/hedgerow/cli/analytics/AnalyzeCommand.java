@@ -56,7 +56,7 @@ public final class AnalyzeCommand {
         samples.ifPresent(value -> options.put("samples", value));
         Engine engine =
                 spark.engine(session)
-                        .orElseGet(() -> new ServerEngine(session.node().graph(address.graph())));
+                        .orElseGet(() -> new ServerEngine(session.server().graph(address.graph())));
         String written = property.orElse(algorithm.defaultProperty());
         return run(
                 engine, address, algorithm, options, branch.orElse("analysis/" + written), written);
@@ -76,7 +76,7 @@ public final class AnalyzeCommand {
                 throw UsageErrors.of("This algorithm takes no --" + option);
             }
         }
-        GraphClient graph = session.node().graph(address.graph());
+        GraphClient graph = session.server().graph(address.graph());
         String commit = graph.createBranch(branch, address.branch()).commit();
         var bar = new ProgressBar(session.terminal(), session.environment().clock());
         long nodes;
@@ -88,7 +88,9 @@ public final class AnalyzeCommand {
                             graph.schema(Optional.of(branch)),
                             algorithm,
                             options);
-            nodes = new ResultBranch(session.node(), analysis, branch, property, bar).fill(engine);
+            nodes =
+                    new ResultBranch(session.server(), analysis, branch, property, bar)
+                            .fill(engine);
         } catch (IOException | RuntimeException e) {
             graph.deleteBranch(branch);
             throw e;

@@ -35,7 +35,7 @@ final class ResultBranch {
     private static final JsonMapper JSON = JsonMapper.shared();
     private static final int BATCH = 10_000;
 
-    private final HedgerowClient node;
+    private final HedgerowClient server;
     private final GraphClient graph;
     private final Analysis analysis;
     private final String branch;
@@ -45,13 +45,13 @@ final class ResultBranch {
     private long nodes;
 
     ResultBranch(
-            HedgerowClient node,
+            HedgerowClient server,
             Analysis analysis,
             String branch,
             String property,
             ProgressBar bar) {
-        this.node = node;
-        this.graph = node.graph(analysis.graph());
+        this.server = server;
+        this.graph = server.graph(analysis.graph());
         this.analysis = analysis;
         this.branch = branch;
         this.property = property;
@@ -149,7 +149,7 @@ final class ResultBranch {
                         Optional.empty());
         Optional<String> operation = graph.applySchema(change).operation().map(Operation::id);
         if (operation.isPresent()
-                && !node.operations().watch(operation.get(), _ -> {}).succeeded()) {
+                && !server.operations().watch(operation.get(), _ -> {}).succeeded()) {
             throw HedgerowException.of(
                     Failure.SCHEMA_INVALID,
                     "The property '%s' was not added: see 'hedgerow operation show %s'"

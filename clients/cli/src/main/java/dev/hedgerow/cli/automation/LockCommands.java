@@ -55,7 +55,7 @@ public final class LockCommands {
     }
 
     private GraphLock lock(GraphAddress address) {
-        return session.node().graph(address.graph()).lock();
+        return session.server().graph(address.graph()).lock();
     }
 
     private int answer(Release.Lock lock) {

@@ -76,7 +76,7 @@ public final class ScheduleCommands implements PlainCommand.Group {
                         cron,
                         zone);
         return session.answer(
-                session.node()
+                session.server()
                         .call(
                                 AutomationEndpoints.PUT_SCHEDULE,
                                 new PutScheduleRequest(address.graph(), name, request)),

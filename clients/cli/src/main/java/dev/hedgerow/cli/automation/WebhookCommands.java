@@ -66,7 +66,7 @@ public final class WebhookCommands implements PlainCommand.Group {
                         graph.map(GraphAddress::graph),
                         graph.flatMap(GraphAddress::at));
         return session.answer(
-                session.node()
+                session.server()
                         .call(
                                 AutomationEndpoints.PUT_WEBHOOK,
                                 new PutWebhookRequest(name, request)),

@@ -44,7 +44,7 @@ public final class BranchCommands {
                 new History.CreateBranch(
                         Optional.of(name), Optional.of(from), RuleCommands.lifetime(ttl, onMerge));
         History.Branch made =
-                session.node()
+                session.server()
                         .call(
                                 BranchEndpoints.CREATE_BRANCH,
                                 new BranchEndpoints.CreateBranchRequest(
@@ -228,6 +228,6 @@ public final class BranchCommands {
     }
 
     private GraphClient calls(GraphAddress graphAddress) {
-        return session.node().graph(graphAddress.graph());
+        return session.server().graph(graphAddress.graph());
     }
 }

@@ -151,6 +151,6 @@ public final class CheckCommands {
     }
 
     private GraphClient graph(GraphAddress address) {
-        return session.node().graph(address.graph());
+        return session.server().graph(address.graph());
     }
 }

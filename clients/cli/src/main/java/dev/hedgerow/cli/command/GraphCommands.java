@@ -61,7 +61,7 @@ public final class GraphCommands implements PlainCommand.Group {
             @Parameters(arity = "0..1", paramLabel = "FILE.pg") Optional<Path> schema,
             @Mixin PlacementOptions where)
             throws IOException {
-        var graphs = session.node().graphs();
+        var graphs = session.server().graphs();
 
         Optional<String> text =
                 schema.isEmpty() ? Optional.empty() : Optional.of(InputFiles.text(schema.get()));
@@ -83,7 +83,7 @@ public final class GraphCommands implements PlainCommand.Group {
                                             g.id(),
                                             g.branch(),
                                             g.commit()));
-                    warnAboutKeys(session.node().graph(g.name()).schema(Optional.empty()));
+                    warnAboutKeys(session.server().graph(g.name()).schema(Optional.empty()));
                 });
     }
 
@@ -119,7 +119,7 @@ public final class GraphCommands implements PlainCommand.Group {
         if (deleted) {
             return listDeleted(pattern);
         }
-        Graph.Page all = session.node().graphs().whole(pattern);
+        Graph.Page all = session.server().graphs().whole(pattern);
         all.offline().map(GraphCommands::offline).ifPresent(session.terminal().err()::println);
         return session.answer(
                 all,
@@ -134,7 +134,7 @@ public final class GraphCommands implements PlainCommand.Group {
         if (pattern.isPresent()) {
             throw UsageErrors.of("--deleted lists all deleted graphs: leave the pattern out");
         }
-        List<Graph.Deleted> graphs = session.node().graphs().deleted();
+        List<Graph.Deleted> graphs = session.server().graphs().deleted();
         Table table = Table.of("GRAPH", "ID", "DELETED", "KEPT UNTIL");
         graphs.forEach(each ->
                 table.row(
@@ -170,11 +170,11 @@ public final class GraphCommands implements PlainCommand.Group {
 
     @Command(name = "show")
     int show(@Parameters(paramLabel = "GRAPH") GraphAddress graphAddress) {
-        Graph graph = session.node().graph(graphAddress.graph()).show();
+        Graph graph = session.server().graph(graphAddress.graph()).show();
         if (graph.hibernated()) {
             return session.answer(graph, _ -> session.table(table(List.of(graph)), ""));
         }
-        var shown = new Shown(graph, session.node().graphs().storage(graph.id()));
+        var shown = new Shown(graph, session.server().graphs().storage(graph.id()));
         return session.answer(shown, _ -> print(graph, shown.storage()));
     }
 
@@ -211,7 +211,7 @@ public final class GraphCommands implements PlainCommand.Group {
     int retention(
             @Parameters(paramLabel = "GRAPH") GraphAddress graphAddress,
             @Parameters(arity = "0..1", paramLabel = "DURATION|unlimited") Optional<String> days) {
-        var graphs = session.node().graphs();
+        var graphs = session.server().graphs();
         Graph.Storage storage =
                 days.isEmpty()
                         ? graphs.storage(graphAddress.graph())
@@ -229,7 +229,7 @@ public final class GraphCommands implements PlainCommand.Group {
             @Parameters(paramLabel = "GRAPH") GraphAddress address,
             @Option(names = "--to", required = true, paramLabel = "CELL") String cell,
             @Option(names = "--dry-run") boolean isDryRun) {
-        var graphs = session.node().graphs();
+        var graphs = session.server().graphs();
         if (!isDryRun) {
             return OperationCommands.watch(session, graphs.move(address.graph(), cell).id());
         }
@@ -243,7 +243,7 @@ public final class GraphCommands implements PlainCommand.Group {
     int warm(
             @Parameters(paramLabel = "GRAPH") GraphAddress graphAddress,
             @Option(names = "--no-wait") boolean noWait) {
-        Operation started = session.node().graph(graphAddress.graph()).warm();
+        Operation started = session.server().graph(graphAddress.graph()).warm();
         return noWait
                 ? session.answer(started, o -> session.print("Started %s".formatted(o.id())))
                 : OperationCommands.watch(session, started.id());
@@ -260,7 +260,7 @@ public final class GraphCommands implements PlainCommand.Group {
         WriteResult result;
         try (var bar = new ProgressBar(session.terminal(), session.environment().clock())) {
             result =
-                    session.node()
+                    session.server()
                             .graph(graphAddress.graph())
                             .fork(
                                     new History.Fork(name, graphAddress.at()),
@@ -286,7 +286,7 @@ public final class GraphCommands implements PlainCommand.Group {
         // an earlier dump stays until the new one is complete
         Path partial = file.resolveSibling(file.getFileName() + ".part");
         try {
-            try (Export dump = session.node().graph(graphAddress.graph()).dump();
+            try (Export dump = session.server().graph(graphAddress.graph()).dump();
                     Writer target = Files.newBufferedWriter(partial);
                     var bar = new ProgressBar(session.terminal(), session.environment().clock())) {
                 long bytes = 0;
@@ -319,7 +319,7 @@ public final class GraphCommands implements PlainCommand.Group {
             @Parameters(paramLabel = "FILE") Path file)
             throws IOException {
         return session.answer(
-                session.node().graph(name).loadDump(file),
+                session.server().graph(name).loadDump(file),
                 g -> {
                     session.print(
                             "Loaded %s as %s (%s), %s at %s: %s"
@@ -338,7 +338,7 @@ public final class GraphCommands implements PlainCommand.Group {
     int rename(
             @Parameters(paramLabel = "GRAPH") GraphAddress graphAddress,
             @Parameters(paramLabel = "NAME") String next) {
-        Graph graph = session.node().graphs().rename(graphAddress.graph(), next);
+        Graph graph = session.server().graphs().rename(graphAddress.graph(), next);
         return session.answer(
                 graph,
                 g ->
@@ -352,7 +352,7 @@ public final class GraphCommands implements PlainCommand.Group {
             @Parameters(paramLabel = "GRAPH") String graph,
             @Option(names = "--as", paramLabel = "NAME") Optional<String> name) {
         return session.answer(
-                session.node().graphs().undelete(graph, name),
+                session.server().graphs().undelete(graph, name),
                 g -> session.print("Undeleted graph %s (%s)".formatted(g.name(), g.id())));
     }
 
@@ -370,9 +370,9 @@ public final class GraphCommands implements PlainCommand.Group {
             return 1;
         }
         if (purge) {
-            return OperationCommands.watch(session, session.node().graphs().purge(name).id());
+            return OperationCommands.watch(session, session.server().graphs().purge(name).id());
         }
-        Operation operation = session.node().graphs().delete(name);
+        Operation operation = session.server().graphs().delete(name);
         return session.answer(
                 operation,
                 _ ->

@@ -80,7 +80,7 @@ public final class HistoryCommands {
         String type = text.substring(0, bracket);
         String key = text.substring(bracket + 1, text.length() - 1).replace(", ", ",");
         History.NodeHistory found =
-                session.node()
+                session.server()
                         .graph(graphAddress.graph())
                         .history(type, key, graphAddress.branch(), Optional.of(limit));
         return session.answer(found, this::print);
@@ -140,7 +140,7 @@ public final class HistoryCommands {
             @Option(names = "--to", paramLabel = "KEY") Optional<String> to) {
         var request =
                 new RowEndpoints.BlameRequest(address.graph(), type, key, from, to, address.at());
-        return session.answer(session.node().call(RowEndpoints.BLAME, request), this::printBlame);
+        return session.answer(session.server().call(RowEndpoints.BLAME, request), this::printBlame);
     }
 
     private void printBlame(History.Blame blame) {
@@ -193,7 +193,7 @@ public final class HistoryCommands {
         WriteResult result;
         try (var bar = new ProgressBar(session.terminal(), session.environment().clock())) {
             result =
-                    session.node()
+                    session.server()
                             .graph(address.graph())
                             .revertTo(request, MergeCommands.shown(bar, "reverting"));
         }
@@ -227,7 +227,7 @@ public final class HistoryCommands {
                         options.take,
                         options.ifHead,
                         options.message);
-        GraphClient calls = session.node().graph(graphAddress.graph());
+        GraphClient calls = session.server().graph(graphAddress.graph());
         var merges = new MergeCommands(session);
         boolean reverts = kind == Pick.REVERT;
         if (options.preview) {
@@ -287,14 +287,14 @@ public final class HistoryCommands {
                         session, type + key, "its edges from all history, permanently")) {
             return 1;
         }
-        return awaitErasure(session, session.node().graphs().erase(graph, type, key).id());
+        return awaitErasure(session, session.server().graphs().erase(graph, type, key).id());
     }
 
     /** Watches an erasure, and returns the exit code. */
     public static int awaitErasure(Session session, String id) {
         int code = OperationCommands.watch(session, id);
         // a script must not take a misspelt key for a completed erasure
-        return code == 0 && OperationOutputs.foundNothing(session.node().operations().show(id))
+        return code == 0 && OperationOutputs.foundNothing(session.server().operations().show(id))
                 ? Failure.NOT_FOUND.kind().exitCode()
                 : code;
     }

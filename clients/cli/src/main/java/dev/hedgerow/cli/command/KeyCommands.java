@@ -44,7 +44,7 @@ public final class KeyCommands implements PlainCommand.Group {
                         Optional.ofNullable(tables),
                         Optional.ofNullable(actions),
                         valid.map(text -> Quantities.duration(text).toSeconds()));
-        AccessKey made = session.node().call(TableEndpoints.CREATE_KEY, requested);
+        AccessKey made = session.server().call(TableEndpoints.CREATE_KEY, requested);
         return session.answer(
                 made,
                 key -> {

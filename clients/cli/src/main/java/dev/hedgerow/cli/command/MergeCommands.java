@@ -53,7 +53,7 @@ public final class MergeCommands {
                             paramLabel = "TEXT")
                     Optional<String> message,
             @Option(names = "--reason", paramLabel = "TEXT") Optional<String> reason) {
-        GraphClient calls = session.node().graph(graphAddress.graph());
+        GraphClient calls = session.server().graph(graphAddress.graph());
         if (preview) {
             if (take.isPresent() || resolve != null || message.isPresent() || reason.isPresent()) {
                 throw UsageErrors.of(

@@ -57,7 +57,7 @@ public final class OperationCommands implements PlainCommand.Group {
                     int limit) {
         Optional<String> state = inFlight ? Optional.of("in-flight") : Optional.empty();
         Operation.Page page =
-                session.node()
+                session.server()
                         .operations()
                         .list(
                                 new OperationEndpoints.ListOperationsRequest(
@@ -147,7 +147,7 @@ public final class OperationCommands implements PlainCommand.Group {
                         Optional.ofNullable(dependsOn),
                         maxWait.map(text -> Quantities.duration(text).toMillis()));
         return session.answer(
-                session.node().operations().start(List.of(task)).getFirst(),
+                session.server().operations().start(List.of(task)).getFirst(),
                 operation -> session.print(operation.id()));
     }
 
@@ -163,7 +163,7 @@ public final class OperationCommands implements PlainCommand.Group {
     public static int watch(Session session, String id) {
         StepProgress lines = new StepProgress(session.terminal(), "");
         Operation ended =
-                session.node().operations().watch(id, session.json() ? operation -> {} : lines);
+                session.server().operations().watch(id, session.json() ? operation -> {} : lines);
         session.answer(
                 ended, o -> session.print("%s %s in %s".formatted(o.kind(), o.state(), took(o))));
         if (!session.json()) {

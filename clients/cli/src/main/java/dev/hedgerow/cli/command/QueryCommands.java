@@ -38,7 +38,7 @@ public final class QueryCommands {
             throws IOException {
         Optional<StoredQuery.GqFile> file = gq.file(source);
         var runner = new QueryRunner(session, options.format());
-        var graph = session.node().graph(address.graph());
+        var graph = session.server().graph(address.graph());
         if (file.isPresent()) {
             StoredQuery.RunGq run = options.gq(file.get(), name, address, runner);
             return runner.run(() -> graph.stored().run(run), () -> graph.stored().rows(run));
@@ -58,7 +58,7 @@ public final class QueryCommands {
     @SuppressWarnings("SystemConsoleNull") // it is null again since JDK 25
     int shell(@Parameters(paramLabel = "GRAPH[@VIEW]") GraphAddress graphAddress)
             throws IOException {
-        var graph = session.node().graph(graphAddress.graph());
+        var graph = session.server().graph(graphAddress.graph());
         Path history = session.home().resolve(".hedgerow/history");
         var shell =
                 new CypherShell(

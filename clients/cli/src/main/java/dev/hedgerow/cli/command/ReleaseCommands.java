@@ -34,12 +34,12 @@ public final class ReleaseCommands {
                 address ->
                         found.put(
                                 address.address(),
-                                session.node()
+                                session.server()
                                         .graph(address.graph())
                                         .release(address.branch())
                                         .freshness()),
                 () ->
-                        session.node().graphs().all().stream()
+                        session.server().graphs().all().stream()
                                 .filter(graph -> graph.freshness().isPresent())
                                 .sorted(
                                         Comparator.comparingLong(
@@ -66,7 +66,7 @@ public final class ReleaseCommands {
 
     @Command(name = "show")
     int show(@Parameters(paramLabel = "GRAPH[@BRANCH]") GraphAddress address) {
-        return answer(session.node().graph(address.graph()).release(address.branch()));
+        return answer(session.server().graph(address.graph()).release(address.branch()));
     }
 
     @Command(name = "promote")
@@ -93,7 +93,7 @@ public final class ReleaseCommands {
     }
 
     private GraphClient graph(GraphAddress address, Optional<String> token) {
-        GraphClient graph = session.node().graph(address.graph());
+        GraphClient graph = session.server().graph(address.graph());
         return token.map(graph::withLockToken).orElse(graph);
     }
 

@@ -25,7 +25,7 @@ record ReviewChangeList(Session session, String graph, String review, Optional<S
 
     private ChangeView.Groups page(
             Optional<String> label, Optional<String> into, PageRequest page) {
-        return session.node()
+        return session.server()
                 .call(
                         ReviewEndpoints.LIST_REVIEW_GROUPS,
                         new ReviewEndpoints.ListReviewGroupsRequest(
@@ -136,7 +136,7 @@ record ReviewChangeList(Session session, String graph, String review, Optional<S
                     new RowEndpoints.Selection(
                             Optional.empty(), Optional.empty(), PageRequest.LIMIT_MAX, after);
             History.Diff page =
-                    session.node()
+                    session.server()
                             .call(
                                     ReviewEndpoints.LIST_REVIEW_CHANGES,
                                     new ReviewEndpoints.ListReviewChangesRequest(
@@ -178,7 +178,7 @@ record ReviewChangeList(Session session, String graph, String review, Optional<S
     /** Returns the exit code. */
     int leaveOut(Review.LeaveOut request) {
         Review.Trimmed trimmed =
-                session.node()
+                session.server()
                         .call(
                                 ReviewEndpoints.LEAVE_OUT,
                                 new ReviewEndpoints.LeaveOutRequest(graph, review, request));

@@ -93,7 +93,7 @@ public final class ReviewCommands implements PlainCommand.Group {
                     Optional<String> message,
             @Option(names = "--title", paramLabel = "TEXT") Optional<String> title) {
         Review opened =
-                session.node()
+                session.server()
                         .call(
                                 ReviewEndpoints.OPEN_REVIEW,
                                 new ReviewEndpoints.OpenReviewRequest(
@@ -118,7 +118,7 @@ public final class ReviewCommands implements PlainCommand.Group {
             @Parameters(paramLabel = "GRAPH") GraphAddress graphAddress,
             @Option(names = "--all") boolean all) {
         List<Review> reviews =
-                session.node().graph(graphAddress.graph()).reviews().stream()
+                session.server().graph(graphAddress.graph()).reviews().stream()
                         .filter(review -> all || isOpen(review))
                         .toList();
         Table table = Table.of("REVIEW", "STATE", "FROM", "INTO", "BY", "AT", "TITLE");
@@ -140,7 +140,7 @@ public final class ReviewCommands implements PlainCommand.Group {
             @Parameters(paramLabel = "GRAPH") GraphAddress graphAddress,
             @Parameters(paramLabel = "REVIEW") String id,
             @Option(names = "--since-last-review") boolean isSince) {
-        GraphClient graph = session.node().graph(graphAddress.graph());
+        GraphClient graph = session.server().graph(graphAddress.graph());
         Review review = graph.review(id);
         if (isSince && session.json()) {
             throw UsageErrors.of(
@@ -311,7 +311,8 @@ public final class ReviewCommands implements PlainCommand.Group {
                         graphAddress.graph(),
                         id,
                         isSince
-                                ? lastReview(session.node().graph(graphAddress.graph()).review(id))
+                                ? lastReview(
+                                        session.server().graph(graphAddress.graph()).review(id))
                                 : Optional.empty());
         group.ifPresentOrElse(changes::printRows, () -> changes.printAll(label));
         return 0;
@@ -347,7 +348,7 @@ public final class ReviewCommands implements PlainCommand.Group {
             @Parameters(index = "1", paramLabel = "REVIEW") String id,
             @Parameters(index = "2..*", arity = "1..*", paramLabel = "CONFLICT=SIDE")
                     List<String> choices) {
-        GraphClient graph = session.node().graph(graphAddress.graph());
+        GraphClient graph = session.server().graph(graphAddress.graph());
         Map<String, String> sides = sides(choices);
         var decisions = new ArrayList<Review.ResolveConflict>();
         var used = new HashSet<String>();
@@ -446,7 +447,7 @@ public final class ReviewCommands implements PlainCommand.Group {
                         new Review.Comment(
                                 feedback.message, change, feedback.ifFrom, feedback.ifInto));
         return session.answer(
-                session.node().call(ReviewEndpoints.COMMENT_ON_REVIEW, request),
+                session.server().call(ReviewEndpoints.COMMENT_ON_REVIEW, request),
                 r -> session.print("Commented on review " + r.id()));
     }
 
@@ -456,7 +457,7 @@ public final class ReviewCommands implements PlainCommand.Group {
             @Parameters(paramLabel = "REVIEW") String id,
             @Mixin FeedbackOptions feedback) {
         return session.answer(
-                session.node()
+                session.server()
                         .graph(graphAddress.graph())
                         .requestChanges(
                                 id,
@@ -480,7 +481,7 @@ public final class ReviewCommands implements PlainCommand.Group {
         var merge =
                 new Review.MergeReview(ifFrom, Optional.empty(), ifResolutions, message, reason);
         return session.answer(
-                session.node().graph(graphAddress.graph()).mergeReview(id, merge, _ -> {}),
+                session.server().graph(graphAddress.graph()).mergeReview(id, merge, _ -> {}),
                 r ->
                         session.print(
                                 "Merged review %s into %s of %s: %s"
@@ -497,7 +498,7 @@ public final class ReviewCommands implements PlainCommand.Group {
                     String reason,
             @Option(names = "--if-from", paramLabel = "COMMIT") Optional<String> ifFrom) {
         return session.answer(
-                session.node()
+                session.server()
                         .graph(graphAddress.graph())
                         .closeReview(id, new Review.CloseReview(Optional.of(reason), ifFrom)),
                 r -> session.print("Closed review %s of %s".formatted(r.id(), r.graph())));

@@ -145,7 +145,7 @@ public final class RowCommands {
     private WriteResult sent(GraphAddress graphAddress, Load load) {
         try (ProgressBar progressBar =
                 new ProgressBar(session.terminal(), session.environment().clock())) {
-            return session.node().graph(graphAddress.graph()).load(load, listener(progressBar));
+            return session.server().graph(graphAddress.graph()).load(load, listener(progressBar));
         }
     }
 
@@ -219,7 +219,7 @@ public final class RowCommands {
                             defaultValue = "20")
                     int limit,
             @Option(names = "--no-fold") boolean isUnfolded) {
-        GraphClient calls = session.node().graph(graphAddress.graph());
+        GraphClient calls = session.server().graph(graphAddress.graph());
         String branch = graphAddress.branch();
         History.Log log = calls.log(branch, Optional.of(limit), Optional.empty());
         Function<String, History.Log> older =
@@ -242,7 +242,7 @@ public final class RowCommands {
                             defaultValue = "100")
                     int limit) {
         History.Diff diff =
-                session.node().graph(graphAddress.graph()).diff(from, to, Optional.of(limit));
+                session.server().graph(graphAddress.graph()).diff(from, to, Optional.of(limit));
         return session.answer(
                 diff,
                 d -> {

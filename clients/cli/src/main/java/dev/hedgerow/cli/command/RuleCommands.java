@@ -83,7 +83,7 @@ public final class RuleCommands implements PlainCommand.Group {
 
     private int change(GraphAddress graphAddress, Rules.ChangeRules change) {
         return print(
-                session.node()
+                session.server()
                         .call(
                                 ReviewEndpoints.CHANGE_RULES,
                                 new ReviewEndpoints.ChangeRulesRequest(

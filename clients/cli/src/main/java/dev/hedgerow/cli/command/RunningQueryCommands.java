@@ -21,14 +21,14 @@ public final class RunningQueryCommands {
     @Command(name = "cancel")
     int cancel(@Parameters(paramLabel = "ID") String id) {
         return session.answer(
-                session.node().call(QueryEndpoints.CANCEL_RUNNING_QUERY, new OfQuery(id)),
+                session.server().call(QueryEndpoints.CANCEL_RUNNING_QUERY, new OfQuery(id)),
                 query -> session.print("cancelled " + query.id()));
     }
 
     @Command(name = "list")
     int list() {
         return session.answer(
-                session.node().call(QueryEndpoints.LIST_RUNNING_QUERIES).queries(),
+                session.server().call(QueryEndpoints.LIST_RUNNING_QUERIES).queries(),
                 running -> {
                     Table table =
                             Table.of("ID", "GRAPH", "ACTOR", "SINCE", "STATE", "LOCKS", "QUERY");

@@ -38,7 +38,7 @@ public final class SchemaCommands {
     @Command(name = "show")
     int show(@Parameters(paramLabel = "GRAPH[@VIEW]") GraphAddress graphAddress) {
         Optional<String> at = graphAddress.at();
-        GraphClient graph = session.node().graph(graphAddress.graph());
+        GraphClient graph = session.server().graph(graphAddress.graph());
         Schema declared = graph.schema(at);
         return session.answer(
                 declared.open() ? graph.countedSchema(at) : declared,
@@ -101,7 +101,7 @@ public final class SchemaCommands {
             return planGraphs(ofGraphs(graphAddress, schema));
         }
         Schema.ChangeSchema requested = wanted(graphAddress, schema, Optional.empty());
-        Schema.Plan plan = session.node().graph(graphAddress.graph()).planSchema(requested);
+        Schema.Plan plan = session.server().graph(graphAddress.graph()).planSchema(requested);
         int shown = session.answer(plan, this::print);
         return plan.refusals().isEmpty() ? shown : Failure.SCHEMA_INVALID.kind().exitCode();
     }
@@ -157,7 +157,7 @@ public final class SchemaCommands {
                         Optional.empty(),
                         property,
                         relationship);
-        Schema.Plan plan = session.node().graph(graphAddress.graph()).applySchema(change);
+        Schema.Plan plan = session.server().graph(graphAddress.graph()).applySchema(change);
         if (plan.operation().isEmpty()) {
             return session.answer(plan, this::print);
         }
@@ -212,7 +212,7 @@ public final class SchemaCommands {
         List<Schema.GraphPlan> plans;
         try (var progressBar = new ProgressBar(session.terminal(), session.environment().clock())) {
             plans =
-                    session.node()
+                    session.server()
                             .graphs()
                             .planSchema(
                                     change,
@@ -260,7 +260,7 @@ public final class SchemaCommands {
                 return 1;
             }
         }
-        Operation begun = session.node().graphs().applySchema(change);
+        Operation begun = session.server().graphs().applySchema(change);
         if (noWait) {
             return session.answer(
                     begun, o -> session.print("Started %s %s".formatted(o.kind(), o.id())));
@@ -297,7 +297,7 @@ public final class SchemaCommands {
 
     private int apply(GraphAddress graphAddress, SchemaFile file, boolean yes, boolean noWait)
             throws IOException {
-        GraphClient graph = session.node().graph(graphAddress.graph());
+        GraphClient graph = session.server().graph(graphAddress.graph());
         Optional<Integer> confirmed = Optional.empty();
         if (!yes) {
             Schema.Plan shown = graph.planSchema(wanted(graphAddress, file, Optional.empty()));
@@ -332,7 +332,7 @@ public final class SchemaCommands {
     /** The operation that erases what a completed change has dropped. */
     private Optional<String> erasure(String change) {
         JsonNode output =
-                JsonOutput.MAPPER.valueToTree(session.node().operations().show(change).output());
+                JsonOutput.MAPPER.valueToTree(session.server().operations().show(change).output());
         return output.path("erasure").stringValueOpt();
     }
 

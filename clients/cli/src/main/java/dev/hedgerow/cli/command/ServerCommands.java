@@ -27,14 +27,14 @@ public final class ServerCommands {
 
     @Command(name = "status")
     int status() {
-        HedgerowClient node = session.node();
-        ServerStatus.Version version = node.call(ServerEndpoints.VERSION);
-        ServerStatus.Health health = node.call(ServerEndpoints.READINESS);
-        Graph.Page graphs = node.graphs().whole(Optional.empty());
+        HedgerowClient server = session.server();
+        ServerStatus.Version version = server.call(ServerEndpoints.VERSION);
+        ServerStatus.Health health = server.call(ServerEndpoints.READINESS);
+        Graph.Page graphs = server.graphs().whole(Optional.empty());
         graphs.offline().map(GraphCommands::offline).ifPresent(session.terminal().err()::println);
-        Optional<Operation.Page> inFlight = inFlight(node);
+        Optional<Operation.Page> inFlight = inFlight(server);
         Map<String, Object> all = new LinkedHashMap<>();
-        all.put("url", node.address().url().toString());
+        all.put("url", server.address().url().toString());
         all.put("version", version);
         all.put("health", health);
         all.put("graphs", graphs.graphs());
@@ -47,7 +47,7 @@ public final class ServerCommands {
                             session.print(
                                     "%s is %s: hedgerow %s, up since %s"
                                             .formatted(
-                                                    node.address().url(),
+                                                    server.address().url(),
                                                     health.status(),
                                                     version.version(),
                                                     TextFormat.moment(version.startedAt())));
@@ -61,10 +61,10 @@ public final class ServerCommands {
     }
 
     /** Empty while a cell does not answer. */
-    private Optional<Operation.Page> inFlight(HedgerowClient node) {
+    private Optional<Operation.Page> inFlight(HedgerowClient server) {
         try {
             return Optional.of(
-                    node.operations()
+                    server.operations()
                             .list(
                                     Optional.empty(),
                                     Optional.of("in-flight"),

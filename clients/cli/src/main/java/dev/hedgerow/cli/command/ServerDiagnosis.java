@@ -73,17 +73,17 @@ final class ServerDiagnosis {
     record CheckResult(String check, State state, String found, String todo) {}
 
     List<CheckResult> findings() {
-        HedgerowClient node = session.node();
-        ServerStatus.Version version = node.call(ServerEndpoints.VERSION);
-        good("node", "%s answers, %s".formatted(node.address().url(), version.version()));
+        HedgerowClient server = session.server();
+        ServerStatus.Version version = server.call(ServerEndpoints.VERSION);
+        good("node", "%s answers, %s".formatted(server.address().url(), version.version()));
         version(version);
-        if (ready(node) && access(node)) {
-            cluster(node);
-            acrossCells("graphs", () -> graphs(node));
+        if (ready(server) && access(server)) {
+            cluster(server);
+            acrossCells("graphs", () -> graphs(server));
             acrossCells(
                     "sources",
                     () ->
-                            node
+                            server
                                     .pages(
                                             SourceEndpoints.LIST_SOURCES,
                                             page -> new ListSourcesRequest(Optional.empty(), page))
@@ -91,9 +91,9 @@ final class ServerDiagnosis {
                                     .flatMap(page -> page.sources().stream())
                                     .toList()
                                     .forEach(this::source));
-            operations(node);
-            volumes(node);
-            archive(node);
+            operations(server);
+            volumes(server);
+            archive(server);
         }
         return findings;
     }
@@ -141,9 +141,9 @@ final class ServerDiagnosis {
     }
 
     /** Returns false if the node cannot answer the other checks. */
-    private boolean ready(HedgerowClient node) {
+    private boolean ready(HedgerowClient server) {
         try {
-            node.call(ServerEndpoints.READINESS);
+            server.call(ServerEndpoints.READINESS);
             good("ready", "it takes requests");
             return true;
         } catch (ClientException e) {
@@ -160,10 +160,10 @@ final class ServerDiagnosis {
         }
     }
 
-    private void cluster(HedgerowClient node) {
+    private void cluster(HedgerowClient server) {
         List<Cluster.Group> groups;
         try {
-            groups = node.call(ClusterEndpoints.LIST_RANGES).groups();
+            groups = server.call(ClusterEndpoints.LIST_RANGES).groups();
         } catch (ClientException e) {
             if (e.failure().equals(Optional.of(Failure.WRONG_STATE))) {
                 good("cluster", "the node runs alone");
@@ -224,9 +224,9 @@ final class ServerDiagnosis {
     }
 
     /** Checks whether there is a token for the other checks. */
-    private boolean access(HedgerowClient node) {
+    private boolean access(HedgerowClient server) {
         try {
-            Token.Self self = node.call(AccessEndpoints.SHOW_OWN_TOKEN);
+            Token.Self self = server.call(AccessEndpoints.SHOW_OWN_TOKEN);
             good(
                     "token",
                     "%s, to %s %s"
@@ -246,8 +246,8 @@ final class ServerDiagnosis {
         }
     }
 
-    private void graphs(HedgerowClient node) {
-        Graph.Page page = node.graphs().whole(Optional.empty());
+    private void graphs(HedgerowClient server) {
+        Graph.Page page = server.graphs().whole(Optional.empty());
         List<Graph> graphs = page.graphs();
         int before = findings.size();
         page.offline()
@@ -278,9 +278,9 @@ final class ServerDiagnosis {
         }
     }
 
-    private void operations(HedgerowClient node) {
+    private void operations(HedgerowClient server) {
         List<Operation> recent =
-                node.operations()
+                server.operations()
                         .list(
                                 Optional.empty(),
                                 Optional.empty(),
@@ -322,11 +322,11 @@ final class ServerDiagnosis {
                 && new OperationId(later.id()).cell() == new OperationId(failed.id()).cell();
     }
 
-    private void volumes(HedgerowClient node) {
+    private void volumes(HedgerowClient server) {
         List<Volume> volumes;
         try {
             volumes =
-                    node.pages(FleetEndpoints.LIST_VOLUMES, page -> page).stream()
+                    server.pages(FleetEndpoints.LIST_VOLUMES, page -> page).stream()
                             .flatMap(page -> page.volumes().stream())
                             .toList();
         } catch (ClientException e) {
@@ -365,10 +365,10 @@ final class ServerDiagnosis {
         }
     }
 
-    private void archive(HedgerowClient node) {
+    private void archive(HedgerowClient server) {
         ServerStatus.Archive archive;
         try {
-            archive = node.call(ArchiveEndpoints.CHECK_ARCHIVE);
+            archive = server.call(ArchiveEndpoints.CHECK_ARCHIVE);
         } catch (ClientException e) {
             if (e.kind() != Failure.Kind.NOT_ALLOWED) {
                 warn("archive", e.detail(), SEE_LOG);

@@ -32,7 +32,7 @@ public final class TableCommands {
     }
 
     private JsonNode ask(String operation, Map<String, ?> request) {
-        return session.node().tables().ask(operation, request);
+        return session.server().tables().ask(operation, request);
     }
 
     @Command(name = "list")
@@ -80,7 +80,7 @@ public final class TableCommands {
                         }
                     }
                     session.table(indexes, "It has no indexes.");
-                    Optional<Operation> last = session.node().tables().lastOperation(name);
+                    Optional<Operation> last = session.server().tables().lastOperation(name);
                     if (last.isPresent()) {
                         session.print("Last operation: " + OperationCommands.summary(last));
                     }

@@ -55,7 +55,7 @@ public final class TagCommands implements PlainCommand.Group {
                     Optional<String> message) {
 
         return session.answer(
-                session.node()
+                session.server()
                         .graph(graphAddress.graph())
                         .createTag(new History.CreateTag(name, graphAddress.at(), message)),
                 tag ->

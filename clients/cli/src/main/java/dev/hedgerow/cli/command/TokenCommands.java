@@ -80,7 +80,7 @@ public final class TokenCommands implements PlainCommand.Group {
                         memory.graph,
                         memory.scope);
         return session.answer(
-                session.node().call(AccessEndpoints.CREATE_TOKEN, requested), this::print);
+                session.server().call(AccessEndpoints.CREATE_TOKEN, requested), this::print);
     }
 
     private void print(Token token) {

@@ -30,7 +30,7 @@ public final class UsageCommand {
             @Option(names = "--all-tenants") boolean allTenants) {
         List<Usage> all =
                 session
-                        .node()
+                        .server()
                         .pages(
                                 GraphEndpoints.LIST_USAGE,
                                 page ->

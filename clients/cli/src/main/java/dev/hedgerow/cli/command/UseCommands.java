@@ -28,7 +28,7 @@ public final class UseCommands {
         }
         if (requested.isPresent()) {
             GraphAddress graphAddress = requested.orElseThrow();
-            session.node()
+            session.server()
                     .graph(graphAddress.graph())
                     .log(graphAddress.branch(), Optional.of(1), Optional.empty());
             session.current().use(requested);

@@ -31,7 +31,7 @@ final class DemoCluster implements DemoServers {
     private final Path launcher;
     private final Path folder;
     private final Environment environment;
-    private final List<ServerProcess> nodes = new ArrayList<>();
+    private final List<ServerProcess> servers = new ArrayList<>();
     private @Nullable FailoverSteps failover;
 
     DemoCluster(DemoOutput demoOutput, Path launcher, Path folder, Environment environment) {
@@ -45,14 +45,14 @@ final class DemoCluster implements DemoServers {
     @Override
     public HedgerowClient start() {
         long begun = demoOutput.now();
-        ServerProcess first = node(1);
+        ServerProcess first = server(1);
         first.foundCluster(ADDRESS);
-        nodes.add(first);
+        servers.add(first);
         HedgerowClient member = first.startReady(DemoServers.PATIENCE);
         var starting = new ArrayList<Task<?>>();
         for (int i = 2; i <= COUNT; i++) {
-            ServerProcess joining = node(i);
-            nodes.add(joining);
+            ServerProcess joining = server(i);
+            servers.add(joining);
             joining.addFlags(ADDRESS);
             joining.set("HEDGEROW_JOIN", first.url());
             joining.set(
@@ -65,11 +65,12 @@ final class DemoCluster implements DemoServers {
         }
         starting.forEach(Task::await);
         demoOutput.line("Three nodes form a cluster after %s:".formatted(demoOutput.since(begun)));
-        nodes.forEach(node -> demoOutput.line("%s, process %d".formatted(node.url(), node.pid())));
+        servers.forEach(
+                server -> demoOutput.line("%s, process %d".formatted(server.url(), server.pid())));
         return client();
     }
 
-    private ServerProcess node(int number) {
+    private ServerProcess server(int number) {
         return new ServerProcess(launcher, folder.resolve("server-" + number), 0, environment);
     }
 
@@ -77,7 +78,7 @@ final class DemoCluster implements DemoServers {
     HedgerowClient client() {
         var address =
                 new Address(
-                        nodes.stream().map(node -> Address.url(node.url())).toList(),
+                        servers.stream().map(server -> Address.url(server.url())).toList(),
                         Address.tokenIn(folder.resolve("server-1")));
         return HedgerowClient.connect(address, environment, PATIENCE);
     }
@@ -99,8 +100,8 @@ final class DemoCluster implements DemoServers {
                         .filter(instance -> instance.id().equals(leader))
                         .map(Instance::address)
                         .findFirst();
-        return nodes.stream()
-                .filter(node -> address.filter(node.url()::endsWith).isPresent())
+        return servers.stream()
+                .filter(server -> address.filter(server.url()::endsWith).isPresent())
                 .findFirst()
                 .orElseThrow(
                         () -> HedgerowException.of(Failure.NOT_FOUND, "No node leads the cluster"));
@@ -123,12 +124,12 @@ final class DemoCluster implements DemoServers {
 
     @Override
     public void printSummary() {
-        DemoServers.printSummary(demoOutput, folder, "cluster status", nodes);
+        DemoServers.printSummary(demoOutput, folder, "cluster status", servers);
     }
 
     @Override
     public void stop() {
-        nodes.forEach(ServerProcess::terminate);
-        nodes.forEach(ServerProcess::close);
+        servers.forEach(ServerProcess::terminate);
+        servers.forEach(ServerProcess::close);
     }
 }

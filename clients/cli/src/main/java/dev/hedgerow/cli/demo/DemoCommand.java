@@ -69,20 +69,20 @@ public final class DemoCommand {
         // the log is written next to the data directory
         Path data =
                 options.data.isPresent() ? folder : Files.createDirectory(folder.resolve("data"));
-        DemoServers nodes =
+        DemoServers servers =
                 fleet
                         ? new DemoFleet(demoOutput, launcher, data, port, environment)
                         : count == 1
                                 ? new SingleServer(demoOutput, launcher, data, port, environment)
                                 : new DemoCluster(demoOutput, launcher, data, environment);
-        if (agent && nodes instanceof SingleServer single) {
+        if (agent && servers instanceof SingleServer single) {
             single.forAgents();
         }
         boolean keepRunning = false;
         try {
             var script =
                     new DemoScript(
-                            demoOutput, nodes, environment, home.resolve("examples/flights"));
+                            demoOutput, servers, environment, home.resolve("examples/flights"));
             if (agent) {
                 script.runAgent();
             } else {
@@ -91,12 +91,12 @@ public final class DemoCommand {
             keepRunning = !exit && terminal.live();
         } finally {
             if (!keepRunning) {
-                nodes.stop();
+                servers.stop();
             }
         }
         terminal.out().println();
         if (keepRunning) {
-            nodes.printSummary();
+            servers.printSummary();
             return;
         }
         if (options.data.isEmpty()) {

@@ -34,7 +34,7 @@ final class DemoFleet implements DemoServers {
     private final Path launcher;
     private final Path folder;
     private final Environment environment;
-    private final Map<String, ServerProcess> nodes = new LinkedHashMap<>();
+    private final Map<String, ServerProcess> servers = new LinkedHashMap<>();
     private final ServerProcess control;
 
     DemoFleet(DemoOutput out, Path launcher, Path folder, int port, Environment environment) {
@@ -42,26 +42,26 @@ final class DemoFleet implements DemoServers {
         this.launcher = launcher;
         this.folder = folder;
         this.environment = environment;
-        this.control = node("control", port, "--replace-after", "2m");
+        this.control = server("control", port, "--replace-after", "2m");
     }
 
-    private ServerProcess node(String name, int port, String... flags) {
-        var node = new ServerProcess(launcher, folder.resolve(name), port, environment);
-        node.set("HEDGEROW_PROVIDER", "local:" + folder.resolve("provider").toAbsolutePath());
-        node.addFlags(List.of(flags));
-        nodes.put(name, node);
-        return node;
+    private ServerProcess server(String name, int port, String... flags) {
+        var server = new ServerProcess(launcher, folder.resolve(name), port, environment);
+        server.set("HEDGEROW_PROVIDER", "local:" + folder.resolve("provider").toAbsolutePath());
+        server.addFlags(List.of(flags));
+        servers.put(name, server);
+        return server;
     }
 
     private ServerProcess cell(HedgerowClient client, String name, String... flags) {
-        ServerProcess node = node(name, 0, flags);
-        node.set(
+        ServerProcess server = server(name, 0, flags);
+        server.set(
                 "HEDGEROW_CELL_TOKEN",
                 client.call(FleetEndpoints.CREATE_CELL, new Cell.CreateCell(name, Optional.empty()))
                         .token()
                         .orElseThrow());
-        var _ = node.begin();
-        return node;
+        var _ = server.begin();
+        return server;
     }
 
     @Override
@@ -70,7 +70,7 @@ final class DemoFleet implements DemoServers {
         HedgerowClient client = control.startReady(PATIENCE);
         List<ServerProcess> cells =
                 List.of(cell(client, "east"), cell(client, ON_VOLUME, "--on-volume"));
-        var _ = node("spare", 0, "--on-volume").begin();
+        var _ = server("spare", 0, "--on-volume").begin();
         // a local volume reserves nothing; this one has the same free space as the other cells
         await(
                 client,
@@ -159,7 +159,7 @@ final class DemoFleet implements DemoServers {
         HedgerowClient client = control.client(PATIENCE);
         List<String> before = heads(client);
         String spare = instance(client, "spare");
-        Objects.requireNonNull(nodes.remove(ON_VOLUME)).kill();
+        Objects.requireNonNull(servers.remove(ON_VOLUME)).kill();
         long begun = out.now();
         await(
                 client,
@@ -186,12 +186,12 @@ final class DemoFleet implements DemoServers {
 
     @Override
     public void printSummary() {
-        DemoServers.printSummary(out, folder, "fleet cell list", List.copyOf(nodes.values()));
+        DemoServers.printSummary(out, folder, "fleet cell list", List.copyOf(servers.values()));
     }
 
     @Override
     public void stop() {
-        nodes.values().forEach(ServerProcess::terminate);
-        nodes.values().forEach(ServerProcess::close);
+        servers.values().forEach(ServerProcess::terminate);
+        servers.values().forEach(ServerProcess::close);
     }
 }

@@ -33,42 +33,42 @@ final class DemoScript {
     private static final int PAUSE_QUERIES = 50;
 
     private final DemoOutput demoOutput;
-    private final DemoServers nodes;
+    private final DemoServers servers;
     private final Environment environment;
     private final Path example;
-    private final HedgerowClient node;
+    private final HedgerowClient server;
 
-    DemoScript(DemoOutput demoOutput, DemoServers nodes, Environment environment, Path example) {
+    DemoScript(DemoOutput demoOutput, DemoServers servers, Environment environment, Path example) {
         this.demoOutput = demoOutput;
-        this.nodes = nodes;
+        this.servers = servers;
         this.environment = environment;
         this.example = example;
-        this.node = nodes.start();
+        this.server = servers.start();
     }
 
     void run() {
         demoOutput.step("Create the graph 'flights' from flights.pg", this::create);
         demoOutput.step("Load airports and routes as one commit", this::load);
         demoOutput.step("Query it with Cypher", this::ask);
-        nodes.playHalfway(GRAPH);
+        servers.playHalfway(GRAPH);
         demoOutput.step("Change it on a branch, preview the merge, and merge", this::branch);
         demoOutput.step(
                 "Pin a release for readers, then promote the next one under load", this::release);
-        nodes.playLast(GRAPH);
+        servers.playLast(GRAPH);
         demoOutput.end();
     }
 
     /** Plays the story of an agent. */
     void runAgent() {
-        new AgentScript(demoOutput, environment, node).run();
+        new AgentScript(demoOutput, environment, server).run();
     }
 
     private GraphClient graph() {
-        return node.graph(GRAPH);
+        return server.graph(GRAPH);
     }
 
     private void create() {
-        Graph graph = node.graphs().create(GRAPH, text("flights.pg"));
+        Graph graph = server.graphs().create(GRAPH, text("flights.pg"));
         demoOutput.line("%s, branch %s".formatted(graph.name(), graph.branch()));
         Table table = Table.of("TYPE", "KEY OR ENDS", "PROPERTIES");
         var schema = graph().schema(Optional.empty());

@@ -27,14 +27,14 @@ interface DemoServers {
     void printSummary();
 
     static void printSummary(
-            DemoOutput out, Path folder, String command, List<ServerProcess> nodes) {
+            DemoOutput out, Path folder, String command, List<ServerProcess> servers) {
         out.line("The servers keep running; their data is in %s.".formatted(folder));
         out.line("Try:   hedgerow " + command);
         out.line(
                 "Stop:  kill "
-                        + nodes.stream()
-                                .map(node -> Long.toString(node.pid()))
+                        + servers.stream()
+                                .map(server -> Long.toString(server.pid()))
                                 .collect(Collectors.joining(" ")));
-        out.console(nodes.getFirst());
+        out.console(servers.getFirst());
     }
 }

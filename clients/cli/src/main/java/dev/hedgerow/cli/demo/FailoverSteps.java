@@ -52,13 +52,13 @@ final class FailoverSteps {
 
     /** Starts the killed node again, and compares its graph with that of the others. */
     void restart() {
-        ServerProcess node = killed;
-        if (node == null) {
+        ServerProcess server = killed;
+        if (server == null) {
             throw new IllegalStateException("no node was killed");
         }
         long begun = demoOutput.now();
-        Graph own = node.startReady(DemoServers.PATIENCE).graph(graph).show();
-        demoOutput.line("up again in %s, at %s".formatted(demoOutput.since(begun), node.url()));
+        Graph own = server.startReady(DemoServers.PATIENCE).graph(graph).show();
+        demoOutput.line("up again in %s, at %s".formatted(demoOutput.since(begun), server.url()));
         Table table = Table.of("", "HEAD", "HOLDS");
         Graph others = cluster.client().graph(graph).show();
         table.row("the killed node", own.commit(), CellFormat.totals(own.counts()));

@@ -54,15 +54,15 @@ final class SingleServer implements DemoServers {
         Graph before = process.client(DemoServers.PATIENCE).graph(name).show();
         process.kill();
         long begun = demoOutput.now();
-        HedgerowClient node = process.startReady(DemoServers.PATIENCE);
+        HedgerowClient server = process.startReady(DemoServers.PATIENCE);
         demoOutput.line("up again in %s".formatted(demoOutput.since(begun)));
-        Graph after = node.graph(name).show();
+        Graph after = server.graph(name).show();
         Table table = Table.of("", "HEAD", "CONTENT");
         table.row("before", before.commit(), CellFormat.totals(before.counts()));
         table.row("after", after.commit(), CellFormat.totals(after.counts()));
         demoOutput.table(table);
         demoOutput.answer(
-                node.graph(name)
+                server.graph(name)
                         .query(
                                 Query.builder("MATCH (a:Airport) RETURN count(*) AS airports")
                                         .minCommit(before.commit())

@@ -40,9 +40,9 @@ public final class ExportCommand {
             @Option(names = "--format", paramLabel = "jsonl|parquet|csv", defaultValue = "jsonl")
                     String format,
             @Option(names = "--to", paramLabel = "PATH") Optional<String> to,
-            @Option(names = "--on-server") boolean onNode)
+            @Option(names = "--on-server") boolean onServer)
             throws IOException {
-        boolean isRemote = onNode || to.filter(place -> place.contains("://")).isPresent();
+        boolean isRemote = onServer || to.filter(place -> place.contains("://")).isPresent();
         if (format.equals("jsonl")) {
             if (isRemote) {
                 throw UsageErrors.of(
@@ -57,7 +57,8 @@ public final class ExportCommand {
         if (isRemote) {
             var request = new Graph.StartExport(place, graphAddress.at(), Optional.of(format));
             return OperationCommands.watch(
-                    session, session.node().graph(graphAddress.graph()).startExport(request).id());
+                    session,
+                    session.server().graph(graphAddress.graph()).startExport(request).id());
         }
         return session.answer(
                 download(session, graphAddress.graph(), graphAddress.at(), tables, Path.of(place)),
@@ -80,7 +81,7 @@ public final class ExportCommand {
             Path folder) {
         try (var bar = new ProgressBar(session.terminal(), session.environment().clock())) {
             var _ =
-                    session.node()
+                    session.server()
                             .graph(graph)
                             .export(
                                     at,
@@ -97,7 +98,8 @@ public final class ExportCommand {
     }
 
     private int lines(GraphAddress graphAddress, Optional<Path> file) throws IOException {
-        try (Export export = session.node().graph(graphAddress.graph()).export(graphAddress.at());
+        try (Export export =
+                        session.server().graph(graphAddress.graph()).export(graphAddress.at());
                 Writer target = target(file)) {
             long rows = 0;
             for (var row = export.next(); row.isPresent(); row = export.next()) {

@@ -38,7 +38,7 @@ public final class CloneCommands {
         var request =
                 new Source.CloneGraph(
                         absolute(address), name, depth, Optional.of(follow), token(address));
-        return report("Cloned", progress -> session.node().cloneGraph(request, progress));
+        return report("Cloned", progress -> session.server().cloneGraph(request, progress));
     }
 
     @Command(name = "pull")
@@ -46,7 +46,7 @@ public final class CloneCommands {
             @Parameters(paramLabel = "GRAPH") String graph,
             @Option(names = "--reset") boolean reset,
             @Option(names = "--from", paramLabel = "ADDRESS") Optional<String> from) {
-        Source source = session.node().call(SourceEndpoints.SHOW_SOURCE, new OfGraph(graph));
+        Source source = session.server().call(SourceEndpoints.SHOW_SOURCE, new OfGraph(graph));
         // A login expires, so it must not replace the token that a replica has.
         boolean hasOwn = source.mode().equals("replica") && from.isEmpty() && password().isEmpty();
         var request =
@@ -54,7 +54,7 @@ public final class CloneCommands {
                         Optional.of(reset),
                         from.map(CloneCommands::absolute),
                         hasOwn ? Optional.empty() : token(from.orElse(source.address())));
-        return report("Pulled", progress -> session.node().pull(graph, request, progress));
+        return report("Pulled", progress -> session.server().pull(graph, request, progress));
     }
 
     @Command(name = "push")
@@ -67,7 +67,7 @@ public final class CloneCommands {
             @Option(names = "--as", paramLabel = "BRANCH") Optional<String> name,
             @Option(names = "--replace") boolean replace) {
         String origin =
-                session.node()
+                session.server()
                         .call(SourceEndpoints.SHOW_SOURCE, new OfGraph(address.graph()))
                         .address();
         var request =
@@ -75,7 +75,7 @@ public final class CloneCommands {
                         address.branch(), message, name, Optional.of(replace), token(origin));
         Source.Pushed pushed;
         try (var bar = new ProgressBar(session.terminal(), session.environment().clock())) {
-            pushed = session.node().push(address.graph(), request, bar::show);
+            pushed = session.server().push(address.graph(), request, bar::show);
         }
         return session.answer(
                 pushed,
@@ -106,7 +106,7 @@ public final class CloneCommands {
         int code =
                 OperationCommands.watch(
                         session,
-                        session.node()
+                        session.server()
                                 .call(
                                         ArchiveEndpoints.PUBLISH_GRAPH,
                                         new ArchiveEndpoints.PublishRequest(graph, body))

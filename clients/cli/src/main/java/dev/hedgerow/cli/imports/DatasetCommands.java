@@ -22,7 +22,7 @@ public final class DatasetCommands {
     int list(@Parameters(paramLabel = "GRAPH[@BRANCH]") GraphAddress address) {
         var request = new ImportEndpoints.ListDatasetsRequest(address.graph(), address.at());
         return session.answer(
-                session.node().call(ImportEndpoints.LIST_DATASETS, request).datasets(),
+                session.server().call(ImportEndpoints.LIST_DATASETS, request).datasets(),
                 all -> session.table(table(all), "There are no datasets."));
     }
 
@@ -33,7 +33,7 @@ public final class DatasetCommands {
         var request =
                 new ImportEndpoints.DeleteDatasetRequest(address.graph(), dataset, address.at());
         return session.answer(
-                session.node().call(ImportEndpoints.DELETE_DATASET, request),
+                session.server().call(ImportEndpoints.DELETE_DATASET, request),
                 written ->
                         session.print(
                                 "Deleted the dataset from %s@%s at %s; its rows stay"

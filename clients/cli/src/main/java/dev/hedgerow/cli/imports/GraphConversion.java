@@ -64,7 +64,7 @@ public final class GraphConversion {
 
     public GraphConversion(Session session, GraphAddress address) {
         this.session = session;
-        this.source = session.node().graph(address.graph());
+        this.source = session.server().graph(address.graph());
         var found = source.schema(address.at());
         if (!found.open()) {
             throw UsageErrors.of(
@@ -87,7 +87,7 @@ public final class GraphConversion {
             text = Schemas.print(Schemas.parse(name + ".pg", propose(bar)));
             if (!isPreview) {
                 write(Schemas.parse(name, text), rows, bar);
-                session.node().graphs().create(name, text);
+                session.server().graphs().create(name, text);
                 written = Optional.of(rows.fill(session, name, "convert " + commit, bar, () -> {}));
             }
         }

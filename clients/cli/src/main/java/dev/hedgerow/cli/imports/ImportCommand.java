@@ -223,7 +223,7 @@ public final class ImportCommand {
 
     private boolean exists(GraphAddress graphAddress) {
         try {
-            session.node().graphs().show(graphAddress.graph());
+            session.server().graphs().show(graphAddress.graph());
             return true;
         } catch (ClientException e) {
             if (e.failure().filter(Failure.GRAPH_NOT_FOUND::equals).isPresent()) {

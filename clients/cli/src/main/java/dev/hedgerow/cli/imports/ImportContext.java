@@ -51,7 +51,7 @@ record ImportContext(
             Map<String, String> captions) {}
 
     GraphClient graph() {
-        return session.node().graph(address.graph());
+        return session.server().graph(address.graph());
     }
 
     /** The file with the schema, in the current folder. */
@@ -180,7 +180,7 @@ record ImportContext(
                         load.working(progress);
                     }
                 };
-        return session.node().beginImport(new Ids(session.environment()).body(), uploads, shown);
+        return session.server().beginImport(new Ids(session.environment()).body(), uploads, shown);
     }
 
     static Load.Listener listener(ProgressBar progressBar) {

@@ -76,7 +76,7 @@ record MemoryImport(ImportContext context, Optional<String> scope) {
             return 1;
         }
         if (!exists) {
-            var _ = session.node().graphs().create(graph);
+            var _ = session.server().graphs().create(graph);
         }
         Result result = write(graph, files);
         context.progressBar().close();
@@ -86,7 +86,10 @@ record MemoryImport(ImportContext context, Optional<String> scope) {
     /** A token that is limited to the memory may ask this too. */
     private boolean exists(String graph) {
         try {
-            var _ = context.session().node().call(MemoryEndpoints.SHOW_MEMORY, new OfGraph(graph));
+            var _ =
+                    context.session()
+                            .server()
+                            .call(MemoryEndpoints.SHOW_MEMORY, new OfGraph(graph));
             return true;
         } catch (ClientException e) {
             if (!e.code().equals(Failure.GRAPH_NOT_FOUND.code())) {
@@ -97,7 +100,7 @@ record MemoryImport(ImportContext context, Optional<String> scope) {
     }
 
     private Result write(String graph, MemoryFiles files) {
-        var node = context.session().node();
+        var server = context.session().server();
         var added = new HashSet<String>();
         var all = new HashSet<String>();
         var notes = new ArrayList<>(files.notes());
@@ -112,7 +115,7 @@ record MemoryImport(ImportContext context, Optional<String> scope) {
                             scope,
                             Optional.of(false));
             Memory.Written written =
-                    node.call(
+                    server.call(
                             MemoryEndpoints.REMEMBER,
                             new MemoryEndpoints.RememberRequest(graph, batch));
             all.addAll(written.ids());
@@ -130,13 +133,13 @@ record MemoryImport(ImportContext context, Optional<String> scope) {
                     .forEach(notes::add);
         }
         Optional<Memory.Proposal> proposal = Optional.empty();
-        if (node.call(MemoryEndpoints.SHOW_MEMORY, new OfGraph(graph)).reviewed()) {
+        if (server.call(MemoryEndpoints.SHOW_MEMORY, new OfGraph(graph)).reviewed()) {
             var body =
                     new Memory.Propose(
                             Optional.of(context.message()).filter(_ -> !added.isEmpty()), scope);
             proposal =
                     Optional.of(
-                            node.call(
+                            server.call(
                                     MemoryEndpoints.PROPOSE,
                                     new MemoryEndpoints.ProposeRequest(graph, body)));
         }

@@ -97,7 +97,7 @@ final class Neo4jImport {
         try (var rows = new RowFile();
                 var bar = new ProgressBar(session.terminal(), session.environment().clock())) {
             read(server, rows, bar);
-            session.node().graphs().create(graph);
+            session.server().graphs().create(graph);
             WriteResult written =
                     rows.fill(
                             session,
@@ -106,7 +106,7 @@ final class Neo4jImport {
                             bar,
                             () ->
                                     rules.forEach(rule ->
-                                            session.node().graph(graph).query(Query.of(rule))));
+                                            session.server().graph(graph).query(Query.of(rule))));
             return session.answer(
                     new Copied(written, rules, skipped),
                     _ -> {

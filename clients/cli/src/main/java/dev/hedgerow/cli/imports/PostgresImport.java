@@ -58,7 +58,7 @@ record PostgresImport(Session session, String address, DatabaseOptions options) 
                             }
                         });
             }
-            session.node().graphs().create(graph, plan.schema());
+            session.server().graphs().create(graph, plan.schema());
             return session.answer(
                     rows.fill(session, graph, "import " + address, bar, () -> {}),
                     written -> {
@@ -73,8 +73,8 @@ record PostgresImport(Session session, String address, DatabaseOptions options) 
     private static void add(RowFile rows, Row row) {
         if (row instanceof Row.EdgeRow edge) {
             rows.edge(edge.type(), json(edge.from()), json(edge.to()), json(edge.values()));
-        } else if (row instanceof Row.NodeRow node) {
-            rows.node(node.type(), json(node.values()));
+        } else if (row instanceof Row.NodeRow server) {
+            rows.node(server.type(), json(server.values()));
         }
     }
 

@@ -58,13 +58,13 @@ final class RowFile implements AutoCloseable {
         out.close();
         try {
             prepare.run();
-            return session.node()
+            return session.server()
                     .graph(graph)
                     .load(
                             new Load("main", List.of(), List.of(), List.of(file), message, null),
                             ImportContext.listener(bar));
         } catch (RuntimeException e) {
-            session.node().graphs().delete(graph);
+            session.server().graphs().delete(graph);
             throw e;
         } finally {
             bar.close();

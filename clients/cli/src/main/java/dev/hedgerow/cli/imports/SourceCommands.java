@@ -72,7 +72,7 @@ public final class SourceCommands implements PlainCommand.Group {
             @Mixin UpstreamOptions options)
             throws IOException {
         Source.Plan plan =
-                session.node().call(SourceEndpoints.PLAN_SOURCE, options.of(session, address));
+                session.server().call(SourceEndpoints.PLAN_SOURCE, options.of(session, address));
         if (save.isPresent()) {
             Files.writeString(
                     save.get(),
@@ -119,17 +119,17 @@ public final class SourceCommands implements PlainCommand.Group {
                         Optional.of(allowProtected),
                         Optional.of(replace));
         try {
-            session.node().graphs().show(graph);
+            session.server().graphs().show(graph);
         } catch (ClientException e) {
             if (e.failure().filter(Failure.GRAPH_NOT_FOUND::equals).isEmpty()) {
                 throw e;
             }
             requireNoProblems(
-                    session.node().call(SourceEndpoints.PLAN_SOURCE, request.upstream()), SAVE);
-            session.node().graphs().create(graph, Schemas.TYPED);
+                    session.server().call(SourceEndpoints.PLAN_SOURCE, request.upstream()), SAVE);
+            session.server().graphs().create(graph, Schemas.TYPED);
         }
         return await(
-                session.node()
+                session.server()
                         .call(SourceEndpoints.ADD_SOURCE, new AddSourceRequest(graph, request)));
     }
 
@@ -149,7 +149,7 @@ public final class SourceCommands implements PlainCommand.Group {
     int list() {
         List<Source> sources =
                 session
-                        .node()
+                        .server()
                         .pages(
                                 SourceEndpoints.LIST_SOURCES,
                                 page -> new ListSourcesRequest(Optional.empty(), page))
@@ -189,7 +189,7 @@ public final class SourceCommands implements PlainCommand.Group {
     }
 
     private Source change(String graph, String action) {
-        return session.node()
+        return session.server()
                 .call(
                         SourceEndpoints.CHANGE_SOURCE,
                         new ChangeSourceRequest(graph, new Source.ChangeSource(action)));
@@ -199,7 +199,7 @@ public final class SourceCommands implements PlainCommand.Group {
         Source source;
         try (var bar = new ProgressBar(session.terminal(), session.environment().clock())) {
             source =
-                    session.node()
+                    session.server()
                             .operations()
                             .awaitSource(
                                     before,

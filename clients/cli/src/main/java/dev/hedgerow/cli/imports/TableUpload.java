@@ -128,7 +128,7 @@ final class TableUpload implements AutoCloseable {
      * of a fleet, and use the cell that has the files.
      */
     Import.LoadedImport create(String schema) {
-        var graphs = context.session().node().graphs();
+        var graphs = context.session().server().graphs();
         graphs.create(context.address().graph(), schema, context.schemaFile().toString(), null);
         try {
             return context.load(upload, ImportContext.Action.COMMIT);

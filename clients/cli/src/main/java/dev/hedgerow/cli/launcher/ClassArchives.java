@@ -89,7 +89,7 @@ final class ClassArchives {
      * The AOT cache needs the class path of its training. A command line of Windows is too short
      * for that, but NTFS lists a folder in a fixed order, and those wheels have no optional jars.
      */
-    String classPathOfNode() {
+    String classPathOfServer() {
         if (!isOfWheels || Launcher.IS_WINDOWS) {
             return allJars();
         }
@@ -100,7 +100,7 @@ final class ClassArchives {
         return String.join(File.pathSeparator, paths);
     }
 
-    List<String> forNode(Command command) throws IOException {
+    List<String> forServer(Command command) throws IOException {
         var cache = new File(home, "cache/server.aot");
         return isOfWheels && matches(cache)
                 ? List.of("-XX:AOTCache=" + cache)

@@ -52,7 +52,7 @@ final class Launcher {
     private String line() throws IOException {
         addCommon();
         if (command.is("up")) {
-            addNode();
+            addServer();
         } else if (command.isOffline()) {
             // Only C2 uses the CPU's instructions for AES.
             add("-XX:TieredStopAtLevel=" + (command.is("backup", "fetch") ? 4 : 1), "-Xmx256m");
@@ -110,10 +110,10 @@ final class Launcher {
         add("-Djava.library.path=" + new File(home, "lib/native"));
     }
 
-    private void addNode() throws IOException {
+    private void addServer() throws IOException {
         int heap = heapMegabytes();
         if (!choosesArchive()) {
-            line.addAll(archives.forNode(command));
+            line.addAll(archives.forServer(command));
         }
         // Lucene compares vectors with the incubating SIMD API, of which the JVM warns at each
         // start.
@@ -152,7 +152,7 @@ final class Launcher {
         // Jetty would delay the start: it asks JMX for the size of a cache line, and loads all
         // locales.
         add("-Dorg.eclipse.jetty.util.referencesPerCacheLine=16", "-Djava.locale.providers=SPI");
-        addMain(archives.classPathOfNode(), SERVER, 1);
+        addMain(archives.classPathOfServer(), SERVER, 1);
     }
 
     private static boolean hasModule(String name) throws IOException {

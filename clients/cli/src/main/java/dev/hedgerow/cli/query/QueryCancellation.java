@@ -15,8 +15,8 @@ public final class QueryCancellation {
      *
      * @param id of the query that the call sends
      */
-    public static <T> T run(HedgerowClient node, String id, Supplier<T> call) {
-        var cancellation = Thread.ofPlatform().unstarted(() -> cancel(node, id));
+    public static <T> T run(HedgerowClient server, String id, Supplier<T> call) {
+        var cancellation = Thread.ofPlatform().unstarted(() -> cancel(server, id));
         Runtime.getRuntime().addShutdownHook(cancellation);
         try {
             return call.get();
@@ -25,9 +25,9 @@ public final class QueryCancellation {
         }
     }
 
-    static void cancel(HedgerowClient node, String id) {
+    static void cancel(HedgerowClient server, String id) {
         try {
-            var _ = node.call(QueryEndpoints.CANCEL_RUNNING_QUERY, new OfQuery(id));
+            var _ = server.call(QueryEndpoints.CANCEL_RUNNING_QUERY, new OfQuery(id));
         } catch (ClientException _) {
             // it has ended, or the node cannot be reached
         }

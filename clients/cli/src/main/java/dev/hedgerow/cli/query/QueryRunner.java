@@ -46,7 +46,7 @@ public final class QueryRunner {
         if (!isStreamed()) {
             return print(whole);
         }
-        try (QueryRows rows = QueryCancellation.run(session.node(), id, streamed)) {
+        try (QueryRows rows = QueryCancellation.run(session.server(), id, streamed)) {
             new RowPrinter(session.terminal()).print(rows, format);
         }
         return 0;
@@ -55,7 +55,7 @@ public final class QueryRunner {
     /** Sends the request, and prints its whole result. */
     public int print(Supplier<QueryResult> request) {
         return session.answer(
-                QueryCancellation.run(session.node(), id, request),
+                QueryCancellation.run(session.server(), id, request),
                 result -> {
                     if (format == ResultFormat.MARKDOWN) {
                         new RowPrinter(session.terminal()).markdown(result);

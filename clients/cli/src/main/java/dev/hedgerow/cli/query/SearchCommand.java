@@ -57,7 +57,7 @@ public final class SearchCommand {
                         Optional.of(wait),
                         wait ? Optional.of(WAIT_MS) : Optional.empty());
         return session.answer(
-                session.node().graph(graphAddress.graph()).search(request), this::print);
+                session.server().graph(graphAddress.graph()).search(request), this::print);
     }
 
     private void print(FindResult.SearchResult result) {

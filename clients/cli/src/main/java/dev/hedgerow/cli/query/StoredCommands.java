@@ -183,6 +183,6 @@ public final class StoredCommands {
     }
 
     private StoredQueries stored(GraphAddress address) {
-        return session.node().graph(address.graph()).stored();
+        return session.server().graph(address.graph()).stored();
     }
 }

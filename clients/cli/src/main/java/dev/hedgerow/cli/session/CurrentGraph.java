@@ -21,14 +21,14 @@ public final class CurrentGraph {
     static final String SIGN = ".";
 
     private final Map<String, String> environment;
-    private final Supplier<String> node;
+    private final Supplier<String> server;
 
     /**
-     * @param node the URL of the node
+     * @param server the URL of the node
      */
-    CurrentGraph(Map<String, String> environment, Supplier<String> node) {
+    CurrentGraph(Map<String, String> environment, Supplier<String> server) {
         this.environment = environment;
-        this.node = node;
+        this.server = server;
     }
 
     /** The address of the current graph, {@code GRAPH} or {@code GRAPH@BRANCH}. */
@@ -37,7 +37,7 @@ public final class CurrentGraph {
         if (!given.isEmpty()) {
             return Optional.of(given);
         }
-        String prefix = node.get() + " ";
+        String prefix = server.get() + " ";
         return lines().stream()
                 .filter(line -> line.startsWith(prefix))
                 .map(line -> line.substring(prefix.length()))
@@ -46,7 +46,7 @@ public final class CurrentGraph {
 
     /** Sets the current graph of the node, or none. */
     public void use(Optional<GraphAddress> view) {
-        String prefix = node.get() + " ";
+        String prefix = server.get() + " ";
         var lines = new ArrayList<String>(lines());
         lines.removeIf(line -> line.startsWith(prefix));
         view.ifPresent(set -> lines.add(prefix + set.address()));

@@ -90,7 +90,7 @@ public record PlainCommand(String name, Endpoint<?, ?> endpoint, Action action) 
             var all = new ArrayList<T>();
             Optional<String> after = Optional.empty();
             do {
-                R response = session.node().call(endpoint, arguments.request(endpoint, after));
+                R response = session.server().call(endpoint, arguments.request(endpoint, after));
                 all.addAll(items.apply(response));
                 after = response instanceof Paged page ? page.next() : Optional.empty();
             } while (after.isPresent());
@@ -103,7 +103,7 @@ public record PlainCommand(String name, Endpoint<?, ?> endpoint, Action action) 
         }
 
         private R call(Session session, RequestArguments arguments) {
-            return session.node().call(endpoint, arguments.request(endpoint, Optional.empty()));
+            return session.server().call(endpoint, arguments.request(endpoint, Optional.empty()));
         }
 
         private PlainCommand with(Action action) {

@@ -34,10 +34,10 @@ public final class Session {
     private final Environment world;
     private final Map<String, String> environment;
     private @Nullable Address address;
-    private @Nullable HedgerowClient node;
+    private @Nullable HedgerowClient server;
     private @Nullable ManagedServer managed;
 
-    /** The URL of the saved login, once {@link #node} uses it. */
+    /** The URL of the saved login, once {@link #server} uses it. */
     private Optional<String> signedIn = Optional.empty();
 
     public Session(
@@ -65,14 +65,14 @@ public final class Session {
     }
 
     /** The client for the node. The first call finds the node. */
-    public HedgerowClient node() {
-        HedgerowClient found = node;
+    public HedgerowClient server() {
+        HedgerowClient found = server;
         if (found == null) {
             found =
                     managed(Map.of())
                             .map(each -> each.client(Optional.empty()))
                             .orElseGet(this::connect);
-            node = found;
+            server = found;
         }
         return found;
     }
@@ -87,13 +87,13 @@ public final class Session {
                 .orElse(client);
     }
 
-    /** Whether {@link #node} acts as the person of {@code hedgerow auth login}. */
+    /** Whether {@link #server} acts as the person of {@code hedgerow auth login}. */
     public boolean isSignedIn() {
         return options.open.isEmpty() && login().isPresent();
     }
 
     /** A further client for the same node, which asks for its token at each request. */
-    public HedgerowClient node(Supplier<String> tokens) {
+    public HedgerowClient server(Supplier<String> tokens) {
         return HedgerowClient.connect(address(), world, RETRY_TIMEOUT).withTokens(tokens);
     }
 
@@ -219,8 +219,8 @@ public final class Session {
     }
 
     /** Says on standard error which nodes have not confirmed a revocation. */
-    public void warnOfUnconfirmed(Optional<List<String>> nodes) {
-        nodes.ifPresent(names ->
+    public void warnOfUnconfirmed(Optional<List<String>> servers) {
+        servers.ifPresent(names ->
                 terminal()
                         .err()
                         .printf(
@@ -311,8 +311,8 @@ public final class Session {
 
     /** Closes the client, and ends the hold of {@code --open}. */
     public void release() {
-        if (node != null) {
-            node.close();
+        if (server != null) {
+            server.close();
         }
         if (managed != null) {
             managed.close();

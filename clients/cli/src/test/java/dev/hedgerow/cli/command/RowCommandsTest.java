@@ -28,16 +28,16 @@ class RowCommandsTest {
             """;
 
     @TempDir Path folder;
-    private final AnsweringServer node = new AnsweringServer();
+    private final AnsweringServer server = new AnsweringServer();
 
     @AfterEach
     void stop() {
-        node.close();
+        server.close();
     }
 
     private int run(String... arguments) {
-        node.forget();
-        return node.run(Map.of(), arguments);
+        server.forget();
+        return server.run(Map.of(), arguments);
     }
 
     private static String written(String more) {
@@ -50,7 +50,7 @@ class RowCommandsTest {
 
     @Test
     void searchSendsItsOptionsAndPrintsPassagesWithoutControlCharacters() {
-        node.answers(
+        server.answers(
                 "/v1/graphs/shop/search",
                 """
                 {"graph": "shop", "at": "dev", "commit": "co_1", "missingVectors": 2, "warnings": ["Not searched."],
@@ -71,14 +71,14 @@ class RowCommandsTest {
                                 "2",
                                 "--wait"))
                 .isZero();
-        assertThat(node.asked().getLast())
+        assertThat(server.asked().getLast())
                 .contains(
                         "\"at\":\"dev\"",
                         "[\"Note\"]",
                         "[1.0,0.5]",
                         "\"textWeight\":2.0",
                         "\"waitForVectors\":true");
-        assertThat(node.out().lines())
+        assertThat(server.out().lines())
                 .containsExactly(
                         " 1. Note n  words #1, meaning #3",
                         "    a  bird",
@@ -90,15 +90,15 @@ class RowCommandsTest {
     @Test
     void loadSendsItsModeAndSaysHowManyRowsItRead() throws IOException {
         Path file = Files.writeString(folder.resolve("c.csv"), "id\nC1\n");
-        node.answers("/v1/graphs/shop/load", written(", \"read\": 9000"));
+        server.answers("/v1/graphs/shop/load", written(", \"read\": 9000"));
 
         int code = run("load", "shop", "--node", "Customer=" + file, "--sync", "--null", "NA");
 
         assertThat(code).isZero();
-        assertThat(node.asked().getLast())
+        assertThat(server.asked().getLast())
                 .contains("name=\"mode\"\r\n\r\nsync", "name=\"nulls\"\r\n\r\nNA")
                 .doesNotContain("name=\"dryRun\"");
-        assertThat(node.out() + node.err())
+        assertThat(server.out() + server.err())
                 .contains("Loaded 8,226 Customer updated, 1 Customer deleted in 1 commit")
                 .contains("9,000 rows read, 8,226 written");
     }
@@ -115,8 +115,8 @@ class RowCommandsTest {
                                 """
                                         .formatted(i))
                         .collect(Collectors.joining(","));
-        node.status(400);
-        node.answers(
+        server.status(400);
+        server.answers(
                 "/v1/graphs/shop/load",
                 """
                 {"status": 400, "code": "rows_invalid", "detail": "30 problems",
@@ -128,18 +128,18 @@ class RowCommandsTest {
 
         assertThat(code).isNotZero();
         assertThat(Files.readAllLines(errors)).hasSize(30).last().asString().contains("c.csv:30");
-        assertThat(node.err()).contains("c.csv:20", "and 10 more").doesNotContain("c.csv:21");
+        assertThat(server.err()).contains("c.csv:20", "and 10 more").doesNotContain("c.csv:21");
     }
 
     @Test
     void loadPreviewShowsWhatWouldChange() throws IOException {
         Path file = Files.writeString(folder.resolve("c.csv"), "id\nC1\n");
-        node.answers("/v1/graphs/shop/load", written(", \"read\": 2, \"diff\": " + CHANGES));
+        server.answers("/v1/graphs/shop/load", written(", \"read\": 2, \"diff\": " + CHANGES));
 
         assertThat(run("load", "shop", "--node", "Customer=" + file, "--dry-run")).isZero();
 
-        assertThat(node.asked().getLast()).contains("name=\"dryRun\"\r\n\r\ntrue");
-        assertThat(node.out() + node.err())
+        assertThat(server.asked().getLast()).contains("name=\"dryRun\"\r\n\r\ntrue");
+        assertThat(server.out() + server.err())
                 .contains("Would write: 8,226 Customer updated, 1 Customer deleted")
                 .contains("country: DE → CH", "… and 8,225 more")
                 .doesNotContain("Loaded");
@@ -148,12 +148,12 @@ class RowCommandsTest {
     @Test
     void loadExplainsItselfWithExamples() {
         assertThat(run("load", "--help")).isZero();
-        assertThat(node.out()).contains("--mode", "--null", "Examples:", "_=internal_note");
+        assertThat(server.out()).contains("--mode", "--null", "Examples:", "_=internal_note");
     }
 
     @Test
     void diffBeginsWithTheTotalsAndShowsOldAndNewValues() {
-        node.answers(
+        server.answers(
                 "/v1/graphs/shop/diff",
                 """
                 {"graph": "shop", "from": "co_1", "to": "co_2", "counted": true, "truncated": true,
@@ -164,8 +164,8 @@ class RowCommandsTest {
 
         assertThat(run("diff", "shop", "main", "cleanup", "-n", "2")).isZero();
 
-        assertThat(node.asked().getLast()).contains("limit=2");
-        String output = node.err() + node.out();
+        assertThat(server.asked().getLast()).contains("limit=2");
+        String output = server.err() + server.out();
         assertThat(output)
                 .startsWith("8,226 Customer updated, 1 Customer deleted\n")
                 .contains("country: DE → CH", "country: FR", "… and 8,225 more")
@@ -175,13 +175,13 @@ class RowCommandsTest {
     @Test
     void newGraphWarnsAboutTypesWithoutAKey() throws IOException {
         Path file = Files.writeString(folder.resolve("s.pg"), "node A {}");
-        node.answers(
+        server.answers(
                 "/v1/graphs",
                 """
                 {"id": "gr_1", "name": "shop", "branch": "main", "commit": "co_1",
                  "createdAt": "2026-01-01T00:00:00Z"}\
                 """);
-        node.answers(
+        server.answers(
                 "/v1/graphs/shop/schema",
                 """
                 {"nodes": [{"name": "A", "key": []}, {"name": "B", "key": ["id"]},
@@ -191,7 +191,7 @@ class RowCommandsTest {
 
         assertThat(run("graph", "create", "shop", file.toString())).isZero();
 
-        assertThat(node.err() + node.out())
+        assertThat(server.err() + server.out())
                 .contains("A has no @key: rows of R can name its nodes only by generated ids")
                 .doesNotContain("B has no", "C has no");
     }
@@ -199,9 +199,9 @@ class RowCommandsTest {
     @Test
     void csvFileNeedsTheTypeOfItsRows() {
         assertThat(run("load", "shop", "books.csv")).isEqualTo(2);
-        assertThat(node.err()).contains("books.csv is a CSV file", "--node TYPE=books.csv");
+        assertThat(server.err()).contains("books.csv is a CSV file", "--node TYPE=books.csv");
         assertThat(run("load", "shop", "Book=books.csv.gz")).isEqualTo(2);
-        assertThat(node.err()).contains("--node TYPE=books.csv.gz");
-        assertThat(node.asked()).isEmpty();
+        assertThat(server.err()).contains("--node TYPE=books.csv.gz");
+        assertThat(server.asked()).isEmpty();
     }
 }

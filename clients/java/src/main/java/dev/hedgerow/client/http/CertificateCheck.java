@@ -34,18 +34,18 @@ final class CertificateCheck extends X509ExtendedTrustManager {
     private static final Pattern BLOCK =
             Pattern.compile("-----BEGIN CERTIFICATE-----[^-]*-----END CERTIFICATE-----");
 
-    private final List<Path> nodes;
+    private final List<Path> servers;
     private final X509ExtendedTrustManager others;
 
-    private CertificateCheck(List<Path> nodes, X509ExtendedTrustManager others) {
-        this.nodes = nodes;
+    private CertificateCheck(List<Path> servers, X509ExtendedTrustManager others) {
+        this.servers = servers;
         this.others = others;
     }
 
     static SSLContext context(TrustedCertificates trust) {
         try {
             SSLContext context = SSLContext.getInstance("TLS");
-            var check = new CertificateCheck(trust.nodes(), authorities(trust.authorities()));
+            var check = new CertificateCheck(trust.servers(), authorities(trust.authorities()));
             context.init(null, new TrustManager[] {check}, null);
             return context;
         } catch (GeneralSecurityException | IOException e) {
@@ -89,9 +89,9 @@ final class CertificateCheck extends X509ExtendedTrustManager {
     }
 
     private boolean isLocal(X509Certificate certificate) {
-        for (Path node : nodes) {
+        for (Path server : servers) {
             try {
-                if (certificates(node).stream()
+                if (certificates(server).stream()
                         .findFirst()
                         .filter(certificate::equals)
                         .isPresent()) {

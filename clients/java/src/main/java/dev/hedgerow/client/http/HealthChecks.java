@@ -39,7 +39,7 @@ final class HealthChecks {
 
     private final HttpClient http;
     private final Environment environment;
-    private final Map<URI, ServerCalls> nodes = new ConcurrentHashMap<>();
+    private final Map<URI, ServerCalls> servers = new ConcurrentHashMap<>();
 
     HealthChecks(HttpClient http, Environment environment) {
         this.http = http;
@@ -50,9 +50,9 @@ final class HealthChecks {
      * Like {@link HttpClient#send}. The call and the reads of its body fail if the server does not
      * answer a check.
      */
-    HttpResponse<InputStream> send(URI node, HttpRequest request)
+    HttpResponse<InputStream> send(URI server, HttpRequest request)
             throws IOException, InterruptedException {
-        ServerCalls calls = nodes.computeIfAbsent(node, ServerCalls::new);
+        ServerCalls calls = servers.computeIfAbsent(server, ServerCalls::new);
         BodyHandler<InputStream> body =
                 _ ->
                         BodySubscribers.mapping(
@@ -64,7 +64,7 @@ final class HealthChecks {
             response.cancel(true);
             throw e;
         } catch (CancellationException _) {
-            throw new HttpTimeoutException("%s is not responding".formatted(node));
+            throw new HttpTimeoutException("%s is not responding".formatted(server));
         } catch (ExecutionException e) {
             throw e.getCause() instanceof IOException cause ? cause : new IOException(e.getCause());
         }
@@ -74,12 +74,12 @@ final class HealthChecks {
     private record Wait(Deadline checked, Closeable connection) {}
 
     private final class ServerCalls {
-        private final URI node;
+        private final URI server;
         private final Set<Wait> waits = ConcurrentHashMap.newKeySet();
         private final AtomicBoolean hasThread = new AtomicBoolean();
 
-        ServerCalls(URI node) {
-            this.node = node;
+        ServerCalls(URI server) {
+            this.server = server;
         }
 
         /** Checks the server until the result is closed. */
@@ -113,7 +113,7 @@ final class HealthChecks {
         }
 
         private boolean isSilent() {
-            var check = HttpRequest.newBuilder(URI.create(node + "/healthz")).timeout(ANSWER_MAX);
+            var check = HttpRequest.newBuilder(URI.create(server + "/healthz")).timeout(ANSWER_MAX);
             try {
                 var _ = http.send(check.build(), BodyHandlers.discarding());
                 return false;

@@ -61,7 +61,7 @@ public final class Transport {
     private static final long LONGEST_PROBLEM = 1 << 20;
 
     private final Address address;
-    private final IntFunction<URI> nodes;
+    private final IntFunction<URI> servers;
     private final Environment environment;
     private final Duration patience;
     private final HttpClient http;
@@ -83,12 +83,12 @@ public final class Transport {
     }
 
     /**
-     * @param nodes where a server of the address is now; it is asked before each attempt
+     * @param servers where a server of the address is now; it is asked before each attempt
      */
     public Transport(
-            Address address, IntFunction<URI> nodes, Environment environment, Duration patience) {
+            Address address, IntFunction<URI> servers, Environment environment, Duration patience) {
         this.address = address;
-        this.nodes = nodes;
+        this.servers = servers;
         this.environment = environment;
         this.patience = patience;
         HttpClient.Builder client =
@@ -109,7 +109,7 @@ public final class Transport {
 
     /** The server that answered last. */
     public URI url() {
-        return nodes.apply(current);
+        return servers.apply(current);
     }
 
     public Address address() {
@@ -228,8 +228,8 @@ public final class Transport {
                                 Failure.WRONG_STATE, "The client is closed: connect again");
             }
             ClientException failure;
-            int node = current;
-            URI url = nodes.apply(node);
+            int server = current;
+            URI url = servers.apply(server);
             HttpRequest request = builder.uri(URI.create(url + path)).build();
             try {
                 HttpResponse<InputStream> response = sendOnce(url, request);
@@ -254,7 +254,7 @@ public final class Transport {
                 throw ClientException.local(Failure.CANCELLED, "The call was interrupted", e);
             }
             unknown = failure.code().equals(Failure.OUTCOME_UNKNOWN.code()) ? failure : unknown;
-            current = (node + 1) % address.urls().size();
+            current = (server + 1) % address.urls().size();
             long now = environment.clock().nanos();
             firstFailure = tried == 1 ? now : firstFailure;
             if (Duration.ofNanos(now - firstFailure).compareTo(limit(failure)) >= 0) {
@@ -278,10 +278,10 @@ public final class Transport {
     }
 
     /** Without another server, a call waits for this one even if it is stopped. */
-    private HttpResponse<InputStream> sendOnce(URI node, HttpRequest request)
+    private HttpResponse<InputStream> sendOnce(URI server, HttpRequest request)
             throws IOException, InterruptedException {
         return address.urls().size() > 1
-                ? healthChecks.send(node, request)
+                ? healthChecks.send(server, request)
                 : http.send(request, BodyHandlers.ofInputStream());
     }
 

@@ -57,8 +57,8 @@ public final class InstanceLifecycle {
         });
     }
 
-    private static void attach(Transaction tx, Instance node, VolumeClaim claim) {
-        var spec = new VolumeSpec(node.spec().zone(), node.spec().tier(), "local");
+    private static void attach(Transaction tx, Instance server, VolumeClaim claim) {
+        var spec = new VolumeSpec(server.spec().zone(), server.spec().tier(), "local");
         Volume row =
                 VolumeRows.find(tx, claim.id())
                         .orElse(
@@ -74,8 +74,8 @@ public final class InstanceLifecycle {
                     "The store is older than its data directory: it is at epoch %d of the volume %s, but the directory is at epoch %d. Put the newer store back, or use 'hedgerow backup restore' with a new directory"
                             .formatted(row.epoch(), row.id(), claim.epoch()));
         }
-        InstanceId holder = row.instance().orElse(node.id());
-        if (!holder.equals(node.id())) {
+        InstanceId holder = row.instance().orElse(server.id());
+        if (!holder.equals(server.id())) {
             if (!claim.takesOver()) {
                 throw HedgerowException.of(
                         Failure.LOCKED,
@@ -84,7 +84,7 @@ public final class InstanceLifecycle {
             }
             InstanceRows.put(tx, InstanceRows.require(tx, holder).in(InstanceState.RETIRED));
         }
-        VolumeRows.put(tx, row.attachedTo(node.id()));
+        VolumeRows.put(tx, row.attachedTo(server.id()));
         VolumeRows.space(tx, row.id(), claim.space());
     }
 
@@ -99,12 +99,12 @@ public final class InstanceLifecycle {
                 before.id(), spec, before.state(), before.epoch() + 1, incarnation, now);
     }
 
-    public Instance ready(Instance node) {
-        return store.transact(tx -> alive(tx, InstanceRows.current(tx, node)));
+    public Instance ready(Instance server) {
+        return store.transact(tx -> alive(tx, InstanceRows.current(tx, server)));
     }
 
-    public Instance heartbeat(Instance node) {
-        return store.transact(tx -> renew(tx, InstanceRows.current(tx, node)));
+    public Instance heartbeat(Instance server) {
+        return store.transact(tx -> renew(tx, InstanceRows.current(tx, server)));
     }
 
     /**
@@ -113,9 +113,9 @@ public final class InstanceLifecycle {
      *
      * @param overdue the age of a heartbeat that no other server renews
      */
-    public Instance heartbeat(Instance node, List<InstanceId> heard, Duration overdue) {
+    public Instance heartbeat(Instance server, List<InstanceId> heard, Duration overdue) {
         return store.transact(tx -> {
-            Instance row = InstanceRows.current(tx, node);
+            Instance row = InstanceRows.current(tx, server);
             Instant now = RegistryRowCodec.now(clock);
             heard.forEach(id -> InstanceRows.beat(tx, id, now));
             return row.state() == InstanceState.LOST || row.beat().plus(overdue).isBefore(now)
@@ -176,9 +176,9 @@ public final class InstanceLifecycle {
         return true;
     }
 
-    public void reportSpace(Instance node, VolumeSpace space) {
+    public void reportSpace(Instance server, VolumeSpace space) {
         store.transact(tx -> {
-            for (Volume volume : VolumeRows.of(tx, node.id())) {
+            for (Volume volume : VolumeRows.of(tx, server.id())) {
                 if (VolumeRows.space(tx, volume.id())
                         .filter(before -> isSimilar(before, space))
                         .isEmpty()) {

@@ -34,13 +34,13 @@ public final class InstanceRows {
     }
 
     /** The row of the calling server, which must be the newest incarnation. */
-    public static Instance current(Reader reader, Instance node) {
-        Instance row = require(reader, node.id());
-        if (row.epoch() != node.epoch()) {
+    public static Instance current(Reader reader, Instance server) {
+        Instance row = require(reader, server.id());
+        if (row.epoch() != server.epoch()) {
             throw HedgerowException.of(
                     Failure.STALE_EPOCH,
                     "instance %s uses the stale epoch %d, and has since rejoined with epoch %d; stop this process"
-                            .formatted(node.id(), node.epoch(), row.epoch()));
+                            .formatted(server.id(), server.epoch(), row.epoch()));
         }
         return row;
     }

@@ -32,7 +32,7 @@ import java.util.function.Predicate;
  * @param epoch of the volume, written after the store has it; 0 if no server has recorded one
  */
 public record Identity(InstanceId instance, VolumeId volume, long incarnation, long epoch) {
-    private static final Subspace NODE = new Subspace(21, "node");
+    private static final Subspace SERVER = new Subspace(21, "node");
     private static final String FILE = "identity";
 
     public Identity(InstanceId instance, VolumeId volume, long incarnation) {
@@ -117,7 +117,7 @@ public record Identity(InstanceId instance, VolumeId volume, long incarnation, l
     }
 
     private static Identity ofStore(Store store, Ids ids) {
-        Key key = NODE.key("identity");
+        Key key = SERVER.key("identity");
         return store.transact(tx ->
                 tx.get(key)
                         .map(entry -> decode(entry.tuple()))

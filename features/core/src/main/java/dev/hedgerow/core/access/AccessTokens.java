@@ -364,7 +364,7 @@ public final class AccessTokens {
      * expired one is deleted, so then its user counts.
      */
     public void requireNotRevoked(Reader now, Principal principal) {
-        if (principal.kind() == Principal.Kind.NODE) {
+        if (principal.kind() == Principal.Kind.SERVER) {
             return;
         }
         var read = reading(now);

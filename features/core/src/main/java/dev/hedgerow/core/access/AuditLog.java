@@ -77,7 +77,7 @@ public final class AuditLog {
         }
 
         /** The server, which acts for nobody. */
-        public static Subject ofNode(String tenant, String actor) {
+        public static Subject ofServer(String tenant, String actor) {
             return new Subject(tenant, "", actor, "", "");
         }
 
@@ -225,7 +225,7 @@ public final class AuditLog {
     }
 
     void countRead(Principal principal, String graph) {
-        if (countsReads && principal.kind() != Principal.Kind.NODE) {
+        if (countsReads && principal.kind() != Principal.Kind.SERVER) {
             count(Subject.of(principal), "read", graph, Outcome.DONE);
         }
     }

@@ -453,7 +453,8 @@ public final class Authorizer {
     }
 
     private static boolean isToken(Principal principal) {
-        return principal.kind() != Principal.Kind.PERSON && principal.kind() != Principal.Kind.NODE;
+        return principal.kind() != Principal.Kind.PERSON
+                && principal.kind() != Principal.Kind.SERVER;
     }
 
     private HedgerowException notOwner(
@@ -613,7 +614,7 @@ public final class Authorizer {
         return !branch.rules().isProtected()
                 || (allows(principal, Privilege.ADMINISTER, graph.entry(), branch)
                         && (branch.rules().approvals() == 0
-                                || principal.kind() == Principal.Kind.NODE))
+                                || principal.kind() == Principal.Kind.SERVER))
                 || GraphCreation.isUnfinished(principal, graph, branch);
     }
 

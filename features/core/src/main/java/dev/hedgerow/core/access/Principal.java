@@ -35,7 +35,7 @@ public record Principal(
     /** How a caller is known. */
     public enum Kind {
         /** Work of the server itself. */
-        NODE,
+        SERVER,
         /** A token without an owner. */
         TOKEN,
         /** A user who has signed in. */
@@ -74,7 +74,7 @@ public record Principal(
             Optional<String> memoryScope) {}
 
     /** The server's own work for a tenant. */
-    public static Principal ofNode(
+    public static Principal ofServer(
             String account, String actor, String tenant, Privilege privilege) {
         var grant = new Grant("", Set.of(privilege), Set.of(), Grant.ALL, Grant.ALL, Set.of());
         return new Principal(
@@ -85,7 +85,7 @@ public record Principal(
                 Optional.empty(),
                 Optional.empty(),
                 new Credential(
-                        Kind.NODE,
+                        Kind.SERVER,
                         account,
                         account,
                         "",
@@ -101,9 +101,9 @@ public record Principal(
 
     /** The server's own work with the grants and quotas of this caller, who is not its author. */
     public Principal named(String other) {
-        var node =
+        var server =
                 new Credential(
-                        Kind.NODE,
+                        Kind.SERVER,
                         "",
                         credential.client(),
                         "",
@@ -111,7 +111,7 @@ public record Principal(
                         "",
                         false,
                         Optional.empty());
-        return new Principal(account, other, tenant, grants, ceiling, query, node);
+        return new Principal(account, other, tenant, grants, ceiling, query, server);
     }
 
     public Principal running(String name) {

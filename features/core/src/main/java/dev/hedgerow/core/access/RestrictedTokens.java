@@ -176,7 +176,7 @@ public final class RestrictedTokens {
 
     /** Whether the caller has a token whose scope names branches. */
     public static boolean includes(Principal principal) {
-        return principal.kind() != Principal.Kind.NODE
+        return principal.kind() != Principal.Kind.SERVER
                 && principal.ofToken().filter(grant -> !grant.hasAllBranches()).isPresent();
     }
 

@@ -271,7 +271,7 @@ final class TokenCache {
      */
     public List<String> confirm() {
         trim();
-        var nodes =
+        var members =
                 link.refresh().peers().stream()
                         .filter(peer -> peer.number() != Cell.CONTROL)
                         .flatMap(peer ->
@@ -279,18 +279,19 @@ final class TokenCache {
                         .toList();
         return FanOut.ask(
                         environment.threads(),
-                        nodes,
-                        node ->
+                        members,
+                        server ->
                                 link.call(
-                                        node.getKey(),
-                                        node.getValue(),
+                                        server.getKey(),
+                                        server.getValue(),
                                         SYNC,
                                         new byte[0],
                                         CONFIRMATION))
                 .failures()
                 .keySet()
                 .stream()
-                .map(node -> "%s of %s".formatted(node.getValue().instance(), node.getKey().name()))
+                .map(server ->
+                        "%s of %s".formatted(server.getValue().instance(), server.getKey().name()))
                 .toList();
     }
 

@@ -184,7 +184,7 @@ public final class BranchExpiry implements OperationType<BranchExpiry.Request> {
     private void delete(Transaction tx, Graph graph, String name, String cause) {
         var event =
                 new AuditLog.Event(
-                        AuditLog.Subject.ofNode(graph.entry().tenant(), KIND),
+                        AuditLog.Subject.ofServer(graph.entry().tenant(), KIND),
                         "delete a branch",
                         graph.entry().name(),
                         name,

@@ -115,11 +115,11 @@ public final class OpenTransactions {
                 .flatMap(members ->
                         members.members().stream()
                                 .filter(each ->
-                                        !each.node().equals(members.self().value())
+                                        !each.memberId().equals(members.self().value())
                                                 && each.silentMillis().orElse(0L)
                                                         <= ANSWER_MAX.toMillis())
                                 .flatMap(each ->
-                                        ask(members, new InstanceId(each.node()), question)
+                                        ask(members, new InstanceId(each.memberId()), question)
                                                 .stream()));
     }
 

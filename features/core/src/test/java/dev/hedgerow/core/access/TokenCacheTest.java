@@ -95,7 +95,7 @@ class TokenCacheTest implements CellNetwork {
     }
 
     @Test
-    void cutOffNodeRefusesARevokedTokenAfterTheGracePeriod() {
+    void cutOffServerRefusesARevokedTokenAfterTheGracePeriod() {
         assertThat(cache.get(TOKEN)).isPresent();
         beforeAnswer =
                 _ -> {

@@ -71,7 +71,7 @@ final class Replica {
             Graph graph = core.graphs().open(id);
             String tenant = graph.entry().tenant();
             Principal caller =
-                    Principal.ofNode(
+                    Principal.ofServer(
                             "sources of " + tenant, "source", tenant, Privilege.ADMINISTER);
             var request =
                     new Puller.Request(

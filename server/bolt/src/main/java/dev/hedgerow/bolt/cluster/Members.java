@@ -139,10 +139,10 @@ public final class Members {
             for (ClusterMember member : cluster.members()) {
                 if (member.answers()) {
                     String host = member.address().substring(0, member.address().lastIndexOf(':'));
-                    announcement(new InstanceId(member.node()))
+                    announcement(new InstanceId(member.memberId()))
                             .ifPresent(text ->
                                     addresses.put(
-                                            member.node(),
+                                            member.memberId(),
                                             text.startsWith(":") ? host + text : text));
                 }
             }

@@ -32,7 +32,7 @@ public final class BoltEndpoint {
      */
     public static BoltServer open(
             BoltServer.Settings settings,
-            ServerRuntime node,
+            ServerRuntime runtime,
             RestContext rest,
             Quota memory,
             MeterRegistry meters,
@@ -48,8 +48,8 @@ public final class BoltEndpoint {
         BoltServer server =
                 BoltServer.start(
                         settings,
-                        node.core(),
-                        node.membership(),
+                        runtime.core(),
+                        runtime.membership(),
                         principal -> admit(principal, List.of(memory, own), rest),
                         observer,
                         environment);
@@ -74,10 +74,10 @@ public final class BoltEndpoint {
     }
 
     private static Admission.Ticket admit(
-            Principal principal, List<Quota> ofNode, RestContext rest) {
+            Principal principal, List<Quota> ofServer, RestContext rest) {
         var reservation = new Reservation();
         try {
-            ofNode.forEach(each -> reservation.join(each, ""));
+            ofServer.forEach(each -> reservation.join(each, ""));
             rest.charge(reservation, principal);
         } catch (RuntimeException e) {
             reservation.close();

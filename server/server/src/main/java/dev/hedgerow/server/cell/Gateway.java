@@ -175,7 +175,7 @@ public final class Gateway {
         return ClusterMember.responsible(
                 cluster.members().stream()
                         .filter(ClusterMember::answers)
-                        .map(ClusterMember::node)
+                        .map(ClusterMember::memberId)
                         .toList(),
                 graph.value());
     }

@@ -23,14 +23,14 @@ public final class ConfigurationPage {
                         | setting | default | values | description |
                         |---|---|---|---|
                         """);
-        for (ServerOption nodeOption : ServerOption.values()) {
+        for (ServerOption serverOption : ServerOption.values()) {
             page.append(
                     "| `%s` | `%s` | %s | %s |%n"
                             .formatted(
-                                    nodeOption.key(),
-                                    nodeOption.fallback(),
-                                    nodeOption.accepts(),
-                                    nodeOption.meaning()));
+                                    serverOption.key(),
+                                    serverOption.fallback(),
+                                    serverOption.accepts(),
+                                    serverOption.meaning()));
         }
         return page.append(
                         """

@@ -108,13 +108,13 @@ public final class ConfigurationReader {
         reader.collect(flags, environment);
         var _ = reader.build();
         var all = new ArrayList<Effective>();
-        for (ServerOption nodeOption : ServerOption.values()) {
-            boolean isSet = reader.values.containsKey(nodeOption);
-            Value value = reader.value(nodeOption);
-            boolean isSecret = isSet && nodeOption.isSecret();
+        for (ServerOption serverOption : ServerOption.values()) {
+            boolean isSet = reader.values.containsKey(serverOption);
+            Value value = reader.value(serverOption);
+            boolean isSecret = isSet && serverOption.isSecret();
             all.add(
                     new Effective(
-                            nodeOption,
+                            serverOption,
                             isSecret ? "set" : value.text(),
                             isSet ? value.place() : "default"));
         }
@@ -166,10 +166,10 @@ public final class ConfigurationReader {
     }
 
     private void environment(Map<String, String> environment) {
-        for (ServerOption nodeOption : ServerOption.values()) {
-            String value = environment.get(nodeOption.variable());
+        for (ServerOption serverOption : ServerOption.values()) {
+            String value = environment.get(serverOption.variable());
             if (value != null) {
-                values.put(nodeOption, new Value(value, nodeOption.variable()));
+                values.put(serverOption, new Value(value, serverOption.variable()));
             }
         }
     }
@@ -277,12 +277,12 @@ public final class ConfigurationReader {
     }
 
     /** Empty if the parser rejects the value, which is then reported. */
-    <T> Optional<T> parsed(ServerOption nodeOption, Function<String, T> parser) {
+    <T> Optional<T> parsed(ServerOption serverOption, Function<String, T> parser) {
         try {
-            return Optional.of(parser.apply(value(nodeOption).text()));
+            return Optional.of(parser.apply(value(serverOption).text()));
         } catch (IllegalArgumentException | HedgerowException e) {
             violations.add(
-                    new Violation(value(nodeOption).place(), String.valueOf(e.getMessage())));
+                    new Violation(value(serverOption).place(), String.valueOf(e.getMessage())));
             return Optional.empty();
         }
     }
@@ -354,9 +354,9 @@ public final class ConfigurationReader {
                 : Optional.empty();
     }
 
-    List<String> list(ServerOption nodeOption) {
-        return isSet(nodeOption)
-                ? Arrays.stream(value(nodeOption).text().split(",", -1))
+    List<String> list(ServerOption serverOption) {
+        return isSet(serverOption)
+                ? Arrays.stream(value(serverOption).text().split(",", -1))
                         .map(String::strip)
                         .filter(name -> !name.isEmpty())
                         .toList()
@@ -364,17 +364,17 @@ public final class ConfigurationReader {
     }
 
     /** Reports a problem of a setting. */
-    void reject(ServerOption nodeOption, String problem, String fix) {
-        violations.add(new Violation(value(nodeOption).place(), problem, fix));
+    void reject(ServerOption serverOption, String problem, String fix) {
+        violations.add(new Violation(value(serverOption).place(), problem, fix));
     }
 
     /** One entry of a setting as an absolute path. */
-    Path directory(ServerOption nodeOption, String entry) {
-        return path(new Value(entry, value(nodeOption).place()));
+    Path directory(ServerOption serverOption, String entry) {
+        return path(new Value(entry, value(serverOption).place()));
     }
 
-    String text(ServerOption nodeOption) {
-        return value(nodeOption).text();
+    String text(ServerOption serverOption) {
+        return value(serverOption).text();
     }
 
     private List<String> csvHosts() {
@@ -386,12 +386,12 @@ public final class ConfigurationReader {
         return hosts;
     }
 
-    private Optional<String> given(ServerOption nodeOption) {
-        return Optional.ofNullable(values.get(nodeOption)).map(Value::text);
+    private Optional<String> given(ServerOption serverOption) {
+        return Optional.ofNullable(values.get(serverOption)).map(Value::text);
     }
 
-    boolean isSet(ServerOption nodeOption) {
-        return !value(nodeOption).text().equals(nodeOption.fallback());
+    boolean isSet(ServerOption serverOption) {
+        return !value(serverOption).text().equals(serverOption.fallback());
     }
 
     private void checkBind(String bind, boolean isProtected) {
@@ -479,8 +479,9 @@ public final class ConfigurationReader {
         }
     }
 
-    private Value value(ServerOption nodeOption) {
-        return values.getOrDefault(nodeOption, new Value(nodeOption.fallback(), nodeOption.key()));
+    private Value value(ServerOption serverOption) {
+        return values.getOrDefault(
+                serverOption, new Value(serverOption.fallback(), serverOption.key()));
     }
 
     /**
@@ -498,8 +499,8 @@ public final class ConfigurationReader {
         }
     }
 
-    private Path path(ServerOption nodeOption) {
-        return path(value(nodeOption));
+    private Path path(ServerOption serverOption) {
+        return path(value(serverOption));
     }
 
     private Path path(Value value) {
@@ -514,8 +515,8 @@ public final class ConfigurationReader {
         }
     }
 
-    String word(ServerOption nodeOption, List<String> words) {
-        Value value = value(nodeOption);
+    String word(ServerOption serverOption, List<String> words) {
+        Value value = value(serverOption);
         if (!words.contains(value.text())) {
             violations.add(
                     new Violation(

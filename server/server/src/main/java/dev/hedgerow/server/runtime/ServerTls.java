@@ -132,10 +132,10 @@ public final class ServerTls implements Supplier<SSLContext>, AutoCloseable {
     }
 
     /** Gets a new certificate from the cluster, and looks for new ones from now on. */
-    public void start(ServerRuntime node, MeterRegistry meters) {
+    public void start(ServerRuntime runtime, MeterRegistry meters) {
         if (isOfCluster) {
             // also because its names may have changed
-            node.certify(names);
+            runtime.certify(names);
             used = Used.of(read());
         }
         Gauge.builder("hedgerow.tls.certificate.left", this::secondsLeft)
@@ -150,7 +150,7 @@ public final class ServerTls implements Supplier<SSLContext>, AutoCloseable {
                         () -> {
                             while (!isClosed) {
                                 environment.clock().sleep(CHECKED);
-                                check(() -> node.certify(names));
+                                check(() -> runtime.certify(names));
                             }
                         });
     }

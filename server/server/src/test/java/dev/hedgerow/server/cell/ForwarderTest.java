@@ -94,7 +94,7 @@ class ForwarderTest {
     }
 
     private static Principal caller(String token) {
-        return Principal.ofNode(token, token, "default", Privilege.WRITE);
+        return Principal.ofServer(token, token, "default", Privilege.WRITE);
     }
 
     private Forwarder forwarder(HttpHandler first) throws IOException {
@@ -185,7 +185,7 @@ class ForwarderTest {
     void onlyAReadWhoseAnswerIsLostGoesToTheNextMember(
             String path, boolean readOnly, Privilege right, int repeats) throws IOException {
         Forwarder forwarder = forwarder(HttpExchange::close);
-        var caller = Principal.ofNode("app", "app", "default", right);
+        var caller = Principal.ofServer("app", "app", "default", right);
         Endpoint<?, ?> endpoint =
                 Endpoints.all().stream()
                         .filter(each -> each.toString().equals("POST /v1/graphs/{graph}" + path))

@@ -106,7 +106,7 @@ public final class ForgedProvider implements AutoCloseable {
     }
 
     /** A server whose default tenant has this provider. */
-    public LiveServer node(Path folder, String... flags) throws IOException {
+    public LiveServer server(Path folder, String... flags) throws IOException {
         LiveServer server =
                 LiveServer.withFlags(
                         folder,

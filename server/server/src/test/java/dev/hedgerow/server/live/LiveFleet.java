@@ -94,15 +94,15 @@ public final class LiveFleet implements AutoCloseable {
         return control().get("/v1/placements/" + graph.replace("/", "%2F")).text("cell");
     }
 
-    public static LiveServer.Answer query(LiveServer node, String graph, String cypher) {
-        return node.post(
+    public static LiveServer.Answer query(LiveServer server, String graph, String cypher) {
+        return server.post(
                 "/v1/graphs/%s/query".formatted(graph.replace("/", "%2F")),
                 Map.of("cypher", cypher));
     }
 
     /** The codes of its towns, or the code of the failure. */
-    public static String towns(LiveServer node, String graph) {
-        var answer = query(node, graph, "MATCH (t:Town) RETURN t.code ORDER BY t.code");
+    public static String towns(LiveServer server, String graph) {
+        var answer = query(server, graph, "MATCH (t:Town) RETURN t.code ORDER BY t.code");
         return answer.status() != 200
                 ? answer.code()
                 : answer.json()

@@ -72,7 +72,7 @@ public final class LiveServer implements AutoCloseable {
     private final Server server;
     private final Environment environment;
     private final Path data;
-    private final ServerRuntime node;
+    private final ServerRuntime runtime;
     private final String token;
     private final List<LiveServer> cells = new ArrayList<>();
 
@@ -92,7 +92,7 @@ public final class LiveServer implements AutoCloseable {
     /** A server that joins the cluster of another one. */
     public static LiveServer joining(Path folder, LiveServer member) throws IOException {
         String token = member.post("/v1/cluster/tokens", Map.of()).text("token");
-        if (!member.node.core().accessTokens().areHere()) {
+        if (!member.runtime.core().accessTokens().areHere()) {
             Files.writeString(
                     Files.createDirectories(folder.resolve("data")).resolve("token"), member.token);
         }
@@ -262,7 +262,7 @@ public final class LiveServer implements AutoCloseable {
             server.close();
             throw e;
         }
-        node = server.node();
+        runtime = server.runtime();
         token = files.readToken();
     }
 
@@ -324,8 +324,8 @@ public final class LiveServer implements AutoCloseable {
         return data;
     }
 
-    public ServerRuntime node() {
-        return node;
+    public ServerRuntime runtime() {
+        return runtime;
     }
 
     public Environment environment() {

@@ -26,7 +26,7 @@ class ToolSetTest {
                     "token",
                     Optional.empty(),
                     "",
-                    Principal.ofNode("a", "a", "t", Privilege.WRITE),
+                    Principal.ofServer("a", "a", "t", Privilege.WRITE),
                     Optional.of(Path.of("/ann's notes")),
                     Optional.empty(),
                     Optional.empty());

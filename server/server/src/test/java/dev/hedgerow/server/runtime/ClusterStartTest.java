@@ -28,7 +28,7 @@ final class ClusterStartTest {
     }
 
     @Test
-    void filesOfTwoNodesAreRefused() throws IOException {
+    void filesOfTwoServersAreRefused() throws IOException {
         ServerConfiguration one = configuration("one");
         ServerConfiguration other = configuration("other");
         var _ = ClusterStart.found(one, environment);
@@ -42,23 +42,23 @@ final class ClusterStartTest {
     }
 
     @Test
-    void nodeWithDataDoesNotLoseItByJoining() throws IOException {
-        ServerConfiguration node =
+    void serverWithDataDoesNotLoseItByJoining() throws IOException {
+        ServerConfiguration server =
                 configuration("one", "--join", "127.0.0.1:1", "--join-token", "hj_");
-        Files.createDirectories(node.data().resolve("store"));
-        Files.createFile(node.data().resolve("store/CURRENT"));
-        assertThatThrownBy(() -> ClusterStart.join(node, environment))
+        Files.createDirectories(server.data().resolve("store"));
+        Files.createFile(server.data().resolve("store/CURRENT"));
+        assertThatThrownBy(() -> ClusterStart.join(server, environment))
                 .hasMessageContaining("already contains data, which would be lost");
     }
 
     @Test
     void memberDoesNotStartAloneWithoutItsClusterDirectory() {
-        ServerConfiguration node = configuration("one");
-        var _ = ClusterStart.found(node, environment);
-        ClusterStart.member(node, environment).orElseThrow().open(StoreOptions.DEFAULT).close();
-        DurableFiles.delete(node.data().resolve("cluster"));
+        ServerConfiguration server = configuration("one");
+        var _ = ClusterStart.found(server, environment);
+        ClusterStart.member(server, environment).orElseThrow().open(StoreOptions.DEFAULT).close();
+        DurableFiles.delete(server.data().resolve("cluster"));
 
-        assertThatThrownBy(() -> ServerRuntime.start(node, "127.0.0.1:1", false, environment))
+        assertThatThrownBy(() -> ServerRuntime.start(server, "127.0.0.1:1", false, environment))
                 .hasMessageContaining("hedgerow cluster recover");
     }
 

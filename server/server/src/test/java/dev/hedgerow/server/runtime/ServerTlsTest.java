@@ -69,7 +69,7 @@ final class ServerTlsTest {
     }
 
     @Test
-    void nodeWithoutClusterAndFilesIsToldWhatItNeeds() {
+    void serverWithoutClusterAndFilesIsToldWhatItNeeds() {
         assertThatThrownBy(() -> ServerTls.of(configuration("--tls"), environment))
                 .isInstanceOf(HedgerowException.class)
                 .hasMessageContaining("--tls-certificate")

@@ -52,7 +52,7 @@ class StartupStoreTest {
     }
 
     @Test
-    void nodeThatStartsWaitsForALeader(@TempDir Path folder) {
+    void serverThatStartsWaitsForALeader(@TempDir Path folder) {
         try (var leaderless = new LeaderlessStore(Stores.open(folder, Environment.system()))) {
             var store = new StartupStore(leaderless);
             leaderless.refusals = 2;

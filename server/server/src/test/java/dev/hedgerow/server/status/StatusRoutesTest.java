@@ -117,7 +117,7 @@ class StatusRoutesTest {
     }
 
     @Test
-    void nodeThatIsNotReadySaysWhy() throws Exception {
+    void serverThatIsNotReadySaysWhy() throws Exception {
         assertThat(get("/readyz").body())
                 .isEqualTo(
                         "{\"status\":\"ready\",\"checks\":[{\"name\":\"store\",\"ok\":true,"

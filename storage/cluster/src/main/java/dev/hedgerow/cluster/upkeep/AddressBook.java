@@ -30,7 +30,7 @@ public final class AddressBook {
 
     record Entry(long version, String address) {}
 
-    record Entries(Map<String, Entry> byNode) {}
+    record Entries(Map<String, Entry> byMember) {}
 
     public AddressBook(Path folder) {
         file = new JsonFile<>(folder.resolve("addresses.json"), Entries.class);
@@ -38,14 +38,14 @@ public final class AddressBook {
     }
 
     /** Empty if the member has its first address. */
-    public Optional<String> find(InstanceId node) {
-        return Optional.ofNullable(entries.byNode().get(node.value())).map(Entry::address);
+    public Optional<String> find(InstanceId member) {
+        return Optional.ofNullable(entries.byMember().get(member.value())).map(Entry::address);
     }
 
     /** Records the new address of this server. */
     public void move(InstanceId self, String address) {
         long version =
-                Optional.ofNullable(entries.byNode().get(self.value()))
+                Optional.ofNullable(entries.byMember().get(self.value()))
                         .map(Entry::version)
                         .orElse(0L);
         merge(new Entries(Map.of(self.value(), new Entry(version + 1, address))));
@@ -54,15 +54,15 @@ public final class AddressBook {
     private void merge(Entries other) {
         lock.lock();
         try {
-            var merged = new TreeMap<>(entries.byNode());
-            other.byNode()
-                    .forEach((node, entry) ->
+            var merged = new TreeMap<>(entries.byMember());
+            other.byMember()
+                    .forEach((member, entry) ->
                             merged.merge(
-                                    node,
+                                    member,
                                     entry,
                                     (own, theirs) ->
                                             theirs.version() > own.version() ? theirs : own));
-            if (!merged.equals(entries.byNode())) {
+            if (!merged.equals(entries.byMember())) {
                 file.write(new Entries(merged));
                 entries = new Entries(merged);
             }
@@ -82,7 +82,7 @@ public final class AddressBook {
 
     /** Whether the member may lack an entry. */
     boolean hasNewsFor(InstanceId member) {
-        return !entries.byNode().isEmpty() && !entries.equals(confirmed.get(member));
+        return !entries.byMember().isEmpty() && !entries.equals(confirmed.get(member));
     }
 
     /**

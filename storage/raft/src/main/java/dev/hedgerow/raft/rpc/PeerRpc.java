@@ -163,9 +163,9 @@ final class PeerRpc implements RaftServerRpc {
     private byte[] send(
             String service, RaftRpcRequestProto header, MessageLite request, Duration timeout)
             throws IOException {
-        var node = new InstanceId(header.getReplyId().toStringUtf8());
+        var member = new InstanceId(header.getReplyId().toStringUtf8());
         try {
-            return context.transport().request(node, service, request.toByteArray(), timeout);
+            return context.transport().request(member, service, request.toByteArray(), timeout);
         } catch (HedgerowException e) {
             if (e.failure() == Failure.WRONG_STATE) {
                 // the other server refuses this one, because it was removed

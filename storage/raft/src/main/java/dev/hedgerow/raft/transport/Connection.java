@@ -36,7 +36,7 @@ final class Connection implements AutoCloseable {
     private volatile Deadline deadline;
     private volatile @Nullable Peer peer;
 
-    private record Peer(InstanceId node, long generation) {}
+    private record Peer(InstanceId member, long generation) {}
 
     /**
      * @param isClient whether this server has opened the channel
@@ -86,7 +86,8 @@ final class Connection implements AutoCloseable {
 
     boolean hasReplacedKey() {
         Peer known = peer;
-        return known != null && known.generation() < oldestAccepted.getOrDefault(known.node(), 0L);
+        return known != null
+                && known.generation() < oldestAccepted.getOrDefault(known.member(), 0L);
     }
 
     void write(byte[] message) throws IOException {

@@ -35,7 +35,7 @@ final class ConnectionPool {
     private static final Duration KEEP_ALIVE_MAX = Duration.ofSeconds(2);
     private static final String KEEP_ALIVE = "";
 
-    private final InstanceId node;
+    private final InstanceId member;
     private final String address;
     private final Connections connections;
     private final Threads threads;
@@ -53,8 +53,8 @@ final class ConnectionPool {
     private Future<Boolean> attempt = CompletableFuture.completedFuture(true);
 
     ConnectionPool(
-            InstanceId node, String address, Connections connections, Environment environment) {
-        this.node = node;
+            InstanceId member, String address, Connections connections, Environment environment) {
+        this.member = member;
         this.address = address;
         this.connections = connections;
         threads = environment.threads();
@@ -166,7 +166,7 @@ final class ConnectionPool {
     private void authenticate(Connection connection) throws IOException {
         try {
             InstanceId found = connection.handshake();
-            if (!found.equals(node)) {
+            if (!found.equals(member)) {
                 throw new ProtocolException("the address belongs to %s".formatted(found));
             }
         } catch (IOException e) {

@@ -98,8 +98,8 @@ final class Connections implements AutoCloseable {
         tls = next;
     }
 
-    void refuseBefore(InstanceId node, long generation) {
-        oldestAccepted.merge(node, generation, Math::max);
+    void refuseBefore(InstanceId member, long generation) {
+        oldestAccepted.merge(member, generation, Math::max);
     }
 
     int count() {

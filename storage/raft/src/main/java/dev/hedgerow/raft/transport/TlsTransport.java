@@ -38,7 +38,7 @@ public final class TlsTransport implements PeerTransport, AutoCloseable {
     private volatile @Nullable PeerServer server;
     private volatile Predicate<InstanceId> isRemoved = _ -> false;
 
-    private record Target(InstanceId node, String address) {}
+    private record Target(InstanceId member, String address) {}
 
     /**
      * @param tls has the certificate of this server, and trusts only the authority of its cluster
@@ -99,10 +99,10 @@ public final class TlsTransport implements PeerTransport, AutoCloseable {
      *
      * @throws HedgerowException INVALID_CONFIGURATION if it does not
      */
-    public void probe(InstanceId node, String address) {
+    public void probe(InstanceId member, String address) {
         try (Connection connection = connections.connect(address)) {
             InstanceId found = connection.handshake();
-            if (!found.equals(node)) {
+            if (!found.equals(member)) {
                 throw new ProtocolException("the address belongs to %s".formatted(found));
             }
         } catch (IOException e) {
@@ -115,23 +115,23 @@ public final class TlsTransport implements PeerTransport, AutoCloseable {
     }
 
     /** Keeps connections to these servers open from now on, also without requests. */
-    public void keepAlive(Supplier<List<InstanceId>> nodes) {
-        repeat("peer-keep-alive", KEEP_ALIVE, () -> nodes.get().forEach(this::startKeepAlive));
+    public void keepAlive(Supplier<List<InstanceId>> members) {
+        repeat("peer-keep-alive", KEEP_ALIVE, () -> members.get().forEach(this::startKeepAlive));
     }
 
-    private void startKeepAlive(InstanceId node) {
+    private void startKeepAlive(InstanceId member) {
         addresses
-                .apply(node)
+                .apply(member)
                 .ifPresent(address ->
                         environment
                                 .threads()
-                                .start("peer-keep-alive", pool(node, address)::keepAlive));
+                                .start("peer-keep-alive", pool(member, address)::keepAlive));
     }
 
-    private ConnectionPool pool(InstanceId node, String address) {
+    private ConnectionPool pool(InstanceId member, String address) {
         return pools.computeIfAbsent(
-                new Target(node, address),
-                _ -> new ConnectionPool(node, address, connections, environment));
+                new Target(member, address),
+                _ -> new ConnectionPool(member, address, connections, environment));
     }
 
     @Override
@@ -167,23 +167,23 @@ public final class TlsTransport implements PeerTransport, AutoCloseable {
     }
 
     @Override
-    public byte[] request(InstanceId node, String service, byte[] request, Duration timeout) {
-        Optional<String> address = addresses.apply(node);
+    public byte[] request(InstanceId member, String service, byte[] request, Duration timeout) {
+        Optional<String> address = addresses.apply(member);
         if (address.isEmpty()) {
             throw HedgerowException.of(
-                    Failure.UNAVAILABLE, "The address of %s is unknown".formatted(node));
+                    Failure.UNAVAILABLE, "The address of %s is unknown".formatted(member));
         }
         Deadline deadline = environment.clock().deadline(timeout);
         try {
             return PeerMessage.result(
-                    pool(node, address.get())
+                    pool(member, address.get())
                             .request(service, PeerMessage.request(service, request), deadline));
         } catch (IOException e) {
             unanswered.increment();
             throw HedgerowException.causedBy(
                     e,
                     Failure.UNAVAILABLE,
-                    "%s at %s %s".formatted(node, address.get(), reason(e)));
+                    "%s at %s %s".formatted(member, address.get(), reason(e)));
         }
     }
 
@@ -223,7 +223,7 @@ public final class TlsTransport implements PeerTransport, AutoCloseable {
     }
 
     /** Refuses the older certificates of a server, and closes their connections. */
-    public void refuseBefore(InstanceId node, long generation) {
-        connections.refuseBefore(node, generation);
+    public void refuseBefore(InstanceId member, long generation) {
+        connections.refuseBefore(member, generation);
     }
 }

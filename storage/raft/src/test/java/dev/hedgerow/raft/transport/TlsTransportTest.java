@@ -55,25 +55,25 @@ final class TlsTransportTest {
     }
 
     /** Trusts {@link #AUTHORITY}, whichever one has issued the certificate. */
-    private static SSLContext tls(InstanceId node, CertificateAuthority issuer) {
+    private static SSLContext tls(InstanceId member, CertificateAuthority issuer) {
         KeyPair keys = CertificateAuthority.keys();
-        var issued = issuer.issue(node, "127.0.0.1", keys.getPublic());
+        var issued = issuer.issue(member, "127.0.0.1", keys.getPublic());
         return new MemberCertificate(keys.getPrivate(), issued, AUTHORITY.certificate()).tls();
     }
 
-    private TlsTransport transport(InstanceId node, CertificateAuthority issuer) {
+    private TlsTransport transport(InstanceId member, CertificateAuthority issuer) {
         var transport =
                 new TlsTransport(
-                        node,
-                        tls(node, issuer),
+                        member,
+                        tls(member, issuer),
                         _ -> Optional.of("127.0.0.1:" + port),
                         ENVIRONMENT);
         open.add(transport);
         return transport;
     }
 
-    private TlsTransport listen(InstanceId node, CertificateAuthority issuer) {
-        TlsTransport server = transport(node, issuer);
+    private TlsTransport listen(InstanceId member, CertificateAuthority issuer) {
+        TlsTransport server = transport(member, issuer);
         server.serve("sender", (from, _) -> from.value().getBytes(StandardCharsets.UTF_8));
         server.serve("echo", (_, request) -> request);
         server.listen("127.0.0.1:" + port);
@@ -145,7 +145,7 @@ final class TlsTransportTest {
     }
 
     @Test
-    void writeToANodeThatReadsNothingEndsAtItsDeadline() throws IOException {
+    void writeToAMemberThatReadsNothingEndsAtItsDeadline() throws IOException {
         try (var stopped = new Connections(tls(SERVER, AUTHORITY), ENVIRONMENT.clock());
                 var channel = ServerSocketChannel.open().bind(new InetSocketAddress(port))) {
             var request =
@@ -202,7 +202,7 @@ final class TlsTransportTest {
     }
 
     @Test
-    void portIsOpenOnlyAtTheAddressOfTheNode() throws IOException {
+    void portIsOpenOnlyAtTheAddressOfTheMember() throws IOException {
         listen(SERVER, AUTHORITY);
 
         new Socket(InetAddress.ofLiteral("127.0.0.1"), port).close();

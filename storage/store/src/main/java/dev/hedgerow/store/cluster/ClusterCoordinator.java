@@ -131,14 +131,14 @@ public final class ClusterCoordinator implements TransactionCoordinator {
      * one on a server that does not answer any more. Only the leader knows the latter.
      */
     public boolean isAbandoned(LoadRecord load) {
-        String node = load.owner().split(OWNER_PARTS, -1)[0];
-        if (node.equals(self.value())) {
+        String member = load.owner().split(OWNER_PARTS, -1)[0];
+        if (member.equals(self.value())) {
             return !load.owner().equals(owner);
         }
         return system.leadership()
                 .filter(here ->
-                        !InstanceId.matches(node)
-                                || here.isSilent(new InstanceId(node), SILENCE_MAX))
+                        !InstanceId.matches(member)
+                                || here.isSilent(new InstanceId(member), SILENCE_MAX))
                 .isPresent();
     }
 

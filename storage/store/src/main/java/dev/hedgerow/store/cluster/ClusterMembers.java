@@ -30,7 +30,7 @@ record ClusterMembers(RaftGroups groups, GroupClients clients, Replica replica, 
     @Override
     public List<InstanceId> others() {
         InstanceId self = self().orElseThrow();
-        return groups.system().replicas().stream().filter(node -> !node.equals(self)).toList();
+        return groups.system().replicas().stream().filter(member -> !member.equals(self)).toList();
     }
 
     @Override

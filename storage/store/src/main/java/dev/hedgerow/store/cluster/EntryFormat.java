@@ -74,21 +74,23 @@ final class EntryFormat {
 
         void write(MessageWriter out, RemoteCommit commit) {
             TransactionId id = commit.transaction();
-            if (last != null && last.session() == id.session() && last.node().equals(id.node())) {
+            if (last != null
+                    && last.session() == id.session()
+                    && last.member().equals(id.member())) {
                 out.text("");
             } else {
-                out.text(id.node().value()).number(id.session());
+                out.text(id.member().value()).number(id.session());
             }
             out.number(id.number()).stamp(commit.stamp());
             last = id;
         }
 
         RemoteCommit read(MessageReader in) {
-            String node = in.text();
+            String member = in.text();
             last =
-                    last != null && node.isEmpty()
-                            ? new TransactionId(last.node(), last.session(), in.number())
-                            : new TransactionId(new InstanceId(node), in.number(), in.number());
+                    last != null && member.isEmpty()
+                            ? new TransactionId(last.member(), last.session(), in.number())
+                            : new TransactionId(new InstanceId(member), in.number(), in.number());
             return new RemoteCommit(last, in.stamp());
         }
     }

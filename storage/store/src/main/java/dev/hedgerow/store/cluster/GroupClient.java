@@ -76,10 +76,10 @@ public final class GroupClient {
         return group.log()
                 .membership()
                 .leader()
-                .map(node ->
-                        node.equals(self)
+                .map(member ->
+                        member.equals(self)
                                 ? state.leader()
-                                : new LeaderRequests.Remote(transport, node));
+                                : new LeaderRequests.Remote(transport, member));
     }
 
     /** Present while this server leads the group. */

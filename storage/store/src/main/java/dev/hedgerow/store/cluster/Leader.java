@@ -9,7 +9,7 @@ import java.util.Optional;
 /** What a server asks the leader, which can be this server or another one. */
 interface Leader {
     /** Notes that a server runs, because it has sent a request. */
-    default void heardOf(InstanceId node) {
+    default void heardOf(InstanceId member) {
         // a server that does not lead has no use for it
     }
 
@@ -35,7 +35,7 @@ interface Leader {
      * Begins a session of a server. From then on, no transaction of an earlier session of the
      * server can be committed.
      */
-    SessionStart begin(InstanceId node, long session);
+    SessionStart begin(InstanceId member, long session);
 
     /**
      * Decides about transactions.
@@ -54,7 +54,7 @@ interface Leader {
                 }
 
                 @Override
-                public SessionStart begin(InstanceId node, long session) {
+                public SessionStart begin(InstanceId member, long session) {
                     return new SessionStart.NoLeader();
                 }
 

@@ -127,12 +127,12 @@ final class LeaderRequests {
     }
 
     /** The leader on another server. A request without an answer has an empty result. */
-    record Remote(PeerTransport transport, InstanceId node) implements Leader {
+    record Remote(PeerTransport transport, InstanceId member) implements Leader {
         private Optional<MessageReader> ask(MessageWriter request, Duration timeout) {
             try {
                 return Optional.of(
                         new MessageReader(
-                                transport.request(node, SERVICE, request.message(), timeout)));
+                                transport.request(member, SERVICE, request.message(), timeout)));
             } catch (HedgerowException e) {
                 if (e.failure() == Failure.UNAVAILABLE) {
                     return Optional.empty();

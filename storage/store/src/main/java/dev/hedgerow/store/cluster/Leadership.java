@@ -116,8 +116,8 @@ final class Leadership implements Leader {
     }
 
     @Override
-    public void heardOf(InstanceId node) {
-        heard.put(node, clock.nanos());
+    public void heardOf(InstanceId member) {
+        heard.put(member, clock.nanos());
     }
 
     Store.Leadership status(int intents) {
@@ -135,8 +135,8 @@ final class Leadership implements Leader {
     }
 
     /** Whether a server has sent nothing for this time. */
-    boolean isSilent(InstanceId node, Duration time) {
-        return clock.nanos() - heard.getOrDefault(node, begun) > time.toNanos();
+    boolean isSilent(InstanceId member, Duration time) {
+        return clock.nanos() - heard.getOrDefault(member, begun) > time.toNanos();
     }
 
     /** The timestamp of {@link #read}, for a transaction of this server. */
@@ -180,18 +180,18 @@ final class Leadership implements Leader {
     }
 
     @Override
-    public SessionStart begin(InstanceId node, long session) {
+    public SessionStart begin(InstanceId member, long session) {
         if (!lease.isReady(term)) {
             return new SessionStart.NoLeader();
         }
         LeaderSession newest;
         lock.lock();
         try {
-            newest = sessions.get(node);
+            newest = sessions.get(member);
             if (newest != null && newest.number() >= session) {
                 return new SessionStart.Outdated(newest.number());
             }
-            sessions.put(node, new LeaderSession(session));
+            sessions.put(member, new LeaderSession(session));
         } finally {
             lock.unlock();
         }
@@ -246,7 +246,7 @@ final class Leadership implements Leader {
         lock.lock();
         try {
             TransactionId transaction = proposal.transaction().orElseThrow();
-            LeaderSession session = sessions.get(transaction.node());
+            LeaderSession session = sessions.get(transaction.member());
             if (session == null || !session.accept(transaction)) {
                 return false;
             }

@@ -8,7 +8,7 @@ import java.util.concurrent.atomic.AtomicLong;
 
 /** The transactions of this server that one leader decides about. */
 final class Session {
-    private final InstanceId node;
+    private final InstanceId member;
     private final long number;
     private final Leader leader;
     private final ProposalQueue queue;
@@ -19,8 +19,8 @@ final class Session {
     /**
      * @param index the last entry that can have transactions of earlier sessions
      */
-    Session(InstanceId node, long number, Leader leader, long index, Environment environment) {
-        this.node = node;
+    Session(InstanceId member, long number, Leader leader, long index, Environment environment) {
+        this.member = member;
         this.number = number;
         this.leader = leader;
         this.queue = new ProposalQueue(leader, environment);
@@ -45,6 +45,6 @@ final class Session {
     }
 
     TransactionId next() {
-        return new TransactionId(node, number, transactions.incrementAndGet());
+        return new TransactionId(member, number, transactions.incrementAndGet());
     }
 }

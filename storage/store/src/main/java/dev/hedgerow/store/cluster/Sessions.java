@@ -23,7 +23,7 @@ final class Sessions {
     /** Large, so that two processes do not have the same numbers. */
     private static final long STEP_MAX = 1L << 48;
 
-    private final InstanceId node;
+    private final InstanceId member;
     private final Environment environment;
     private final Clock clock;
     private final RandomGenerator random;
@@ -40,8 +40,8 @@ final class Sessions {
     /**
      * @param leader the server that leads, as far as this server knows
      */
-    Sessions(InstanceId node, Environment environment, Supplier<Optional<Leader>> leader) {
-        this.node = node;
+    Sessions(InstanceId member, Environment environment, Supplier<Optional<Leader>> leader) {
+        this.member = member;
         this.leader = leader;
         this.environment = environment;
         clock = environment.clock();
@@ -107,9 +107,9 @@ final class Sessions {
             return null;
         }
         number++;
-        return switch (asked.begin(node, number)) {
+        return switch (asked.begin(member, number)) {
             case SessionStart.Begun(long index) ->
-                    new Session(node, number, asked, index, environment);
+                    new Session(member, number, asked, index, environment);
             case SessionStart.Outdated(long later) -> {
                 // an earlier process of this server had it
                 number = later + random.nextLong(STEP_MAX);

@@ -62,9 +62,9 @@ final class ContendedKeys {
         long other = Long.MAX_VALUE;
         Key reserved = null;
         for (Key key : proposal.reads.keys()) {
-            for (var node : current(key).entrySet()) {
-                Conflicts conflicts = node.getValue();
-                if (node.getKey().equals(id.node())) {
+            for (var member : current(key).entrySet()) {
+                Conflicts conflicts = member.getValue();
+                if (member.getKey().equals(id.member())) {
                     own = Math.min(own, conflicts.ticket);
                 } else if (conflicts.count >= CONFLICTS_MIN
                         && conflicts.ticket < other
@@ -80,15 +80,15 @@ final class ContendedKeys {
     }
 
     private Map<InstanceId, Conflicts> current(Key key) {
-        Map<InstanceId, Conflicts> nodes = keys.get(key);
-        if (nodes == null) {
+        Map<InstanceId, Conflicts> members = keys.get(key);
+        if (members == null) {
             return Map.of();
         }
-        nodes.values().removeIf(conflicts -> conflicts.end.passed(clock));
-        if (nodes.isEmpty()) {
+        members.values().removeIf(conflicts -> conflicts.end.passed(clock));
+        if (members.isEmpty()) {
             keys.remove(key);
         }
-        return nodes;
+        return members;
     }
 
     void recordConflict(Proposal proposal, @Nullable Key key) {
@@ -96,10 +96,12 @@ final class ContendedKeys {
         if (id == null || key == null || !proposal.reads.keys().contains(key)) {
             return;
         }
-        var nodes = new LinkedHashMap<>(current(key));
-        nodes.merge(
-                id.node(), new Conflicts(tickets++, 1, clock.deadline(RESERVED)), Conflicts::plus);
-        keys.putLast(key, nodes);
+        var members = new LinkedHashMap<>(current(key));
+        members.merge(
+                id.member(),
+                new Conflicts(tickets++, 1, clock.deadline(RESERVED)),
+                Conflicts::plus);
+        keys.putLast(key, members);
         if (keys.size() > KEYS_MAX) {
             keys.pollFirstEntry();
         }
@@ -112,9 +114,9 @@ final class ContendedKeys {
             return;
         }
         for (Key key : proposal.reads.keys()) {
-            Map<InstanceId, Conflicts> nodes = keys.get(key);
-            if (nodes != null) {
-                nodes.remove(id.node());
+            Map<InstanceId, Conflicts> members = keys.get(key);
+            if (members != null) {
+                members.remove(id.member());
             }
         }
     }

@@ -9,12 +9,12 @@ import dev.hedgerow.store.log.TransactionId;
 import org.junit.jupiter.api.Test;
 
 final class LeaderSessionTest {
-    private static final InstanceId NODE = new Ids(Environment.system()).instance();
+    private static final InstanceId MEMBER = new Ids(Environment.system()).instance();
 
     private final LeaderSession session = new LeaderSession(7);
 
     private boolean accepts(long ofSession, long number) {
-        return session.accept(new TransactionId(NODE, ofSession, number));
+        return session.accept(new TransactionId(MEMBER, ofSession, number));
     }
 
     @Test

@@ -21,24 +21,24 @@ final class ContendedKeysTest {
     private final ContendedKeys keys = new ContendedKeys(clock);
 
     /** Writes both keys, after it has read these. */
-    private static Proposal write(int node, Key... reads) {
+    private static Proposal write(int member, Key... reads) {
         Map<Key, Change> changes =
                 Map.of(FIRST, new Change.Put(new byte[0]), SECOND, new Change.Put(new byte[0]));
         return new Proposal(
                 new Proposal.Reads(CommitTimestamp.ZERO, Set.of(reads), List.of()),
                 new Proposal.Writes(changes, List.of(), Set.of(), List.of(), 0),
-                new TransactionId(new InstanceId("in_%026d".formatted(node)), 1, 1),
+                new TransactionId(new InstanceId("in_%026d".formatted(member)), 1, 1),
                 _ -> {});
     }
 
-    private void lose(int node, Key key) {
+    private void lose(int member, Key key) {
         for (int i = 0; i < 3; i++) {
-            keys.recordConflict(write(node, key), key);
+            keys.recordConflict(write(member, key), key);
         }
     }
 
     @Test
-    void reservationStopsOtherNodesUntilTheCommitAndNoBlindWrite() {
+    void reservationStopsOtherMembersUntilTheCommitAndNoBlindWrite() {
         lose(1, FIRST);
         assertThat(keys.check(write(2, FIRST))).isPresent();
         assertThat(keys.check(write(2))).isEmpty();
@@ -57,7 +57,7 @@ final class ContendedKeysTest {
     }
 
     @Test
-    void reservationEndsAlthoughItsNodeGoesOnLosing() {
+    void reservationEndsAlthoughItsMemberGoesOnLosing() {
         for (int i = 0; i < 2; i++) {
             lose(1, FIRST);
             clock.sleep(Duration.ofMillis(60));

@@ -60,7 +60,7 @@ final class StoreClockTest {
     }
 
     @Test
-    void nodeWhoseClockIsWrongHasTheTimeOfItsLeader() {
+    void memberWhoseClockIsWrongHasTheTimeOfItsLeader() {
         Instant leader = machine.instant();
         machine.jumps(Duration.ofDays(3));
         var follower = unset(Instant.EPOCH);

@@ -36,8 +36,8 @@ final class ApplyKillTest {
     @Test
     void killedApplyMigratesEveryValidGraphExactlyOnce() throws Exception {
         writeMigrations(Files.createDirectory(folder.resolve("db")));
-        try (var control = node("control");
-                var east = node("east")) {
+        try (var control = server("control");
+                var east = server("east")) {
             HedgerowClient client = control.startReady(Duration.ofMinutes(1));
             east.addFlags(
                     List.of(
@@ -141,7 +141,7 @@ final class ApplyKillTest {
         return client.graph(graph).query(Query.of(cypher)).rows().toString();
     }
 
-    private PackagedServer node(String name) throws IOException {
+    private PackagedServer server(String name) throws IOException {
         return new PackagedServer(folder.resolve(name), Programs.freePort());
     }
 }

@@ -106,22 +106,22 @@ class ConversionTest {
     }
 
     @Test
-    void conversionContinuesAfterKillsOfItsNode() throws IOException {
-        try (var node =
+    void conversionContinuesAfterKillsOfItsServer() throws IOException {
+        try (var server =
                 new PackagedServer(
                         PackagedServer.distribution(), folder.resolve("data"), ENVIRONMENT)) {
-            node.start();
+            server.start();
             survives(
-                    () -> node.client(PATIENCE),
+                    () -> server.client(PATIENCE),
                     _ -> {
-                        node.kill();
-                        node.start();
+                        server.kill();
+                        server.start();
                     });
         }
     }
 
     @Test
-    void conversionContinuesAfterKillsOfThreeNodes() throws IOException {
+    void conversionContinuesAfterKillsOfThreeServers() throws IOException {
         try (var cluster =
                 new PackagedCluster(PackagedServer.distribution(), folder, ENVIRONMENT)) {
             cluster.start();
@@ -129,8 +129,8 @@ class ConversionTest {
             survives(
                     () -> cluster.client(0, PATIENCE),
                     round -> {
-                        cluster.nodes().get(round).kill();
-                        cluster.nodes().get(round).start();
+                        cluster.servers().get(round).kill();
+                        cluster.servers().get(round).start();
                     });
         }
     }
@@ -169,11 +169,11 @@ class ConversionTest {
     @Test
     void writersGetNoErrorWhileAMillionRowsChange() throws IOException {
         int rows = 1_000_000;
-        try (var node =
+        try (var server =
                 new PackagedServer(
                         PackagedServer.distribution(), folder.resolve("data"), ENVIRONMENT)) {
-            node.start();
-            HedgerowClient client = node.client(PATIENCE);
+            server.start();
+            HedgerowClient client = server.client(PATIENCE);
             load(client, rows);
             var writer = new Writer(client.graph("g"), rows);
             for (String name : List.of("warm-up", "no change")) {

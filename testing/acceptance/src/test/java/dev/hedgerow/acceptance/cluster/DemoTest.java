@@ -13,7 +13,7 @@ import org.junit.jupiter.api.io.TempDir;
 @LongTier
 class DemoTest {
     @Test
-    void demoOnThreeNodesKillsTheLeaderAndPrintsTheGap(@TempDir Path folder) {
+    void demoOnThreeServersKillsTheLeaderAndPrintsTheGap(@TempDir Path folder) {
         PackagedCommand.Result demo =
                 new PackagedCommand(PackagedServer.distribution(), folder)
                         .run(

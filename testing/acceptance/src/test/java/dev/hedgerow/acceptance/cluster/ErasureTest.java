@@ -45,35 +45,35 @@ class ErasureTest {
     @TempDir Path folder;
 
     @Test
-    void G12_erasuresContinueAfterKillsOfTheirNode() {
-        try (var node =
+    void G12_erasuresContinueAfterKillsOfTheirServer() {
+        try (var server =
                 new PackagedServer(
                         PackagedServer.distribution(),
                         folder.resolve("data"),
                         ENVIRONMENT,
                         FLAGS)) {
-            node.start();
-            node.keepPort();
-            survives(List.of(node), () -> node.client(PATIENCE));
+            server.start();
+            server.keepPort();
+            survives(List.of(server), () -> server.client(PATIENCE));
         }
     }
 
     @Test
-    void G12_erasuresContinueAfterKillsOfThreeNodes() {
+    void G12_erasuresContinueAfterKillsOfThreeServers() {
         try (var cluster =
                 new PackagedCluster(PackagedServer.distribution(), folder, ENVIRONMENT, FLAGS)) {
             cluster.start();
-            survives(cluster.nodes(), () -> cluster.client(0, PATIENCE));
+            survives(cluster.servers(), () -> cluster.client(0, PATIENCE));
         }
     }
 
-    private void survives(List<PackagedServer> nodes, Supplier<HedgerowClient> clients) {
+    private void survives(List<PackagedServer> servers, Supplier<HedgerowClient> clients) {
         var _ = clients.get().graphs().create("g", SCHEMA);
         String first = fill(clients.get());
 
-        String node = clients.get().graphs().erase("g", "Item", List.of(KEY)).id();
-        int kills = killInSteps(nodes, clients, node);
-        assertGone(nodes, KEY);
+        String server = clients.get().graphs().erase("g", "Item", List.of(KEY)).id();
+        int kills = killInSteps(servers, clients, server);
+        assertGone(servers, KEY);
 
         var drop =
                 new Schema.ChangeSchema(
@@ -84,7 +84,7 @@ class ErasureTest {
                         Optional.of(true));
         kills +=
                 killInSteps(
-                        nodes,
+                        servers,
                         clients,
                         clients.get().graph("g").applySchema(drop).operation().orElseThrow().id());
         Operation newest =
@@ -94,8 +94,8 @@ class ErasureTest {
                         .operations()
                         .getFirst();
         assertThat(newest.kind()).isEqualTo("erase");
-        kills += killInSteps(nodes, clients, newest.id());
-        assertGone(nodes, VALUE);
+        kills += killInSteps(servers, clients, newest.id());
+        assertGone(servers, VALUE);
 
         assertThat(kills).isGreaterThan(2);
         assertThat(
@@ -129,7 +129,7 @@ class ErasureTest {
      * Kills all servers once in each step that it sees running, after a write. Returns how often.
      */
     private static int killInSteps(
-            List<PackagedServer> nodes, Supplier<HedgerowClient> clients, String id) {
+            List<PackagedServer> servers, Supplier<HedgerowClient> clients, String id) {
         var interrupted = new TreeSet<String>();
         HedgerowClient client = clients.get();
         Operation now = client.operations().show(id);
@@ -151,9 +151,9 @@ class ErasureTest {
                                                                 interrupted.size()))),
                                         Optional.empty());
                 System.out.println(now.kind() + " was killed in " + interrupted);
-                nodes.forEach(PackagedServer::kill);
+                servers.forEach(PackagedServer::kill);
                 // a member starts only with a majority
-                nodes.stream()
+                servers.stream()
                         .map(each -> Task.start(ENVIRONMENT.threads(), "start", each::start))
                         .toList()
                         .forEach(Task::await);
@@ -164,7 +164,8 @@ class ErasureTest {
         return interrupted.size();
     }
 
-    private static void assertGone(List<PackagedServer> nodes, String marker) {
-        nodes.forEach(node -> assertThat(FileSearch.filesWith(node.data(), marker)).isEmpty());
+    private static void assertGone(List<PackagedServer> servers, String marker) {
+        servers.forEach(
+                server -> assertThat(FileSearch.filesWith(server.data(), marker)).isEmpty());
     }
 }

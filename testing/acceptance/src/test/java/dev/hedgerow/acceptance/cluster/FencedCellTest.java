@@ -25,9 +25,9 @@ final class FencedCellTest {
 
     @Test
     void formerProcessExitsWhenItResumes() throws Exception {
-        try (var control = node("control");
-                var former = node("former");
-                var restored = node("restored")) {
+        try (var control = server("control");
+                var former = server("former");
+                var restored = server("restored")) {
             HedgerowClient client = control.startReady(Duration.ofMinutes(1));
             String token =
                     client.call(
@@ -57,13 +57,13 @@ final class FencedCellTest {
         }
     }
 
-    private PackagedServer node(String name) {
+    private PackagedServer server(String name) {
         return new PackagedServer(
                 PackagedServer.distribution(), folder.resolve(name), Environment.system());
     }
 
-    private void run(PackagedServer node, String... words) {
-        var result = new PackagedCommand(PackagedServer.distribution(), folder).run(node, words);
+    private void run(PackagedServer server, String... words) {
+        var result = new PackagedCommand(PackagedServer.distribution(), folder).run(server, words);
         assertThat(result.code()).as("%s", result).isZero();
     }
 }

@@ -25,14 +25,14 @@ import tools.jackson.databind.json.JsonMapper;
 final class ImageTest {
     @TempDir private Path folder;
 
-    private PackagedServer node() {
-        var node =
+    private PackagedServer server() {
+        var server =
                 new PackagedServer(
                         PackagedServer.distribution(),
                         folder.resolve("data"),
                         Environment.system());
-        node.set("HEDGEROW_BIND", "0.0.0.0");
-        return node;
+        server.set("HEDGEROW_BIND", "0.0.0.0");
+        return server;
     }
 
     private boolean isHealthy() throws Exception {
@@ -48,15 +48,15 @@ final class ImageTest {
     }
 
     @Test
-    void healthCheckPassesOnlyWhileANodeWithTlsRuns() throws Exception {
-        try (PackagedServer node = node()) {
-            node.set("HEDGEROW_TLS", "true");
+    void healthCheckPassesOnlyWhileAServerWithTlsRuns() throws Exception {
+        try (PackagedServer server = server()) {
+            server.set("HEDGEROW_TLS", "true");
             assertThat(isHealthy()).isFalse();
-            node.foundCluster(List.of("--cluster-address", "127.0.0.1:" + Programs.freePort()));
-            node.start();
+            server.foundCluster(List.of("--cluster-address", "127.0.0.1:" + Programs.freePort()));
+            server.start();
             Programs.await(this::isHealthy);
 
-            node.kill();
+            server.kill();
 
             assertThat(isHealthy()).isFalse();
         }
@@ -64,10 +64,10 @@ final class ImageTest {
 
     @Test
     @LongTier
-    void nodeWithTheSettingsOfTheComposeFileIsHealthy() throws Exception {
+    void serverWithTheSettingsOfTheComposeFileIsHealthy() throws Exception {
         Programs.assumeInstalled("docker-compose");
         try (var programs = new Programs(folder);
-                PackagedServer node = node()) {
+                PackagedServer server = server()) {
             String config =
                     programs.run(
                             "docker-compose --file '%s' config --format json"
@@ -82,9 +82,9 @@ final class ImageTest {
                     .extracting(port -> port.path("host_ip").asString())
                     .containsOnly("127.0.0.1");
             service.get("environment")
-                    .forEachEntry((name, value) -> node.set(name, value.asString()));
+                    .forEachEntry((name, value) -> server.set(name, value.asString()));
 
-            node.start();
+            server.start();
 
             assertThat(isHealthy()).isTrue();
         }

@@ -103,8 +103,8 @@ final class PartitionTest {
     }
 
     /** Sends each request once, to one server. */
-    private static HedgerowClient only(int node) {
-        return cluster.nodes().get(node).client(Duration.ZERO);
+    private static HedgerowClient only(int server) {
+        return cluster.servers().get(server).client(Duration.ZERO);
     }
 
     private static HedgerowClient any(int first) {
@@ -179,32 +179,32 @@ final class PartitionTest {
 
     @Test
     @LongTier
-    void K13_nodesThatReachNoMajorityRefuseSoonAndRecoverWithoutARestart() {
+    void K13_serversThatReachNoMajorityRefuseSoonAndRecoverWithoutARestart() {
         create(0, "majorities");
         network.isolate(0);
         network.separate(1, 2);
         ENVIRONMENT.clock().sleep(LEASE);
         long begin = ENVIRONMENT.clock().nanos();
         var answers = new ArrayList<Task<String>>();
-        for (int node = 0; node < PackagedCluster.size(); node++) {
-            GraphClient there = only(node).graph("majorities");
+        for (int server = 0; server < PackagedCluster.size(); server++) {
+            GraphClient there = only(server).graph("majorities");
             answers.add(Task.call(ENVIRONMENT.threads(), "read", () -> read(there)));
             answers.add(Task.call(ENVIRONMENT.threads(), "write", () -> refused(there)));
         }
         assertThat(answers).extracting(Task::await).containsOnly(Failure.NOT_READY.code());
         assertThat(Duration.ofNanos(ENVIRONMENT.clock().nanos() - begin)).isLessThan(REFUSAL_MAX);
-        for (int node = 0; node < PackagedCluster.size(); node++) {
-            var client = only(node);
+        for (int server = 0; server < PackagedCluster.size(); server++) {
+            var client = only(server);
             assertThatThrownBy(() -> client.call(ServerEndpoints.READINESS))
                     .hasMessageContaining("not ready: cluster");
         }
         network.heal();
-        for (int node = 0; node < PackagedCluster.size(); node++) {
-            assertThat(read(any(node).graph("majorities"))).isEqualTo("1");
+        for (int server = 0; server < PackagedCluster.size(); server++) {
+            assertThat(read(any(server).graph("majorities"))).isEqualTo("1");
         }
         write(any(2).graph("majorities"), 3);
-        for (PackagedServer node : cluster.nodes()) {
-            assertThat(node.client(PATIENCE).call(ServerEndpoints.READINESS).checks())
+        for (PackagedServer server : cluster.servers()) {
+            assertThat(server.client(PATIENCE).call(ServerEndpoints.READINESS).checks())
                     .extracting(ServerStatus.Check::name)
                     .contains("cluster");
         }
@@ -223,7 +223,7 @@ final class PartitionTest {
         write(any(1).graph("disks"), 2);
         assertThat(cluster.leader(1)).isNotEqualTo(SMALL);
         assertThat(read(any(1).graph("disks"))).isEqualTo("2");
-        PackagedServer full = cluster.nodes().get(SMALL);
+        PackagedServer full = cluster.servers().get(SMALL);
         assertThat(full.ended()).as(full::logTail).hasValue(Failure.DISK_FULL.kind().exitCode());
         assertThat(full.logTail()).contains("There is no space left");
         full.begin();
@@ -239,17 +239,17 @@ final class PartitionTest {
 
     @Test
     @LongTier
-    void T6_nodeThatCannotConfirmTheOwnerNeitherAnswersNorHidesAnInvalidRequest() {
-        var clients = new TableClients(cluster.nodes().getFirst());
-        TableItems.createTable(clients.connect(cluster.nodes().getFirst()), "old", ENVIRONMENT);
+    void T6_serverThatCannotConfirmTheOwnerNeitherAnswersNorHidesAnInvalidRequest() {
+        var clients = new TableClients(cluster.servers().getFirst());
+        TableItems.createTable(clients.connect(cluster.servers().getFirst()), "old", ENVIRONMENT);
         int cut = cluster.leader(0);
-        DynamoDbClient there = clients.connect(cluster.nodes().get(cut));
+        DynamoDbClient there = clients.connect(cluster.servers().get(cut));
         assertThat(there.getItem(item("old", "amount")).hasItem()).isFalse();
         network.isolate(cut);
         int other = (cut + 1) % PackagedCluster.size();
         // the other servers have a leader now
         create(other, "successors");
-        TableItems.createTable(clients.connect(cluster.nodes().get(other)), "new", ENVIRONMENT);
+        TableItems.createTable(clients.connect(cluster.servers().get(other)), "new", ENVIRONMENT);
         assertThat(statusOfRead(there, item("old", "amount"))).isGreaterThanOrEqualTo(SERVER_ERROR);
         // it does not know this table, and must not say that there is none
         assertThat(statusOfRead(there, item("new", "amount"))).isGreaterThanOrEqualTo(SERVER_ERROR);
@@ -265,9 +265,9 @@ final class PartitionTest {
                 .build();
     }
 
-    private static int statusOfRead(DynamoDbClient node, GetItemRequest read) {
+    private static int statusOfRead(DynamoDbClient server, GetItemRequest read) {
         DynamoDbException refused =
-                catchThrowableOfType(DynamoDbException.class, () -> node.getItem(read));
+                catchThrowableOfType(DynamoDbException.class, () -> server.getItem(read));
         assertThat(refused).as("the answer to %s", read).isNotNull();
         return refused.statusCode();
     }

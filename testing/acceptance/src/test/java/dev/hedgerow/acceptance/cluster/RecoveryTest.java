@@ -69,9 +69,9 @@ class RecoveryTest {
                                         data.toString())
                                 .code())
                 .isZero();
-        try (var node = new PackagedServer(PackagedServer.distribution(), data, ENVIRONMENT)) {
-            node.start();
-            assertThat(towns(node.client(PATIENCE))).containsExactly("A", "B");
+        try (var server = new PackagedServer(PackagedServer.distribution(), data, ENVIRONMENT)) {
+            server.start();
+            assertThat(towns(server.client(PATIENCE))).containsExactly("A", "B");
         }
     }
 
@@ -82,7 +82,7 @@ class RecoveryTest {
         try (var cluster =
                 new PackagedCluster(PackagedServer.distribution(), folder, ENVIRONMENT)) {
             cluster.start();
-            PackagedServer survivor = cluster.nodes().getLast();
+            PackagedServer survivor = cluster.servers().getLast();
             HedgerowClient client = cluster.client(2, PATIENCE);
             assertThat(command().run(survivor, "cluster", "retention", "30d").out())
                     .contains("30 days");
@@ -95,7 +95,7 @@ class RecoveryTest {
             write(client, "A");
 
             String founder = cluster.id(0);
-            cluster.nodes().getFirst().kill();
+            cluster.servers().getFirst().kill();
             write(client, "B");
             PackagedCommand.Result doctor = command().run(survivor, "doctor");
             assertThat(doctor.out()).contains("it does not answer");
@@ -106,7 +106,7 @@ class RecoveryTest {
                             StorageEndpoints.BACK_UP_LOCALLY,
                             new ServerStatus.Backup.CreateBackup(backup.toString()));
             write(client, "C");
-            cluster.nodes().get(1).kill();
+            cluster.servers().get(1).kill();
 
             String[] recover = {
                 "cluster", "recover", survivor.data().toString(), "--data", rescued.toString()

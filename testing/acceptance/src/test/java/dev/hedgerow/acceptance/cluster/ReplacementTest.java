@@ -39,7 +39,7 @@ import org.junit.jupiter.api.io.TempDir;
 @Timeout(600)
 final class ReplacementTest {
     private static final Duration RETRIES = Duration.ofMinutes(1);
-    private final List<PackagedServer> nodes = new ArrayList<>();
+    private final List<PackagedServer> servers = new ArrayList<>();
     private final BlockingQueue<String> alerts = new LinkedBlockingQueue<>();
     @TempDir Path folder;
     @TempDir Path archives;
@@ -67,10 +67,10 @@ final class ReplacementTest {
                         });
         receiver.start();
         String hook = "127.0.0.1:" + receiver.getAddress().getPort();
-        control = node("control", "--webhook-hosts", hook);
+        control = server("control", "--webhook-hosts", hook);
         client = control.startReady(RETRIES);
         old =
-                node(
+                server(
                         "old",
                         "--on-volume",
                         "--cell-token",
@@ -91,34 +91,35 @@ final class ReplacementTest {
 
     @AfterEach
     void stop() {
-        nodes.forEach(PackagedServer::kill);
+        servers.forEach(PackagedServer::kill);
         receiver.stop(0);
     }
 
-    private PackagedServer node(String name, String... flags) {
-        nodes.add(
+    private PackagedServer server(String name, String... flags) {
+        servers.add(
                 new PackagedServer(
                         PackagedServer.distribution(),
                         folder.resolve(name),
                         Environment.system(),
                         List.of(flags)));
-        nodes.getLast()
+        servers.getLast()
                 .addFlags(
                         List.of(
                                 "--archive-location",
                                 archives.toString(),
                                 "--provider",
                                 "local:" + folder.resolve("pool")));
-        return nodes.getLast();
+        return servers.getLast();
     }
 
     /** Starts an instance, and returns its id when it has this state. */
-    private String begin(PackagedServer node, String state) throws Exception {
-        var _ = node.begin();
-        Programs.await(() -> !node.isRunning() || node.logTail().contains("waits for a volume"));
-        assertThat(node.isRunning()).as("%s", node.logTail()).isTrue();
+    private String begin(PackagedServer server, String state) throws Exception {
+        var _ = server.begin();
+        Programs.await(
+                () -> !server.isRunning() || server.logTail().contains("waits for a volume"));
+        assertThat(server.isRunning()).as("%s", server.logTail()).isTrue();
         return client.call(FleetEndpoints.SHOW_PROVIDER).instances().stream()
-                .filter(each -> each.state().equals(state) && node.logTail().contains(each.id()))
+                .filter(each -> each.state().equals(state) && server.logTail().contains(each.id()))
                 .findFirst()
                 .orElseThrow()
                 .id();
@@ -136,7 +137,7 @@ final class ReplacementTest {
 
     private Operation succeed(Operation operation) {
         Operation ended = ended(operation);
-        assertThat(ended.succeeded()).as("%s%n%s", ended, nodes.getLast().logTail()).isTrue();
+        assertThat(ended.succeeded()).as("%s%n%s", ended, servers.getLast().logTail()).isTrue();
         return ended;
     }
 
@@ -159,7 +160,7 @@ final class ReplacementTest {
     @SystemTier
     void F5_F6_F7_pausedInstanceIsStoppedBeforeASlowSpareGetsItsVolume() throws Exception {
         assertThatThrownBy(() -> replace(oldId)).hasMessageContaining("not a free spare");
-        PackagedServer spare = node("spare", "--on-volume");
+        PackagedServer spare = server("spare", "--on-volume");
         String spareId = begin(spare, "spare");
         old.pause();
         spare.pause();
@@ -207,7 +208,7 @@ final class ReplacementTest {
         assertThat(alerts.take() + alerts.take())
                 .contains("cell.silent", "replacement.blocked", "not a free spare");
         assertThat(run("fleet", "cell", "list")).contains("replacement blocked: spare");
-        var _ = node("spare", "--on-volume").begin();
+        var _ = server("spare", "--on-volume").begin();
 
         assertThat(alerts.take() + alerts.take()).contains("cell.recovered", "instance.replaced");
         assertServed();
@@ -219,12 +220,12 @@ final class ReplacementTest {
     @Test
     @LongTier
     void volumeThatDoesNotDetachStaysWithItsInstance() throws Exception {
-        begin(node("far", "--on-volume", "--zone", "far"), "spare");
+        begin(server("far", "--on-volume", "--zone", "far"), "spare");
         assertThatThrownBy(() -> replace(oldId))
                 .hasMessageContaining("not a free spare in the zone local");
-        String spareId = begin(node("spare", "--on-volume"), "spare");
+        String spareId = begin(server("spare", "--on-volume"), "spare");
         old.kill();
-        assertThatThrownBy(node("old")::start).hasMessageContaining("add --on-volume");
+        assertThatThrownBy(server("old")::start).hasMessageContaining("add --on-volume");
         assertThat(run("fleet", "instance", "list", "--provider"))
                 .contains("hedgerow fleet instance replace " + oldId);
         Operation failed;
@@ -279,7 +280,7 @@ final class ReplacementTest {
         old.kill();
         Path store = Path.of(volume().handle(), "store");
         DurableFiles.delete(store);
-        PackagedServer refusing = node("refusing", "--on-volume");
+        PackagedServer refusing = server("refusing", "--on-volume");
         String refusingId = begin(refusing, "spare");
         assertThat(ended(replace(oldId)).failure().orElseThrow().detail())
                 .contains(refusingId + " has stopped");
@@ -287,7 +288,7 @@ final class ReplacementTest {
 
         run("backup", "restore", volume().snapshots().getFirst().handle(), "--data", "restored");
         Files.move(folder.resolve("restored/store"), store);
-        begin(node("spare", "--on-volume"), "spare");
+        begin(server("spare", "--on-volume"), "spare");
         assertThat(ended(replace(refusingId)).failure().orElseThrow().detail())
                 .contains("is missing 1 of its graphs: [later]");
         assertThat(alerts.take()).contains("\"failed\":\"1\"");
@@ -321,7 +322,7 @@ final class ReplacementTest {
         old.start();
         run("graph", "create", "awake", "--cell", "east");
         run("graph", "hibernate", "shop");
-        PackagedServer wrong = node("wrong", "--on-volume");
+        PackagedServer wrong = server("wrong", "--on-volume");
         wrong.addFlags(
                 List.of(
                         "--archive-location",
@@ -337,7 +338,7 @@ final class ReplacementTest {
         assertThat(alerts.take())
                 .contains("\"updated\":\"1\"", "\"failed\":\"1\"", "backup-interval");
 
-        String idleId = begin(node("without-backups", "--on-volume"), "spare");
+        String idleId = begin(server("without-backups", "--on-volume"), "spare");
         assertThat(ended(replace(wrongId)).failure().orElseThrow().detail())
                 .contains("backup-interval")
                 .doesNotContain("cannot wake", "archive-location");

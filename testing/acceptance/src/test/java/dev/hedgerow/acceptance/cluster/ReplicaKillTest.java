@@ -39,7 +39,7 @@ final class ReplicaKillTest {
             cluster.start();
             int leader = cluster.leader(0);
             int other = (leader + 1) % PackagedCluster.size();
-            PackagedServer member = cluster.nodes().get(other);
+            PackagedServer member = cluster.servers().get(other);
             HedgerowClient origin = cluster.client(other, Duration.ofMinutes(2));
             replica.addFlags(List.of("--source-hosts", URI.create(member.url()).getAuthority()));
             HedgerowClient local = replica.startReady(Duration.ofMinutes(1));
@@ -51,7 +51,7 @@ final class ReplicaKillTest {
                                 Optional.empty(),
                                 Optional.empty(),
                                 Optional.of(true),
-                                cluster.nodes().getFirst().token()),
+                                cluster.servers().getFirst().token()),
                         _ -> {});
             });
             for (int round = 0; round < 18; round++) {
@@ -62,7 +62,7 @@ final class ReplicaKillTest {
                                         name,
                                         "UNWIND range(1, 500) AS n CREATE (:Item {n: n})"));
                 if (round == 9) {
-                    cluster.nodes().get(leader).kill();
+                    cluster.servers().get(leader).kill();
                 }
                 if (round % 6 == 4) {
                     replica.kill();

@@ -61,8 +61,8 @@ class ReplicationTest {
         return cluster.client(first, PATIENCE);
     }
 
-    private PackagedServer node(int number) {
-        return cluster.nodes().get(number);
+    private PackagedServer server(int number) {
+        return cluster.servers().get(number);
     }
 
     private static void write(GraphClient graph, String town) {
@@ -101,17 +101,17 @@ class ReplicationTest {
                                                         "S"))));
         PackagedCommand.Result moved =
                 new PackagedCommand(PackagedServer.distribution(), folder)
-                        .run(node(1), "cluster", "move", "--table", "orders", "--group", "1");
+                        .run(server(1), "cluster", "move", "--table", "orders", "--group", "1");
         assertThat(moved.out()).as(moved.err()).containsPattern("1 +table orders");
         PackagedCommand.Result verified =
                 new PackagedCommand(PackagedServer.distribution(), folder)
-                        .run(node(1), "cluster", "verify");
+                        .run(server(1), "cluster", "verify");
         assertThat(verified.out()).contains("All members have the same data");
         assertCommandsListAndTransfer();
-        assertClientLeavesAStoppedNode();
+        assertClientLeavesAStoppedServer();
         int killed = cluster.leader(0);
         String removed = cluster.id(killed);
-        node(killed).kill();
+        server(killed).kill();
         // each write goes to the killed server first
         GraphClient towns = client(killed).graph("towns0");
         for (int i = 0; i < 20; i++) {
@@ -119,16 +119,16 @@ class ReplicationTest {
         }
         int other = (killed + 1) % 3;
         int last = (killed + 2) % 3;
-        assertThat(count(node(other).client(PATIENCE).graph("towns0"))).isEqualTo(21);
-        assertThat(count(node(last).client(PATIENCE).graph("towns0"))).isEqualTo(21);
+        assertThat(count(server(other).client(PATIENCE).graph("towns0"))).isEqualTo(21);
+        assertThat(count(server(last).client(PATIENCE).graph("towns0"))).isEqualTo(21);
 
         PackagedCommand.Result refused =
                 new PackagedCommand(PackagedServer.distribution(), folder)
-                        .run(node(other), "cluster", "remove", cluster.id(last));
+                        .run(server(other), "cluster", "remove", cluster.id(last));
         assertThat(refused.err()).contains("the cluster could not write");
         assertThat(
                         new PackagedCommand(PackagedServer.distribution(), folder)
-                                .run(node(other), "cluster", "remove", removed)
+                                .run(server(other), "cluster", "remove", removed)
                                 .code())
                 .isZero();
         assertOneIsRetired(last);
@@ -138,20 +138,20 @@ class ReplicationTest {
             assertThat(client(last).operations().watch(deleted.id(), _ -> {}).succeeded()).isTrue();
         }
         // a removed server does not come back
-        assertThatThrownBy(node(killed)::start)
+        assertThatThrownBy(server(killed)::start)
                 .hasMessageContaining("was removed from the cluster");
 
         int leader = cluster.leader(last);
-        node(leader).kill();
-        assertNodeWithoutAMajoritySaysSo(other + last - leader);
+        server(leader).kill();
+        assertServerWithoutAMajoritySaysSo(other + last - leader);
     }
 
     private void assertCommandsListAndTransfer() {
         var command = new PackagedCommand(PackagedServer.distribution(), folder);
-        assertThat(command.run(node(2), "cluster", "members").out())
+        assertThat(command.run(server(2), "cluster", "members").out())
                 .contains(cluster.id(0), cluster.id(1), cluster.id(2));
         PackagedCommand.Result transferred =
-                command.run(node(2), "cluster", "transfer", cluster.id(1), "--group", "1");
+                command.run(server(2), "cluster", "transfer", cluster.id(1), "--group", "1");
         assertThat(transferred.code()).as(transferred.err()).isZero();
         String address =
                 client(2).call(ClusterEndpoints.SHOW_CLUSTER).members().stream()
@@ -159,22 +159,22 @@ class ReplicationTest {
                         .findAny()
                         .orElseThrow()
                         .address();
-        assertThat(command.run(node(2), "cluster", "ranges").out())
+        assertThat(command.run(server(2), "cluster", "ranges").out())
                 .containsPattern("(?m)^1 +" + address);
     }
 
-    private void assertClientLeavesAStoppedNode() {
+    private void assertClientLeavesAStoppedServer() {
         GraphClient towns = client(2).graph("towns1");
         assertThat(count(towns)).isEqualTo(1);
-        node(2).pause();
+        server(2).pause();
         write(towns, "stopped");
-        node(2).resume();
+        server(2).resume();
         assertThat(count(client(2).graph("towns1"))).isEqualTo(2);
     }
 
-    private void assertOneIsRetired(int node) {
+    private void assertOneIsRetired(int server) {
         assertThat(
-                        client(node).pages(FleetEndpoints.LIST_INSTANCES, page -> page).stream()
+                        client(server).pages(FleetEndpoints.LIST_INSTANCES, page -> page).stream()
                                 .flatMap(page -> page.instances().stream())
                                 .toList())
                 .filteredOn(each -> each.state().equals("retired"))
@@ -185,9 +185,9 @@ class ReplicationTest {
     private void assertPageShowsWhatCommandsPrint() throws IOException {
         String page =
                 Files.readString(Repository.file("docs/how-to/operations/clusters.md"))
-                        .replace("https://10.0.0.1:7420", node(2).url());
+                        .replace("https://10.0.0.1:7420", server(2).url());
         Files.copy(
-                node(0).data().resolve("cluster/authority.pem"), folder.resolve("authority.pem"));
+                server(0).data().resolve("cluster/authority.pem"), folder.resolve("authority.pem"));
         List<PageExamples.Example> examples =
                 PageExamples.of(page).stream()
                         .filter(example ->
@@ -195,14 +195,14 @@ class ReplicationTest {
                                         .matches("(?s)hedgerow cluster (token|status)|curl .*"))
                         .toList();
         assertThat(examples).hasSize(3);
-        assertThat(PageExamples.run(node(2), folder, examples)).isEmpty();
+        assertThat(PageExamples.run(server(2), folder, examples)).isEmpty();
     }
 
-    private void assertNodeWithoutAMajoritySaysSo(int number) {
+    private void assertServerWithoutAMajoritySaysSo(int number) {
         ClientException refused =
                 catchThrowableOfType(
                         ClientException.class,
-                        () -> node(number).client(Duration.ZERO).graphs().all());
+                        () -> server(number).client(Duration.ZERO).graphs().all());
         assertThat(refused.code()).isEqualTo(Failure.NOT_READY.code());
         assertThat(refused).hasMessageContaining("no leader");
     }

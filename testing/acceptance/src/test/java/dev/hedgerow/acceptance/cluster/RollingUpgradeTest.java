@@ -29,11 +29,11 @@ final class RollingUpgradeTest {
     private static final Duration RETRIES = Duration.ofMinutes(1);
     @TempDir Path folder;
 
-    private static void restart(PackagedServer node, List<String> release) {
-        node.keepPort();
-        node.close();
-        node.startWith(release);
-        var _ = node.startReady(RETRIES);
+    private static void restart(PackagedServer server, List<String> release) {
+        server.keepPort();
+        server.close();
+        server.startWith(release);
+        var _ = server.startReady(RETRIES);
     }
 
     @Test
@@ -45,9 +45,9 @@ final class RollingUpgradeTest {
         try (var cluster =
                 new PackagedCluster(PackagedServer.distribution(), folder, environment)) {
             cluster.start();
-            List<PackagedServer> nodes = cluster.nodes();
+            List<PackagedServer> servers = cluster.servers();
             var commands = new PackagedCommand(PackagedServer.distribution(), folder);
-            assertThat(commands.run(nodes.getFirst(), "graph", "create", "g").code()).isZero();
+            assertThat(commands.run(servers.getFirst(), "graph", "create", "g").code()).isZero();
             HedgerowClient client = cluster.client(0, RETRIES);
             Programs.await(() ->
                     client.call(ClusterEndpoints.SHOW_CLUSTER).members().stream()
@@ -65,15 +65,15 @@ final class RollingUpgradeTest {
                                 return writes;
                             });
             try {
-                restart(nodes.get(0), next);
+                restart(servers.get(0), next);
                 assertThatThrownBy(() -> client.call(ClusterEndpoints.UPGRADE_CLUSTER))
                         .hasMessageContaining("do not support format 2");
-                restart(nodes.get(0), List.of());
+                restart(servers.get(0), List.of());
                 String address = "127.0.0.1:" + Programs.freePort();
-                nodes.get(0).addFlags(List.of("--cluster-address", address));
-                nodes.forEach(node -> restart(node, next));
+                servers.get(0).addFlags(List.of("--cluster-address", address));
+                servers.forEach(server -> restart(server, next));
                 assertThat(client.call(ClusterEndpoints.SHOW_CLUSTER).format()).isEqualTo(1);
-                assertThat(commands.run(nodes.get(1), "cluster", "upgrade").out())
+                assertThat(commands.run(servers.get(1), "cluster", "upgrade").out())
                         .contains("format 2");
                 List<String> addresses =
                         client.call(ClusterEndpoints.SHOW_CLUSTER).members().stream()
@@ -84,17 +84,17 @@ final class RollingUpgradeTest {
                         .allSatisfy(each ->
                                 assertThat(
                                                 commands.run(
-                                                                nodes.get(1),
+                                                                servers.get(1),
                                                                 "cluster",
                                                                 "rotate",
                                                                 each)
                                                         .toString())
                                         .contains("of generation"));
-                assertThatThrownBy(() -> restart(nodes.get(2), List.of()))
+                assertThatThrownBy(() -> restart(servers.get(2), List.of()))
                         .hasMessageContaining("has format 2, and this release supports 1 to 1");
                 assertThatThrownBy(() -> client.call(ClusterEndpoints.UPGRADE_CLUSTER))
                         .hasMessageContaining("needs all members");
-                restart(nodes.get(2), next);
+                restart(servers.get(2), next);
             } finally {
                 isDone.set(true);
             }
@@ -102,7 +102,7 @@ final class RollingUpgradeTest {
             System.out.println("writes during the upgrade: " + writes);
             assertThat(client.graph("g").query(Query.of("MATCH (r:Row) RETURN count(r)")).rows())
                     .hasToString("[[" + writes + "]]");
-            assertThat(commands.run(nodes.get(2), "cluster", "verify").code()).isZero();
+            assertThat(commands.run(servers.get(2), "cluster", "verify").code()).isZero();
         }
     }
 }

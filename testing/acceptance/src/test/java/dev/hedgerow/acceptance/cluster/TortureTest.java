@@ -26,7 +26,7 @@ class TortureTest {
 
     /** The first fault is a leader that is stopped while it gets reads. */
     @Test
-    void K3_K12_clientsSeeOneHistoryWhateverHappensToNodes(@TempDir Path folder) {
+    void K3_K12_clientsSeeOneHistoryWhateverHappensToServers(@TempDir Path folder) {
         long seed = Seeds.next();
         System.out.println("seed " + seed);
         Torture.Result result =

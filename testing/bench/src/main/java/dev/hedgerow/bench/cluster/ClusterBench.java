@@ -61,7 +61,7 @@ public final class ClusterBench implements Benchmark {
     public void run(Path folder, Report report) throws IOException, InterruptedException {
         Path alone = Files.createDirectories(folder.resolve("alone"));
         Path together = Files.createDirectories(folder.resolve("together"));
-        try (var node =
+        try (var server =
                         new PackagedServer(
                                 DistributionFolder.folder(),
                                 alone.resolve("data"),
@@ -75,13 +75,13 @@ public final class ClusterBench implements Benchmark {
                                 Optional.empty(),
                                 DYNAMODB)) {
             report.doing("starting a cluster and a single server");
-            node.start();
+            server.start();
             cluster.start();
             idle("in the first minute of the processes", cluster, report);
-            PutLoad load = putLoad(cluster.nodes());
-            puts(load, cluster.nodes(), report);
+            PutLoad load = putLoad(cluster.servers());
+            puts(load, cluster.servers(), report);
             idle("after these writes", cluster, report);
-            commits(List.of(node), cluster.nodes(), report);
+            commits(List.of(server), cluster.servers(), report);
             withTwoGroups(cluster, load, report);
         }
     }
@@ -95,12 +95,12 @@ public final class ClusterBench implements Benchmark {
                         Cluster.Move.ofTable(PutLoad.TABLE, Optional.empty(), 1));
 
         report.line("with the table in group 1:");
-        puts(load, cluster.nodes(), report);
-        HttpLoad _ = commits(cluster.nodes(), CONNECTIONS, IDLE);
+        puts(load, cluster.servers(), report);
+        HttpLoad _ = commits(cluster.servers(), CONNECTIONS, IDLE);
         for (int writers : WRITERS) {
             report.line(
                     "graph commits, %d writers: cluster %s",
-                    writers, commits(cluster.nodes(), writers, MEASURED));
+                    writers, commits(cluster.servers(), writers, MEASURED));
         }
         idle("after these writes", cluster, report);
     }
@@ -111,9 +111,9 @@ public final class ClusterBench implements Benchmark {
                 .sum();
     }
 
-    private static long processorNanos(List<PackagedServer> nodes) {
-        return nodes.stream()
-                .map(node -> ProcessHandle.of(node.pid()).orElseThrow().info())
+    private static long processorNanos(List<PackagedServer> servers) {
+        return servers.stream()
+                .map(server -> ProcessHandle.of(server.pid()).orElseThrow().info())
                 .mapToLong(info -> info.totalCpuDuration().orElseThrow().toNanos())
                 .sum();
     }
@@ -123,20 +123,21 @@ public final class ClusterBench implements Benchmark {
         report.doing("an idle cluster");
         long entries = entries(cluster);
         ENVIRONMENT.clock().sleep(SETTLING);
-        List<PackagedServer> nodes = cluster.nodes();
-        long[] before = nodes.stream().mapToLong(node -> processorNanos(List.of(node))).toArray();
+        List<PackagedServer> servers = cluster.servers();
+        long[] before =
+                servers.stream().mapToLong(server -> processorNanos(List.of(server))).toArray();
         ENVIRONMENT.clock().sleep(IDLE);
         DoubleSummaryStatistics shares =
-                IntStream.range(0, nodes.size())
+                IntStream.range(0, servers.size())
                         .mapToDouble(i ->
                                 100.0
-                                        * (processorNanos(List.of(nodes.get(i))) - before[i])
+                                        * (processorNanos(List.of(servers.get(i))) - before[i])
                                         / IDLE.toNanos())
                         .summaryStatistics();
         entries = entries(cluster) - entries;
         long most = 0;
-        for (PackagedServer node : nodes) {
-            most = Math.max(most, Memory.residentMebibytes(node.pid()));
+        for (PackagedServer server : servers) {
+            most = Math.max(most, Memory.residentMebibytes(server.pid()));
         }
         report.line(
                 "idle %s: %.2f %% of a core a server, at most %.2f %%; at most %d MiB resident, %.0f log entries a minute",
@@ -147,34 +148,38 @@ public final class ClusterBench implements Benchmark {
                 60.0 * entries / SETTLING.plus(IDLE).toSeconds());
     }
 
-    private static PutLoad putLoad(List<PackagedServer> nodes) throws InterruptedException {
+    private static PutLoad putLoad(List<PackagedServer> servers) throws InterruptedException {
         var requested =
                 new AccessKey.CreateKey(
                         "bench", Optional.empty(), Optional.of(List.of("admin")), Optional.empty());
-        var key = nodes.getFirst().client(PATIENCE).call(TableEndpoints.CREATE_KEY, requested);
+        var key = servers.getFirst().client(PATIENCE).call(TableEndpoints.CREATE_KEY, requested);
         List<URI> urls =
-                nodes.stream().map(node -> URI.create(node.dynamodb().orElseThrow())).toList();
+                servers.stream()
+                        .map(server -> URI.create(server.dynamodb().orElseThrow()))
+                        .toList();
         return new PutLoad(urls, key);
     }
 
-    private static void puts(PutLoad load, List<PackagedServer> nodes, Report report)
+    private static void puts(PutLoad load, List<PackagedServer> servers, Report report)
             throws InterruptedException {
         report.doing("PutItem at all servers");
-        int warming = warmUp(load, nodes, report);
+        int warming = warmUp(load, servers, report);
         var rates = new double[ROUNDS];
         var micros = new double[ROUNDS];
         for (int round = 0; round < ROUNDS; round++) {
-            long before = processorNanos(nodes);
+            long before = processorNanos(servers);
             rates[round] = load.run(CONNECTIONS, MEASURED);
             micros[round] =
-                    (processorNanos(nodes) - before) / 1e3 / (rates[round] * MEASURED.toSeconds());
+                    (processorNanos(servers) - before)
+                            / 1e3
+                            / (rates[round] * MEASURED.toSeconds());
         }
         Arrays.sort(rates);
         Arrays.sort(micros);
         report.line(
                 "PutItem, %d clients at %d servers: %.0f/s, %.0f µs of processors of all servers (%.0f to %.0f), after %d s of load",
                 CONNECTIONS,
-                nodes.size(),
+                servers.size(),
                 rates[ROUNDS / 2],
                 micros[ROUNDS / 2],
                 micros[0],
@@ -183,13 +188,14 @@ public final class ClusterBench implements Benchmark {
     }
 
     /** Sends requests until the servers have compiled what these need. Returns the seconds. */
-    private static int warmUp(PutLoad load, List<PackagedServer> nodes, Report report)
+    private static int warmUp(PutLoad load, List<PackagedServer> servers, Report report)
             throws InterruptedException {
         int seconds = 0;
         for (int calm = 0; calm < 2 && seconds < WARMING_MAX.toSeconds(); ) {
-            var before = CompilerTime.of(nodes);
+            var before = CompilerTime.of(servers);
             double rate = load.run(CONNECTIONS, MEASURED);
-            double share = (double) CompilerTime.of(nodes).nanosSince(before) / MEASURED.toNanos();
+            double share =
+                    (double) CompilerTime.of(servers).nanosSince(before) / MEASURED.toNanos();
             seconds += (int) MEASURED.toSeconds();
             report.doing("PutItem: %.0f/s, compilers use %.0f %% of a core", rate, 100 * share);
             calm = share < COMPILER_SHARE_MAX ? calm + 1 : 0;
@@ -200,9 +206,9 @@ public final class ClusterBench implements Benchmark {
     private void commits(List<PackagedServer> alone, List<PackagedServer> together, Report report)
             throws InterruptedException {
         report.doing("commits to a graph");
-        for (List<PackagedServer> nodes : List.of(alone, together)) {
-            var _ = nodes.getFirst().client(PATIENCE).graphs().create(GRAPH, SCHEMA);
-            HttpLoad _ = commits(nodes, CONNECTIONS, WARMING);
+        for (List<PackagedServer> servers : List.of(alone, together)) {
+            var _ = servers.getFirst().client(PATIENCE).graphs().create(GRAPH, SCHEMA);
+            HttpLoad _ = commits(servers, CONNECTIONS, WARMING);
         }
         for (int writers : WRITERS) {
             HttpLoad one = commits(alone, writers, MEASURED);
@@ -213,15 +219,16 @@ public final class ClusterBench implements Benchmark {
         }
     }
 
-    private HttpLoad commits(List<PackagedServer> nodes, int writers, Duration time)
+    private HttpLoad commits(List<PackagedServer> servers, int writers, Duration time)
             throws InterruptedException {
         List<Address> addresses =
-                nodes.stream()
-                        .map(node -> new Address(Address.url(node.url()), nodes.getFirst().token()))
+                servers.stream()
+                        .map(server ->
+                                new Address(Address.url(server.url()), servers.getFirst().token()))
                         .toList();
         return HttpLoad.of(
                 addresses,
-                () -> processorNanos(nodes),
+                () -> processorNanos(servers),
                 writers,
                 time.toNanos(),
                 Long.MAX_VALUE,

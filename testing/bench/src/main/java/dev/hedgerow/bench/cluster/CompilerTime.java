@@ -15,8 +15,8 @@ import java.util.Map;
  * @param nanos by the folder of each thread
  */
 public record CompilerTime(Map<Path, Long> nanos) {
-    static CompilerTime of(List<PackagedServer> nodes) {
-        return of(nodes.stream().mapToLong(PackagedServer::pid).toArray());
+    static CompilerTime of(List<PackagedServer> servers) {
+        return of(servers.stream().mapToLong(PackagedServer::pid).toArray());
     }
 
     public static CompilerTime of(long... processes) {

@@ -75,8 +75,8 @@ public final class FailoverBench implements Benchmark {
             var _ =
                     rounds(
                             cluster,
-                            (nodes, leader) -> {
-                                transfer(nodes, leader);
+                            (servers, leader) -> {
+                                transfer(servers, leader);
                                 clock.sleep(WARMING);
                             });
             report.line(
@@ -144,35 +144,36 @@ public final class FailoverBench implements Benchmark {
     /** The leader must keep its term. */
     private void pause(PackagedCluster cluster, int leader)
             throws IOException, InterruptedException {
-        PackagedServer node = cluster.nodes().get(leader);
+        PackagedServer server = cluster.servers().get(leader);
         String jcmd = Path.of(System.getProperty("java.home"), "bin", "jcmd").toString();
-        if (new ProcessBuilder(jcmd, Long.toString(node.pid()), "GC.run").start().waitFor() != 0) {
+        if (new ProcessBuilder(jcmd, Long.toString(server.pid()), "GC.run").start().waitFor()
+                != 0) {
             throw new IOException("jcmd could not start a garbage collection");
         }
         clock.sleep(PAUSE);
-        node.pause();
+        server.pause();
         clock.sleep(PAUSE);
-        node.resume();
+        server.resume();
         clock.sleep(PAUSE);
     }
 
     private void kill(PackagedCluster cluster, int leader) {
-        PackagedServer node = cluster.nodes().get(leader);
-        node.kill();
+        PackagedServer server = cluster.servers().get(leader);
+        server.kill();
         clock.sleep(CALM.multipliedBy(2));
-        node.start();
+        server.start();
     }
 
     private void stop(PackagedCluster cluster, int leader) {
-        PackagedServer node = cluster.nodes().get(leader);
-        node.pause();
+        PackagedServer server = cluster.servers().get(leader);
+        server.pause();
         clock.sleep(CALM.multipliedBy(2));
-        node.resume();
+        server.resume();
         clock.sleep(CALM);
     }
 
     private void transfer(PackagedCluster cluster, int leader) {
-        int next = (leader + 1) % cluster.nodes().size();
+        int next = (leader + 1) % cluster.servers().size();
         var _ =
                 cluster.client(next, PATIENCE)
                         .call(

@@ -40,7 +40,7 @@ public final class GroupBench implements Benchmark {
 
     @Override
     public void run(Path folder, Report report) throws Exception {
-        try (var one = new MemberGroup(Kind.ONE_NODE, folder);
+        try (var one = new MemberGroup(Kind.ONE_MEMBER, folder);
                 var cluster = new MemberGroup(Kind.CLUSTER, folder);
                 var ratis = new MemberGroup(Kind.RATIS, folder);
                 var log = new MemberGroup(Kind.LOG, folder)) {

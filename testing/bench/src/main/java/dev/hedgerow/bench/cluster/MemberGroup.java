@@ -25,7 +25,7 @@ final class MemberGroup implements AutoCloseable {
     /** What a group runs. */
     enum Kind {
         /** The store on one server, with its own log and group commit. */
-        ONE_NODE(1),
+        ONE_MEMBER(1),
         /** The store on three servers. */
         CLUSTER(3),
         /** Apache Ratis on three servers, with an entry for each write. */

@@ -39,7 +39,7 @@ final class MemberMain {
         Path rows = folder.resolve("rows");
         try (WriteTarget target =
                         switch (MemberGroup.Kind.valueOf(args[0])) {
-                            case ONE_NODE -> WriteTarget.OfStore.embedded(rows);
+                            case ONE_MEMBER -> WriteTarget.OfStore.embedded(rows);
                             case CLUSTER ->
                                     WriteTarget.OfStore.member(
                                             rows, MemberOptions.read(folder, number));

@@ -30,7 +30,7 @@ final class MemberOptions {
 
     private MemberOptions() {}
 
-    private static InstanceId node(int number) {
+    private static InstanceId server(int number) {
         return new InstanceId("in_%026d".formatted(number));
     }
 
@@ -52,7 +52,7 @@ final class MemberOptions {
         for (int i = 0; i < members.size(); i++) {
             KeyPair keys = CertificateAuthority.keys();
             Path folder = Files.createDirectories(members.get(i));
-            X509Certificate issued = authority.issue(node(i), "127.0.0.1", keys.getPublic());
+            X509Certificate issued = authority.issue(server(i), "127.0.0.1", keys.getPublic());
             Files.write(folder.resolve(ADDRESSES), addresses);
             Files.write(folder.resolve(KEY), keys.getPrivate().getEncoded());
             Files.write(folder.resolve(CERTIFICATE), issued.getEncoded());
@@ -65,7 +65,7 @@ final class MemberOptions {
             throws IOException, GeneralSecurityException {
         Map<InstanceId, String> addresses = new TreeMap<>();
         for (String address : Files.readAllLines(folder.resolve(ADDRESSES))) {
-            addresses.put(node(addresses.size()), address);
+            addresses.put(server(addresses.size()), address);
         }
         var certificates = CertificateFactory.getInstance("X.509");
         X509Certificate own = certificate(certificates, folder.resolve(CERTIFICATE));
@@ -76,7 +76,7 @@ final class MemberOptions {
         return new RaftGroupOptions(
                 folder.resolve("log"),
                 new UUID(0, 1),
-                node(number),
+                server(number),
                 addresses,
                 true,
                 new MemberCertificate(

@@ -48,12 +48,12 @@ public record BuildsBench(Optional<Path> before) implements Benchmark {
         for (int round = -WARM_UP_STARTS; round < STARTS; round++) {
             int place = Math.max(round, 0);
             for (boolean isOwn : round % 2 == 0 ? List.of(true, false) : List.of(false, true)) {
-                try (var node =
+                try (var server =
                         isOwn
                                 ? MeasuredServer.start(folder.resolve("own"))
                                 : MeasuredServer.start(
                                         baseline, folder.resolve("before"), Map.of())) {
-                    (isOwn ? own : other)[place] = node.startMillis();
+                    (isOwn ? own : other)[place] = server.startMillis();
                 }
             }
         }
@@ -69,8 +69,8 @@ public record BuildsBench(Optional<Path> before) implements Benchmark {
         return values.sorted().toArray()[STARTS / 2];
     }
 
-    private static Side prepare(MeasuredServer node) {
-        Requests.prepare(node.address());
-        return new Side(node.address(), node::processorNanos);
+    private static Side prepare(MeasuredServer server) {
+        Requests.prepare(server.address());
+        return new Side(server.address(), server::processorNanos);
     }
 }

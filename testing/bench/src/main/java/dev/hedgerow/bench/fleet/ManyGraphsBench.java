@@ -93,7 +93,7 @@ public record ManyGraphsBench(String only) implements Benchmark {
                     cell.name(),
                     cell.graphs(),
                     cell.storedBytes() >> 20,
-                    fleet.nodes().get(i).residentMebibytes());
+                    fleet.servers().get(i).residentMebibytes());
         }
     }
 }

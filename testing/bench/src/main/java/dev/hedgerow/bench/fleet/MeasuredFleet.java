@@ -16,13 +16,13 @@ final class MeasuredFleet implements AutoCloseable {
     static final int TENANT_GRAPHS = 50_000;
 
     private final Path folder;
-    private final List<MeasuredServer> nodes = new ArrayList<>();
+    private final List<MeasuredServer> servers = new ArrayList<>();
 
     /** Starts the control cell. */
     MeasuredFleet(Path folder) {
         this.folder = folder;
         String quota = Integer.toString(TENANT_GRAPHS);
-        nodes.add(
+        servers.add(
                 MeasuredServer.start(
                         folder.resolve("control"),
                         "--max-graphs-per-tenant",
@@ -41,22 +41,22 @@ final class MeasuredFleet implements AutoCloseable {
                                     new Cell.CreateCell(cell, Optional.empty()))
                             .token()
                             .orElseThrow();
-            nodes.add(MeasuredServer.start(folder.resolve(cell), "--cell-token", token));
+            servers.add(MeasuredServer.start(folder.resolve(cell), "--cell-token", token));
         }
     }
 
     MeasuredServer control() {
-        return nodes.getFirst();
+        return servers.getFirst();
     }
 
-    List<MeasuredServer> nodes() {
-        return List.copyOf(nodes);
+    List<MeasuredServer> servers() {
+        return List.copyOf(servers);
     }
 
     /** The operator, at the server of a cell. */
     Side through(int cell) {
         return new Side(
-                new Address(nodes.get(cell).address().url(), control().address().token()),
+                new Address(servers.get(cell).address().url(), control().address().token()),
                 this::cpuNanos);
     }
 
@@ -73,11 +73,11 @@ final class MeasuredFleet implements AutoCloseable {
     }
 
     long cpuNanos() {
-        return nodes.stream().mapToLong(MeasuredServer::processorNanos).sum();
+        return servers.stream().mapToLong(MeasuredServer::processorNanos).sum();
     }
 
     @Override
     public void close() {
-        nodes.reversed().forEach(MeasuredServer::close);
+        servers.reversed().forEach(MeasuredServer::close);
     }
 }

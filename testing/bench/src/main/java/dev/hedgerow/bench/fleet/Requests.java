@@ -16,8 +16,8 @@ enum Requests implements HttpLoad.Request {
     private static final String GRAPH = "/v1/graphs/people";
 
     /** Creates the graph of the queries and commits. */
-    static void prepare(Address node) {
-        try (var connection = new HttpConnection(node)) {
+    static void prepare(Address server) {
+        try (var connection = new HttpConnection(server)) {
             create(connection, "people");
             var _ =
                     connection.post(

@@ -47,8 +47,10 @@ record Side(Address address, LongSupplier cpuNanos) {
                         round ->
                                 round.own().latencies().median()
                                         / round.baseline().latencies().median()),
-                warm.stream().mapToDouble(round -> round.own().nodeMillis()).sum()
-                        / warm.stream().mapToDouble(round -> round.baseline().nodeMillis()).sum());
+                warm.stream().mapToDouble(round -> round.own().serverMillis()).sum()
+                        / warm.stream()
+                                .mapToDouble(round -> round.baseline().serverMillis())
+                                .sum());
     }
 
     private record Round(HttpLoad own, HttpLoad baseline) {}

@@ -60,10 +60,10 @@ public final class LadybugBench implements Benchmark {
         Files.writeString(
                 folder.resolve("network.pg"),
                 SocialNetwork.writeTenth(folder.resolve("network.jsonl"), SEED));
-        try (var node = MeasuredServer.start(folder.resolve("node"))) {
+        try (var server = MeasuredServer.start(folder.resolve("node"))) {
             String peer = ", against LadybugDB " + version.get();
-            compare(node, folder, "everyday", "Everyday queries" + peer, report);
-            compare(node, folder, "lsqb", "LSQB at about scale factor 0.1" + peer, report);
+            compare(server, folder, "everyday", "Everyday queries" + peer, report);
+            compare(server, folder, "lsqb", "LSQB at about scale factor 0.1" + peer, report);
         }
     }
 
@@ -82,13 +82,13 @@ public final class LadybugBench implements Benchmark {
     }
 
     private void compare(
-            MeasuredServer node, Path folder, String suite, String title, Report report)
+            MeasuredServer server, Path folder, String suite, String title, Report report)
             throws IOException, InterruptedException {
         report.doing("%s", title);
         report.line("%-28s %12s %12s %8s", "query", "Hedgerow ms", "Ladybug ms", "ratio");
         var lines = new ArrayList<String>(List.of(HEADER));
         var all = new ArrayList<Measurement>();
-        Process process = start(node, folder, suite);
+        Process process = start(server, folder, suite);
         try (var output = process.inputReader(StandardCharsets.UTF_8)) {
             for (String line = output.readLine(); line != null; line = output.readLine()) {
                 lines.add(line);
@@ -118,16 +118,16 @@ public final class LadybugBench implements Benchmark {
         }
     }
 
-    private Process start(MeasuredServer node, Path folder, String suite) throws IOException {
+    private Process start(MeasuredServer server, Path folder, String suite) throws IOException {
         var command =
                 new ArrayList<String>(
                         List.of(python, folder.resolve("compare.py").toString(), suite));
-        command.add("--pid=" + node.pid());
+        command.add("--pid=" + server.pid());
         command.add("--only=" + only);
         lsqb.ifPresent(texts -> command.add("--lsqb=" + texts));
         var builder = new ProcessBuilder(command).redirectError(ProcessBuilder.Redirect.INHERIT);
-        builder.environment().put("HEDGEROW_URL", node.address().url().toString());
-        builder.environment().put("HEDGEROW_TOKEN", node.address().token().orElse(""));
+        builder.environment().put("HEDGEROW_URL", server.address().url().toString());
+        builder.environment().put("HEDGEROW_TOKEN", server.address().token().orElse(""));
         return builder.start();
     }
 }

@@ -23,7 +23,7 @@ public final class PutLoad {
     /** How long a new table needs until every server accepts writes to it. */
     private static final Duration SETTLING = Duration.ofSeconds(2);
 
-    private final List<TableTarget> nodes;
+    private final List<TableTarget> servers;
     private final List<TableRequests> requests;
 
     /**
@@ -31,9 +31,9 @@ public final class PutLoad {
      *
      * @param key with all permissions
      */
-    public PutLoad(List<URI> nodes, AccessKey key) {
-        this.nodes =
-                nodes.stream()
+    public PutLoad(List<URI> servers, AccessKey key) {
+        this.servers =
+                servers.stream()
                         .map(url ->
                                 new TableTarget(
                                         url.toString(),
@@ -42,7 +42,7 @@ public final class PutLoad {
                                         key.id(),
                                         key.secret().orElseThrow()))
                         .toList();
-        TableTarget first = this.nodes.getFirst();
+        TableTarget first = this.servers.getFirst();
         try (var connection = new DynamoDbConnection(first.url())) {
             for (String table : TableRequests.tables()) {
                 connection.send(first.signer().request("CreateTable", table));
@@ -50,8 +50,8 @@ public final class PutLoad {
         }
         ENVIRONMENT.clock().sleep(SETTLING);
         requests =
-                IntStream.range(0, nodes.size())
-                        .mapToObj(i -> TableRequests.smallPuts(this.nodes.get(i).signer(), i))
+                IntStream.range(0, servers.size())
+                        .mapToObj(i -> TableRequests.smallPuts(this.servers.get(i).signer(), i))
                         .toList();
     }
 
@@ -63,9 +63,9 @@ public final class PutLoad {
      */
     public double run(int connections, Duration time) throws InterruptedException {
         var loads = new ArrayList<Callable<DynamoDbLoad>>();
-        for (int i = 0; i < nodes.size(); i++) {
-            int own = (connections + i) / nodes.size();
-            URI url = nodes.get(i).url();
+        for (int i = 0; i < servers.size(); i++) {
+            int own = (connections + i) / servers.size();
+            URI url = servers.get(i).url();
             List<byte[]> sent = requests.get(i).bytes();
             loads.add(() -> DynamoDbLoad.of(url, sent, own, time.toNanos()));
         }

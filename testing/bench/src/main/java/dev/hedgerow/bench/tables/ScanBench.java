@@ -30,14 +30,14 @@ public final class ScanBench implements Benchmark {
     public void run(Path folder, Report report) throws IOException, InterruptedException {
         var environment = Map.of("HEDGEROW_HEAP", HEAP);
         report.doing("starting %s with a heap of %s", DistributionFolder.folder(), HEAP);
-        try (var node =
+        try (var server =
                 MeasuredServer.start(
                         folder.resolve("data"),
                         environment,
                         "--dynamodb-port",
                         "0",
                         "--dynamodb-unsigned")) {
-            var large = new LargeTable(node.dynamodb(), ITEMS);
+            var large = new LargeTable(server.dynamodb(), ITEMS);
             report.doing("writing %,d items", ITEMS);
             ConcurrentLoad concurrentLoad =
                     ConcurrentLoad.times(large.batches(), WRITERS, large::write);
@@ -46,35 +46,35 @@ public final class ScanBench implements Benchmark {
                     large.mebibytes(),
                     ITEMS,
                     concurrentLoad.perSecond() * LargeTable.BATCH,
-                    node.peakMebibytes());
+                    server.peakMebibytes());
             measure(
                     "Scan",
-                    node,
+                    server,
                     report,
                     large.mebibytes(),
                     ITEMS,
                     () -> large.read(LargeTable.SCAN));
             measure(
                     "Scan in %d segments".formatted(SEGMENTS),
-                    node,
+                    server,
                     report,
                     large.mebibytes(),
                     ITEMS,
                     () -> large.inSegments(SEGMENTS));
             measure(
                     "Query of one partition",
-                    node,
+                    server,
                     report,
                     large.mebibytes() / LargeTable.SHARE,
                     ITEMS / LargeTable.SHARE,
                     () -> large.read(LargeTable.QUERY));
             measure(
                     "hedgerow table scan",
-                    node,
+                    server,
                     report,
                     large.mebibytes(),
                     ITEMS,
-                    () -> printed(node));
+                    () -> printed(server));
         }
     }
 
@@ -85,14 +85,14 @@ public final class ScanBench implements Benchmark {
 
     private static void measure(
             String name,
-            MeasuredServer node,
+            MeasuredServer server,
             Report report,
             long mebibytes,
             long expected,
             ItemReader itemReader)
             throws IOException, InterruptedException {
-        node.forgetPeak();
-        long cpu = node.processorNanos();
+        server.forgetPeak();
+        long cpu = server.processorNanos();
         long begin = System.nanoTime();
         long items = itemReader.items();
         double seconds = (System.nanoTime() - begin) / 1e9;
@@ -105,12 +105,12 @@ public final class ScanBench implements Benchmark {
                 name,
                 mebibytes / seconds,
                 items / seconds,
-                (node.processorNanos() - cpu) / 1e3 / items,
-                node.peakMebibytes());
+                (server.processorNanos() - cpu) / 1e3 / items,
+                server.peakMebibytes());
     }
 
     /** The number of lines that the command line prints. */
-    private static long printed(MeasuredServer node) throws IOException, InterruptedException {
+    private static long printed(MeasuredServer server) throws IOException, InterruptedException {
         var builder =
                 new ProcessBuilder(
                         List.of(
@@ -119,8 +119,8 @@ public final class ScanBench implements Benchmark {
                                 "scan",
                                 LargeTable.NAME));
         builder.environment().put("JAVA_HOME", System.getProperty("java.home"));
-        builder.environment().put("HEDGEROW_URL", node.address().url().toString());
-        builder.environment().put("HEDGEROW_TOKEN", node.address().token().orElseThrow());
+        builder.environment().put("HEDGEROW_URL", server.address().url().toString());
+        builder.environment().put("HEDGEROW_TOKEN", server.address().token().orElseThrow());
         builder.redirectError(ProcessBuilder.Redirect.DISCARD);
         Process process = builder.start();
         long lines = 0;

@@ -63,36 +63,36 @@ public final class TablesBench implements Benchmark {
     @Override
     public void run(Path folder, Report report) throws IOException, InterruptedException {
         report.doing("starting %s", DistributionFolder.folder());
-        try (var node = MeasuredServer.start(folder.resolve("data"), "--dynamodb-port", "0")) {
+        try (var server = MeasuredServer.start(folder.resolve("data"), "--dynamodb-port", "0")) {
             var targets = new ArrayList<TableTarget>();
-            targets.add(target(node));
+            targets.add(target(server));
             targets.addAll(peers);
             for (TableTarget target : targets) {
                 report.doing("filling %s", target.name());
                 fill(target);
             }
-            idle(node, report);
+            idle(server, report);
             for (int kind = 0; kind < TableRequests.KINDS; kind++) {
                 for (int clients : CLIENTS) {
                     measure(targets, kind, clients, report);
                 }
             }
-            report.line("resident memory of the server: %d MiB", node.residentMebibytes());
-            idle(node, report);
+            report.line("resident memory of the server: %d MiB", server.residentMebibytes());
+            idle(server, report);
         }
         small(folder.resolve("small"), report);
     }
 
     /** The server as a target, with an access key that has all permissions. */
-    private static TableTarget target(MeasuredServer node) {
+    private static TableTarget target(MeasuredServer server) {
         var requested =
                 new AccessKey.CreateKey(
                         "bench", Optional.empty(), Optional.of(List.of("admin")), Optional.empty());
-        AccessKey key = node.client().call(TableEndpoints.CREATE_KEY, requested);
+        AccessKey key = server.client().call(TableEndpoints.CREATE_KEY, requested);
         return new TableTarget(
                 "hedgerow",
-                node.dynamodb(),
-                Optional.of(node.pid()),
+                server.dynamodb(),
+                Optional.of(server.pid()),
                 key.id(),
                 key.secret().orElseThrow());
     }
@@ -101,18 +101,21 @@ public final class TablesBench implements Benchmark {
     private static void small(Path data, Report report) throws IOException {
         var environment = Map.of("HEDGEROW_HEAP", SMALL_HEAP);
         report.line("with HEDGEROW_HEAP=%s and --store-memory=%s:", SMALL_HEAP, SMALL_STORE);
-        try (var node =
+        try (var server =
                 MeasuredServer.start(
                         data, environment, "--dynamodb-port", "0", "--store-memory", SMALL_STORE)) {
-            TableTarget target = target(node);
+            TableTarget target = target(server);
             fill(target);
             for (TableRequests requests : TableRequests.all(target.signer())) {
-                node.forgetPeak();
+                server.forgetPeak();
                 DynamoDbLoad traffic =
                         DynamoDbLoad.of(target.url(), requests.bytes(), SMALL_CLIENTS, LOADED);
                 report.line(
                         "%-25s %2d clients  %7.0f ops/s  resident at most %d MiB",
-                        requests.name(), SMALL_CLIENTS, traffic.perSecond(), node.peakMebibytes());
+                        requests.name(),
+                        SMALL_CLIENTS,
+                        traffic.perSecond(),
+                        server.peakMebibytes());
             }
         }
     }
@@ -131,11 +134,11 @@ public final class TablesBench implements Benchmark {
         }
     }
 
-    private static void idle(MeasuredServer node, Report report) {
+    private static void idle(MeasuredServer server, Report report) {
         ENVIRONMENT.clock().sleep(SETTLING);
-        long before = node.processorNanos();
+        long before = server.processorNanos();
         ENVIRONMENT.clock().sleep(IDLE);
-        double share = 100.0 * (node.processorNanos() - before) / IDLE.toNanos();
+        double share = 100.0 * (server.processorNanos() - before) / IDLE.toNanos();
         report.line("idle: %.2f %% of a core", share);
     }
 

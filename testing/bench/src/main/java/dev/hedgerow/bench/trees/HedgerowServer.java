@@ -28,7 +28,7 @@ final class HedgerowServer implements Contender {
     private final Path data;
     private final boolean isOpen;
     private final Map<String, String> schemas = new HashMap<>(Map.of("main", SCHEMA));
-    private MeasuredServer node;
+    private MeasuredServer server;
 
     /** What makes the clock of this process continue that of the previous one. */
     private long offsetNanos;
@@ -36,8 +36,8 @@ final class HedgerowServer implements Contender {
     HedgerowServer(Path data, boolean isOpen) {
         this.data = data;
         this.isOpen = isOpen;
-        node = start();
-        var graphs = node.client().graphs();
+        server = start();
+        var graphs = server.client().graphs();
         var _ = isOpen ? graphs.create(GRAPH) : graphs.create(GRAPH, SCHEMA);
         for (String label : isOpen ? List.of("Customer", "Item", "Purchase") : List.<String>of()) {
             String unique = "CREATE CONSTRAINT FOR (n:%s) REQUIRE n.id IS UNIQUE".formatted(label);
@@ -52,7 +52,7 @@ final class HedgerowServer implements Contender {
     }
 
     private GraphClient graph() {
-        return node.client().graph(GRAPH);
+        return server.client().graph(GRAPH);
     }
 
     @Override
@@ -82,7 +82,7 @@ final class HedgerowServer implements Contender {
         graph().applySchema(change)
                 .operation()
                 .filter(started -> started.endedAt().isEmpty())
-                .ifPresent(started -> node.client().operations().watch(started.id(), _ -> {}));
+                .ifPresent(started -> server.client().operations().watch(started.id(), _ -> {}));
     }
 
     @Override
@@ -113,20 +113,20 @@ final class HedgerowServer implements Contender {
     @Override
     public void restart() {
         long before = cpuNanos();
-        node.close();
-        node = start();
+        server.close();
+        server = start();
         long after = cpuNanos();
         offsetNanos += before - after;
     }
 
     @Override
     public long cpuNanos() {
-        long compilers = CompilerTime.of(node.pid()).nanosSince(new CompilerTime(Map.of()));
-        return offsetNanos + node.processorNanos() - compilers;
+        long compilers = CompilerTime.of(server.pid()).nanosSince(new CompilerTime(Map.of()));
+        return offsetNanos + server.processorNanos() - compilers;
     }
 
     @Override
     public void close() {
-        node.close();
+        server.close();
     }
 }

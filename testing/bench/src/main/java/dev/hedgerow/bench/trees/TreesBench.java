@@ -45,9 +45,9 @@ public record TreesBench(String python, String only, double scale, double effort
             }
             Optional<List<String>> expected = peer.map(TreeRun.Result::answers);
             for (String kind : List.of("typed", "open")) {
-                var node =
+                var server =
                         new HedgerowServer(folder.resolve(name + "-" + kind), kind.equals("open"));
-                TreeRun.Result result = measure(node, workload);
+                TreeRun.Result result = measure(server, workload);
                 if (!expected.orElse(result.answers()).equals(result.answers())) {
                     throw new IllegalStateException(
                             "The %s graph gives other answers in %s".formatted(kind, name));

@@ -22,19 +22,19 @@ import java.util.stream.IntStream;
  * Moves a graph around three cells. {@link WorkloadStatistics#recovered} counts the completed
  * moves, and {@link WorkloadStatistics#refused} the aborted ones.
  *
- * @param nodes of cell 0
+ * @param servers of cell 0
  * @param crashes is told each step after which a server crashes
  */
-public record CellsScenario(int nodes, Consumer<Moves.Step> crashes) implements Scenario {
+public record CellsScenario(int servers, Consumer<Moves.Step> crashes) implements Scenario {
     private static final int MOVES = 8;
 
-    public CellsScenario(int nodes) {
-        this(nodes, _ -> {});
+    public CellsScenario(int servers) {
+        this(servers, _ -> {});
     }
 
     @Override
     public String name() {
-        return nodes == 1 ? "cells" : "cells-cluster";
+        return servers == 1 ? "cells" : "cells-cluster";
     }
 
     @Override
@@ -51,7 +51,7 @@ public record CellsScenario(int nodes, Consumer<Moves.Step> crashes) implements 
         private final CellClients clients;
         private final RandomGenerator random;
         private final Clock clock;
-        private final int nodes;
+        private final int servers;
         private int owner = 1;
         private int running;
         private boolean isOver;
@@ -59,11 +59,11 @@ public record CellsScenario(int nodes, Consumer<Moves.Step> crashes) implements 
         Play(CellsScenario scenario, SimulatedWorld world, WorkloadStatistics.Counts counts) {
             this.world = world;
             this.counts = counts;
-            nodes = scenario.nodes();
+            servers = scenario.servers();
             cells =
                     new SimulatedCells(
                             world,
-                            Duration.ofMillis(nodes == 1 ? 2 : 20),
+                            Duration.ofMillis(servers == 1 ? 2 : 20),
                             scenario.crashes().andThen(_ -> counts.crash()));
             clients = new CellClients(world, cells, counts);
             random = world.random();
@@ -71,8 +71,8 @@ public record CellsScenario(int nodes, Consumer<Moves.Step> crashes) implements 
         }
 
         void run() {
-            IntStream.range(nodes == 1 ? 0 : 1, SimulatedCells.CELLS).forEach(cells::startAlone);
-            if (nodes > 1) {
+            IntStream.range(servers == 1 ? 0 : 1, SimulatedCells.CELLS).forEach(cells::startAlone);
+            if (servers > 1) {
                 start(this::runCluster);
             }
             await(
@@ -97,10 +97,10 @@ public record CellsScenario(int nodes, Consumer<Moves.Step> crashes) implements 
         }
 
         private void runCluster() {
-            var machine = new ClusterMachine(world, nodes, cells.options());
+            var machine = new ClusterMachine(world, servers, cells.options());
             ClusterMachine.Work work =
-                    (node, store, environment) ->
-                            cells.serve(0, node, store, environment, Failpoints.none());
+                    (server, store, environment) ->
+                            cells.serve(0, server, store, environment, Failpoints.none());
             machine.runWithFaults(Duration.ofSeconds(20), work);
             var _ = machine.runWithoutFaults(work);
         }

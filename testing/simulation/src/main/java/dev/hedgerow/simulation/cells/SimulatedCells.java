@@ -69,15 +69,15 @@ final class SimulatedCells {
     }
 
     void startAlone(int cell) {
-        SimulatedServer node = world.node("cell-" + cell);
-        node.jump(Duration.ofMillis(random.nextInt(3) == 0 ? random.nextInt(-4_000, 4_000) : 0));
+        SimulatedServer server = world.server("cell-" + cell);
+        server.jump(Duration.ofMillis(random.nextInt(3) == 0 ? random.nextInt(-4_000, 4_000) : 0));
         var disk = new MemoryDisk(world.outside().clock());
         disk.latency(upTo(1));
-        boot(cell, node, disk);
+        boot(cell, server, disk);
     }
 
-    private void boot(int cell, SimulatedServer node, MemoryDisk disk) {
-        Environment environment = node.environment();
+    private void boot(int cell, SimulatedServer server, MemoryDisk disk) {
+        Environment environment = server.environment();
         environment
                 .threads()
                 .start(
@@ -99,11 +99,11 @@ final class SimulatedCells {
                                                                 "crash",
                                                                 () -> {
                                                                     disk.crash(random);
-                                                                    node.crash();
+                                                                    server.crash();
                                                                     world.outside()
                                                                             .clock()
                                                                             .sleep(upTo(100));
-                                                                    boot(cell, node, disk);
+                                                                    boot(cell, server, disk);
                                                                 });
                                                 environment.clock().sleep(Duration.ofDays(1));
                                             }
@@ -112,7 +112,7 @@ final class SimulatedCells {
 
     void serve(
             int cell,
-            int node,
+            int server,
             Store store,
             Environment environment,
             Failpoints<Moves.Step> crash) {
@@ -129,7 +129,7 @@ final class SimulatedCells {
                             }
                         });
         var moves = new Moves(cell, store, new TestCargo(), this::send, settings, environment);
-        runs.get(cell).put(node, new Run(store, moves, environment));
+        runs.get(cell).put(server, new Run(store, moves, environment));
         environment
                 .threads()
                 .start(
@@ -171,9 +171,10 @@ final class SimulatedCells {
     /** Runs work on a server of the cell. */
     <T> T call(int cell, Function<Run, T> work) {
         var answer = new CompletableFuture<Supplier<T>>();
-        List<Run> nodes = runs.get(cell).values().stream().filter(SimulatedCells::isAlive).toList();
-        if (!nodes.isEmpty()) {
-            Run run = nodes.get(random.nextInt(nodes.size()));
+        List<Run> servers =
+                runs.get(cell).values().stream().filter(SimulatedCells::isAlive).toList();
+        if (!servers.isEmpty()) {
+            Run run = servers.get(random.nextInt(servers.size()));
             run.environment()
                     .threads()
                     .start(
@@ -191,7 +192,7 @@ final class SimulatedCells {
                             });
         }
         world.after(
-                ticks(nodes.isEmpty() ? 5 : 120),
+                ticks(servers.isEmpty() ? 5 : 120),
                 () ->
                         answer.complete(() -> {
                             throw HedgerowException.of(Failure.UNAVAILABLE, "No answer");

@@ -60,15 +60,15 @@ public final class ClusterFaults {
     }
 
     private <P> void inject(SimulatedCluster<P> cluster) {
-        var nodes = cluster.nodes();
-        var any = nodes.get(random.nextInt(nodes.size()));
+        var servers = cluster.servers();
+        var any = servers.get(random.nextInt(servers.size()));
         var victim = random.nextInt(4) == 0 ? any : cluster.leader(group).orElse(any);
-        var others = new ArrayList<>(nodes);
+        var others = new ArrayList<>(servers);
         others.remove(victim);
         var voters = victim.voters(group);
         switch (random.nextInt(16)) {
             case 0 -> cluster.cut(List.of(victim), others);
-            case 1 -> split(cluster, nodes);
+            case 1 -> split(cluster, servers);
             case 2 -> others.forEach(other -> cluster.cut(victim, other));
             case 3 -> others.forEach(other -> cluster.cut(other, victim));
             case 4 -> bridge(cluster, others);
@@ -79,25 +79,25 @@ public final class ClusterFaults {
             }
             case 7, 8 -> pause(cluster, victim);
             case 9 -> cluster.crash(victim);
-            case 10 -> nodes.forEach(cluster::crash);
+            case 10 -> servers.forEach(cluster::crash);
             case 11, 12 -> others.removeAll(changeVoters(cluster, victim));
             case 13, 14 -> {
                 var next = others.get(random.nextInt(others.size())).id();
                 cluster.run(victim, group, log -> log.transfer(next));
                 return;
             }
-            default -> nodes.forEach(this::setClocks);
+            default -> servers.forEach(this::setClocks);
         }
         if (random.nextInt(4) > 0) {
-            others.removeIf(node -> !voters.contains(node.id()));
+            others.removeIf(server -> !voters.contains(server.id()));
             elect(cluster, others);
         }
     }
 
     /** Starts an election at one of the servers, as a late message of an earlier leader can. */
-    private <P> void elect(SimulatedCluster<P> cluster, List<ClusterServer<P>> nodes) {
-        if (!nodes.isEmpty()) {
-            cluster.run(nodes.get(random.nextInt(nodes.size())), group, SimulatedLog::campaign);
+    private <P> void elect(SimulatedCluster<P> cluster, List<ClusterServer<P>> servers) {
+        if (!servers.isEmpty()) {
+            cluster.run(servers.get(random.nextInt(servers.size())), group, SimulatedLog::campaign);
         }
     }
 
@@ -114,8 +114,8 @@ public final class ClusterFaults {
         victim.machine().pause();
     }
 
-    private <P> void split(SimulatedCluster<P> cluster, List<ClusterServer<P>> nodes) {
-        var shuffled = new ArrayList<>(nodes);
+    private <P> void split(SimulatedCluster<P> cluster, List<ClusterServer<P>> servers) {
+        var shuffled = new ArrayList<>(servers);
         Collections.shuffle(shuffled, random);
         int middle = random.nextInt(1, shuffled.size());
         cluster.cut(shuffled.subList(0, middle), shuffled.subList(middle, shuffled.size()));
@@ -135,8 +135,8 @@ public final class ClusterFaults {
     private <P> List<ClusterServer<P>> changeVoters(
             SimulatedCluster<P> cluster, ClusterServer<P> leader) {
         var before = leader.voters(group);
-        var next = new ArrayList<>(cluster.nodes());
-        next.removeIf(node -> before.contains(node.id()) && random.nextInt(4) > 0);
+        var next = new ArrayList<>(cluster.servers());
+        next.removeIf(server -> before.contains(server.id()) && random.nextInt(4) > 0);
         if (next.isEmpty() || (!next.contains(leader) && random.nextInt(4) > 0)) {
             next.add(leader);
         }
@@ -144,15 +144,15 @@ public final class ClusterFaults {
                 next.stream().map(ClusterServer::id).collect(Collectors.toUnmodifiableSet());
         cluster.run(leader, group, log -> log.changeVoters(voters));
         if (random.nextBoolean()) {
-            var replaced = new ArrayList<>(cluster.nodes());
+            var replaced = new ArrayList<>(cluster.servers());
             replaced.removeAll(next);
             cluster.cut(next, replaced);
         }
         return next;
     }
 
-    private void setClocks(ClusterServer<?> node) {
-        node.machine().rate(random.nextDouble(1 - DRIFT, 1 + DRIFT));
-        node.machine().jump(Duration.ofSeconds(random.nextInt(-20, 20)));
+    private void setClocks(ClusterServer<?> server) {
+        server.machine().rate(random.nextDouble(1 - DRIFT, 1 + DRIFT));
+        server.machine().jump(Duration.ofSeconds(random.nextInt(-20, 20)));
     }
 }

@@ -15,20 +15,20 @@ final class GroupInvariants {
     private final Map<Long, InstanceId> leaders = new HashMap<>();
     private final List<RaftEntry> entries = new ArrayList<>();
 
-    void elected(long term, InstanceId node) {
-        var other = leaders.putIfAbsent(term, node);
+    void elected(long term, InstanceId server) {
+        var other = leaders.putIfAbsent(term, server);
         InvariantViolation.unless(
-                other == null, "term %d has two leaders: %s, %s", term, other, node);
+                other == null, "term %d has two leaders: %s, %s", term, other, server);
     }
 
-    void applied(long index, RaftEntry entry, InstanceId node) {
+    void applied(long index, RaftEntry entry, InstanceId server) {
         if (index == entries.size() + 1) {
             entries.add(entry);
         }
         InvariantViolation.unless(
                 index <= entries.size() && entries.get((int) index - 1).equals(entry),
                 "%s applied another entry %d than other servers",
-                node,
+                server,
                 index);
     }
 }

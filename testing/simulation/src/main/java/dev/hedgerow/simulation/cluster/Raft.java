@@ -136,9 +136,9 @@ final class Raft {
         return index == 0 ? List.of() : entry(index).voters();
     }
 
-    private boolean isMajority(Predicate<InstanceId> nodes) {
+    private boolean isMajority(Predicate<InstanceId> servers) {
         return voters().stream()
-                .allMatch(voters -> 2 * voters.stream().filter(nodes).count() > voters.size());
+                .allMatch(voters -> 2 * voters.stream().filter(servers).count() > voters.size());
     }
 
     private long now() {
@@ -158,9 +158,9 @@ final class Raft {
         synced = log.size();
     }
 
-    private void send(InstanceId node, RaftMessage message) {
+    private void send(InstanceId server, RaftMessage message) {
         sync();
-        network.send(self, node, message);
+        network.send(self, server, message);
     }
 
     /** Called again and again: sends heartbeats, or starts an election after the timeout. */
@@ -170,19 +170,19 @@ final class Raft {
             if (now >= timeout) {
                 campaign();
             }
-        } else if (isMajority(node -> isHeard(node, now))) {
+        } else if (isMajority(server -> isHeard(server, now))) {
             others.forEach(this::sendEntries);
         } else {
             stepDown();
         }
     }
 
-    private Progress progress(InstanceId node) {
-        return Objects.requireNonNull(progress.get(node));
+    private Progress progress(InstanceId server) {
+        return Objects.requireNonNull(progress.get(server));
     }
 
-    private boolean isHeard(InstanceId node, long now) {
-        return node.equals(self) || now - progress(node).heard() < LEADER_PATIENCE;
+    private boolean isHeard(InstanceId server, long now) {
+        return server.equals(self) || now - progress(server).heard() < LEADER_PATIENCE;
     }
 
     void stepDown() {
@@ -203,7 +203,7 @@ final class Raft {
         votes.clear();
         votes.add(self);
         var request = new VoteRequest(term, position(log.size()));
-        others.forEach(node -> send(node, request));
+        others.forEach(server -> send(server, request));
         leadIfElected();
     }
 
@@ -235,7 +235,7 @@ final class Raft {
             role = Role.LEADER;
             leader = Optional.of(self);
             var unknown = new Progress(0, log.size() + 1, now());
-            others.forEach(node -> progress.put(node, unknown));
+            others.forEach(server -> progress.put(server, unknown));
             append(RaftEntry.first(term));
         }
     }
@@ -252,10 +252,10 @@ final class Raft {
         return index;
     }
 
-    private void sendEntries(InstanceId node) {
-        long next = progress(node).next();
+    private void sendEntries(InstanceId server) {
+        long next = progress(server).next();
         var entries = List.copyOf(log.subList(Math.toIntExact(next - 1), log.size()));
-        network.send(self, node, new AppendRequest(term, position(next - 1), entries, commit));
+        network.send(self, server, new AppendRequest(term, position(next - 1), entries, commit));
     }
 
     /** Commits what a majority has, if the last of it is from this term. */
@@ -271,7 +271,8 @@ final class Raft {
     }
 
     private boolean isStored(long index) {
-        return isMajority(node -> (node.equals(self) ? synced : progress(node).match()) >= index);
+        return isMajority(
+                server -> (server.equals(self) ? synced : progress(server).match()) >= index);
     }
 
     /** Replaces the voters, unless this server does not lead or another change has not ended. */
@@ -296,9 +297,9 @@ final class Raft {
     }
 
     /** Asks a server to become the leader, if it has the whole log. */
-    void transfer(InstanceId node) {
-        if (role == Role.LEADER && progress(node).match() == log.size()) {
-            send(node, new Transfer(term));
+    void transfer(InstanceId server) {
+        if (role == Role.LEADER && progress(server).match() == log.size()) {
+            send(server, new Transfer(term));
         }
     }
 
@@ -371,13 +372,13 @@ final class Raft {
         send(from, new AppendAnswer(term, index, true));
     }
 
-    private void learn(InstanceId node, AppendAnswer answer) {
-        long match = Math.max(progress(node).match(), answer.index());
-        progress.put(node, new Progress(match, match + 1, now()));
+    private void learn(InstanceId server, AppendAnswer answer) {
+        long match = Math.max(progress(server).match(), answer.index());
+        progress.put(server, new Progress(match, match + 1, now()));
         if (answer.isAppended()) {
             commitMore();
         } else {
-            sendEntries(node);
+            sendEntries(server);
         }
     }
 }

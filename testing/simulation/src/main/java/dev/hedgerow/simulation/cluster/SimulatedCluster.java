@@ -22,11 +22,11 @@ import java.util.function.Function;
  */
 public final class SimulatedCluster<P> {
     /**
-     * @param nodes the number of machines
+     * @param servers the number of machines
      * @param voters how many of them vote at first
      * @param syncLies whether the disks report syncs that did not happen
      */
-    public record Options(int nodes, int voters, boolean syncLies) {}
+    public record Options(int servers, int voters, boolean syncLies) {}
 
     private final SimulatedWorld world;
     private final List<SimulatedGroup> groups = new ArrayList<>();
@@ -35,7 +35,7 @@ public final class SimulatedCluster<P> {
     private final Set<InstanceId> firstVoters;
     private final Function<ServerProcess, P> boot;
     private final Ids ids;
-    private final List<ClusterServer<P>> nodes = new ArrayList<>();
+    private final List<ClusterServer<P>> servers = new ArrayList<>();
 
     /**
      * @param boot starts the program in a thread of the server, and with it the log
@@ -48,12 +48,12 @@ public final class SimulatedCluster<P> {
         requestNetwork = new SimulatedNetwork<>(world);
         ids = new Ids(world.outside());
         var members = new ArrayList<InstanceId>();
-        for (int node = 0; node < options.nodes(); node++) {
+        for (int server = 0; server < options.servers(); server++) {
             members.add(ids.instance());
         }
         firstVoters = Set.copyOf(members.subList(0, options.voters()));
         members.forEach(
-                id -> nodes.add(new ClusterServer<>(id, world.node("node-" + nodes.size()))));
+                id -> servers.add(new ClusterServer<>(id, world.server("node-" + servers.size()))));
         networks.add(requestNetwork);
         for (int group = 0; group < RaftGroups.GROUPS_MAX; group++) {
             groups.add(new SimulatedGroup(world, members, options.syncLies()));
@@ -62,8 +62,8 @@ public final class SimulatedCluster<P> {
     }
 
     /** All machines, running or not. */
-    public List<ClusterServer<P>> nodes() {
-        return List.copyOf(nodes);
+    public List<ClusterServer<P>> servers() {
+        return List.copyOf(servers);
     }
 
     /** The number of groups that any process has opened. */
@@ -73,9 +73,9 @@ public final class SimulatedCluster<P> {
 
     /** The server that leads a group in the newest term; empty if none does. */
     public Optional<ClusterServer<P>> leader(int group) {
-        return nodes.stream()
-                .filter(node -> node.leads(group) > 0)
-                .max(Comparator.comparingLong(node -> node.leads(group)));
+        return servers.stream()
+                .filter(server -> server.leads(group) > 0)
+                .max(Comparator.comparingLong(server -> server.leads(group)));
     }
 
     /** The transport of a client outside of all servers. */
@@ -85,29 +85,29 @@ public final class SimulatedCluster<P> {
 
     /** Starts the processes that do not run. */
     public void start() {
-        nodes.stream().filter(node -> node.process().isEmpty()).forEach(this::start);
+        servers.stream().filter(server -> server.process().isEmpty()).forEach(this::start);
     }
 
-    private void start(ClusterServer<P> node) {
-        var environment = node.machine().environment();
-        var transport = new SimulatedTransport(node.id(), environment, requestNetwork);
-        var process = new ServerProcess(node.id(), environment, transport, groups, firstVoters);
-        node.begin(process);
-        environment.threads().start("boot", () -> node.started(boot.apply(process)));
+    private void start(ClusterServer<P> server) {
+        var environment = server.machine().environment();
+        var transport = new SimulatedTransport(server.id(), environment, requestNetwork);
+        var process = new ServerProcess(server.id(), environment, transport, groups, firstVoters);
+        server.begin(process);
+        environment.threads().start("boot", () -> server.started(boot.apply(process)));
     }
 
     /** Kills the process. Its disk loses what was not synced. */
-    public void crash(ClusterServer<P> node) {
-        networks.forEach(network -> network.disconnect(node.id()));
-        node.end();
-        node.machine().crash();
+    public void crash(ClusterServer<P> server) {
+        networks.forEach(network -> network.disconnect(server.id()));
+        server.end();
+        server.machine().crash();
     }
 
     /** Runs an action on a server, unless it is down. */
-    public void run(ClusterServer<P> node, int group, Consumer<SimulatedLog> action) {
-        node.log(group)
+    public void run(ClusterServer<P> server, int group, Consumer<SimulatedLog> action) {
+        server.log(group)
                 .ifPresent(log ->
-                        node.process()
+                        server.process()
                                 .orElseThrow()
                                 .environment()
                                 .threads()
@@ -128,17 +128,17 @@ public final class SimulatedCluster<P> {
     }
 
     /** Cuts one log of a server from all other servers. Requests still arrive. */
-    public void cutLog(ClusterServer<P> node, int group) {
+    public void cutLog(ClusterServer<P> server, int group) {
         var logNetwork = groups.get(group).network();
-        for (ClusterServer<P> other : nodes) {
-            logNetwork.cut(node.id(), other.id());
-            logNetwork.cut(other.id(), node.id());
+        for (ClusterServer<P> other : servers) {
+            logNetwork.cut(server.id(), other.id());
+            logNetwork.cut(other.id(), server.id());
         }
     }
 
     /** Delays the requests and answers of other servers to this one. */
-    public void slowDown(ClusterServer<P> node) {
-        nodes.forEach(other -> requestNetwork.slowDown(other.id(), node.id()));
+    public void slowDown(ClusterServer<P> server) {
+        servers.forEach(other -> requestNetwork.slowDown(other.id(), server.id()));
     }
 
     /** Cuts one direction between two servers. */
@@ -158,7 +158,7 @@ public final class SimulatedCluster<P> {
 
     /** Continues the paused servers. */
     void resume() {
-        nodes.forEach(node -> node.machine().resume());
+        servers.forEach(server -> server.machine().resume());
     }
 
     /** Repairs the networks, continues the paused servers, and starts those that are down. */

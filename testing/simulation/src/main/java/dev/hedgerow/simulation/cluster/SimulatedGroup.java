@@ -12,16 +12,16 @@ import java.util.Set;
 /** The network, the disks and the invariants of one Raft group. */
 final class SimulatedGroup {
     private final SimulatedWorld world;
-    private final List<InstanceId> nodes;
+    private final List<InstanceId> servers;
     private final boolean syncLies;
     private final SimulatedNetwork<RaftMessage> network;
     private final GroupInvariants invariants = new GroupInvariants();
     private final Map<InstanceId, RaftDisk> disks = new HashMap<>();
     private Duration applyDelayMax = Duration.ofSeconds(1);
 
-    SimulatedGroup(SimulatedWorld world, List<InstanceId> nodes, boolean syncLies) {
+    SimulatedGroup(SimulatedWorld world, List<InstanceId> servers, boolean syncLies) {
         this.world = world;
-        this.nodes = nodes;
+        this.servers = servers;
         this.syncLies = syncLies;
         network = new SimulatedNetwork<>(world);
     }
@@ -39,17 +39,17 @@ final class SimulatedGroup {
     }
 
     /** Opens the log of a process, with what earlier ones have synced. */
-    SimulatedLog open(InstanceId node, Set<InstanceId> firstVoters, Environment environment) {
+    SimulatedLog open(InstanceId server, Set<InstanceId> firstVoters, Environment environment) {
         List<RaftEntry> first =
-                firstVoters.contains(node)
+                firstVoters.contains(server)
                         ? List.of(RaftEntry.configuration(1, List.of(firstVoters)))
                         : List.of();
         RaftDisk disk =
-                disks.computeIfAbsent(node, _ -> new RaftDisk(first, syncLies, world.random()));
-        List<InstanceId> others = nodes.stream().filter(id -> !id.equals(node)).toList();
+                disks.computeIfAbsent(server, _ -> new RaftDisk(first, syncLies, world.random()));
+        List<InstanceId> others = servers.stream().filter(id -> !id.equals(server)).toList();
         return new SimulatedLog(
-                node,
-                new Raft(node, others, disk, network, environment, invariants),
+                server,
+                new Raft(server, others, disk, network, environment, invariants),
                 network,
                 environment,
                 invariants,

@@ -230,14 +230,14 @@ public final class SimulatedLog implements ReplicatedLog {
      * Asks another server to become the leader, if this server leads. The message can be lost or
      * late.
      */
-    public void transfer(InstanceId node) {
+    public void transfer(InstanceId server) {
         long term = raft.leads();
         StateMachine released = stateMachine;
         if (term == 0 || released == null) {
             return;
         }
         released.releaseLeadership(term);
-        change(() -> raft.transfer(node));
+        change(() -> raft.transfer(server));
         environment.clock().sleep(TRANSFER_MAX);
         change(() -> {
             if (raft.leads() == term) {

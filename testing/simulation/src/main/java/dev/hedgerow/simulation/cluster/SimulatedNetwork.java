@@ -42,13 +42,13 @@ final class SimulatedNetwork<M> {
      * Delivers the messages to a server from now on, each in a thread of this environment. Replaces
      * the handler of an earlier process.
      */
-    void connect(InstanceId node, Environment environment, BiConsumer<InstanceId, M> handler) {
-        receivers.put(node, new Receiver<>(environment, handler));
+    void connect(InstanceId server, Environment environment, BiConsumer<InstanceId, M> handler) {
+        receivers.put(server, new Receiver<>(environment, handler));
     }
 
     /** Loses the messages to a server whose process has ended. */
-    void disconnect(InstanceId node) {
-        receivers.remove(node);
+    void disconnect(InstanceId server) {
+        receivers.remove(server);
     }
 
     void cut(InstanceId from, InstanceId to) {

@@ -54,7 +54,7 @@ public final class SimulatedTransport implements PeerTransport {
     }
 
     @Override
-    public byte[] request(InstanceId node, String service, byte[] request, Duration timeout) {
+    public byte[] request(InstanceId server, String service, byte[] request, Duration timeout) {
         Clock clock = environment.clock();
         var deadline = clock.deadline(timeout);
         long number = environment.random().nextLong();
@@ -62,10 +62,10 @@ public final class SimulatedTransport implements PeerTransport {
         try {
             var call = new Call(lock.newCondition());
             calls.put(number, call);
-            network.send(self, node, new Request(number, service, request));
+            network.send(self, server, new Request(number, service, request));
             while (call.answer == null) {
                 if (deadline.passed(clock)) {
-                    throw HedgerowException.of(Failure.UNAVAILABLE, node + " does not answer");
+                    throw HedgerowException.of(Failure.UNAVAILABLE, server + " does not answer");
                 }
                 clock.await(lock, call.answered, deadline.left(clock));
             }

@@ -26,7 +26,7 @@ public record ConsistencyScenario(int groups) implements Scenario {
     private static final Duration FAULTS = Duration.ofSeconds(8);
     private static final Duration RECOVERY_MAX = Duration.ofSeconds(60);
     private static final Duration PAUSE = Duration.ofMillis(100);
-    private static final int CLIENTS_OF_NODE = 2;
+    private static final int CLIENTS_OF_SERVER = 2;
 
     /** Clients send their requests at the same times, so that few requests have many races. */
     private static final long ROUND = Duration.ofMillis(250).toNanos();
@@ -66,7 +66,7 @@ public record ConsistencyScenario(int groups) implements Scenario {
                     FAULTS,
                     (_, store, environment) -> {
                         moves.start(store, environment);
-                        for (int client = 0; client < CLIENTS_OF_NODE; client++) {
+                        for (int client = 0; client < CLIENTS_OF_SERVER; client++) {
                             environment
                                     .threads()
                                     .start("client", () -> work(workload, store, world));

@@ -107,13 +107,13 @@ public record ErasureScenario(int nodes) implements Scenario {
         @Override
         public void begin() {
             try (var store = machine.open()) {
-                clients.begin(store, machine.node().environment());
+                clients.begin(store, machine.server().environment());
             }
         }
 
         @Override
         public void work(Store store) {
-            Environment environment = machine.node().environment();
+            Environment environment = machine.server().environment();
             environment
                     .threads()
                     .start("eraser", () -> clients.erase(store, environment, Duration.ofMillis(5)));
@@ -138,7 +138,7 @@ public record ErasureScenario(int nodes) implements Scenario {
 
                 @Override
                 public void check() {
-                    clients.check(store, machine.node().environment());
+                    clients.check(store, machine.server().environment());
                     machine.close();
                 }
             };

@@ -59,7 +59,7 @@ final class FleetWorkload implements Workload {
     }
 
     private void people() {
-        var ids = new Ids(machine.node().environment());
+        var ids = new Ids(machine.server().environment());
         for (int i = 0; i < INSTANCES; i++) {
             instances.add(ids.instance());
             volumes.add(ids.volume());
@@ -78,7 +78,7 @@ final class FleetWorkload implements Workload {
             // The last machine runs as the first instance too.
             hosts.add(
                     new InstanceMachine(
-                            world.node("host-" + i),
+                            world.server("host-" + i),
                             instances.get(i % INSTANCES),
                             volumes.get(i % INSTANCES),
                             clerks,
@@ -110,11 +110,11 @@ final class FleetWorkload implements Workload {
 
     @Override
     public void work(Store store) {
-        var now = machine.node().environment();
+        var now = machine.server().environment();
         var seen = scenario.around().apply(store);
         network.lead(
                 new RemoteStore.Server(
-                        seen, now, () -> machine.node().environment(), fleetInvariants));
+                        seen, now, () -> machine.server().environment(), fleetInvariants));
     }
 
     /** Starts and stops a machine at random times. */

@@ -22,7 +22,7 @@ final class InstanceMachine {
     private static final Duration RETRY = Duration.ofSeconds(1);
     private static final VolumeSpace SPACE = new VolumeSpace(1L << 40, 1L << 39);
 
-    private final SimulatedServer node;
+    private final SimulatedServer server;
     private final InstanceId id;
     private final VolumeId volume;
     private final List<FleetClient> clerks;
@@ -30,13 +30,13 @@ final class InstanceMachine {
     private final RandomGenerator random;
 
     InstanceMachine(
-            SimulatedServer node,
+            SimulatedServer server,
             InstanceId id,
             VolumeId volume,
             List<FleetClient> clerks,
             RemoteStore.Network network,
             RandomGenerator random) {
-        this.node = node;
+        this.server = server;
         this.id = id;
         this.volume = volume;
         this.clerks = clerks;
@@ -50,7 +50,7 @@ final class InstanceMachine {
      * @param works whether its clients send requests
      */
     void start(boolean works) {
-        Environment environment = node.environment();
+        Environment environment = server.environment();
         environment.threads().start("boot", () -> boot(environment, works));
     }
 
@@ -76,7 +76,7 @@ final class InstanceMachine {
         var fleet = new Fleet(store, environment);
         var spec =
                 new InstanceSpec(
-                        node.name() + ":1",
+                        server.name() + ":1",
                         "here",
                         "small",
                         new Capacity(FleetWorkload.GRAPHS_MAX, 1L << 40, 1L << 30),
@@ -95,11 +95,11 @@ final class InstanceMachine {
 
     /** Kills the process. */
     void end() {
-        node.crash();
+        server.crash();
     }
 
     @Override
     public String toString() {
-        return node.name() + " as " + id;
+        return server.name() + " as " + id;
     }
 }

@@ -69,7 +69,7 @@ final class GraphWorkload implements Workload {
         try (var store = machine.open()) {
             graph =
                     Optional.of(
-                            new Graphs(store, machine.node().environment())
+                            new Graphs(store, machine.server().environment())
                                     .create(
                                             new CreateGraph(
                                                     "tenant",
@@ -94,7 +94,7 @@ final class GraphWorkload implements Workload {
     }
 
     private WriterClient.Session session(Store store) {
-        var environment = machine.node().environment();
+        var environment = machine.server().environment();
         var seen = scenario.around().apply(store);
         return new WriterClient.Session(
                 seen, new Graphs(seen, environment, loads).open(graph.orElseThrow()), environment);

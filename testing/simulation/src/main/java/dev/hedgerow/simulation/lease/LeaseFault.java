@@ -93,9 +93,9 @@ public enum LeaseFault {
 
             @Override
             public byte[] request(
-                    InstanceId node, String service, byte[] request, Duration timeout) {
+                    InstanceId server, String service, byte[] request, Duration timeout) {
                 long sent = clock.nanos();
-                byte[] answer = transport.request(node, service, request, timeout);
+                byte[] answer = transport.request(server, service, request, timeout);
                 return answer(request, answer, clock.nanos() - sent);
             }
         };

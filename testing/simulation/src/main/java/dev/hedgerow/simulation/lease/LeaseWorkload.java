@@ -36,11 +36,11 @@ final class LeaseWorkload {
         this.world = world;
         clock = world.outside().clock();
         random = world.random();
-        int nodes = random.nextBoolean() ? 3 : 5;
+        int servers = random.nextBoolean() ? 3 : 5;
         cluster =
                 new SimulatedCluster<>(
                         world,
-                        new Options(nodes, 3, scenario.syncLies()),
+                        new Options(servers, 3, scenario.syncLies()),
                         process ->
                                 new RegisterServer(
                                         process,
@@ -59,11 +59,11 @@ final class LeaseWorkload {
 
     private void run() {
         cluster.start();
-        var nodes = cluster.nodes().stream().map(ClusterServer::id).toList();
+        var servers = cluster.servers().stream().map(ClusterServer::id).toList();
         var threads = world.outside().threads();
         for (int number = 0; number < CLIENTS; number++) {
             var client =
-                    new RegisterClient(cluster.client(), nodes, history, clock, world.random());
+                    new RegisterClient(cluster.client(), servers, history, clock, world.random());
             clients.add(client);
             threads.start("client-" + number, client::work);
         }
@@ -78,7 +78,7 @@ final class LeaseWorkload {
             InvariantViolation.unless(
                     pauses < PAUSES_MAX,
                     "clients get no answers after the faults: %s",
-                    cluster.nodes());
+                    cluster.servers());
             clock.sleep(PAUSE);
         }
     }

@@ -20,25 +20,25 @@ final class RegisterClient {
     private static final long LONGEST_PAUSE = Duration.ofMillis(30).toNanos();
 
     private final PeerTransport transport;
-    private final List<InstanceId> nodes;
+    private final List<InstanceId> servers;
     private final RegisterHistory history;
     private final Clock clock;
     private final RandomGenerator random;
-    private InstanceId node;
+    private InstanceId server;
     private int answers;
 
     RegisterClient(
             PeerTransport transport,
-            List<InstanceId> nodes,
+            List<InstanceId> servers,
             RegisterHistory history,
             Clock clock,
             RandomGenerator random) {
         this.transport = transport;
-        this.nodes = nodes;
+        this.servers = servers;
         this.history = history;
         this.clock = clock;
         this.random = random;
-        node = nodes.getFirst();
+        server = servers.getFirst();
     }
 
     /** The number of successful operations. */
@@ -55,16 +55,16 @@ final class RegisterClient {
                 answers++;
             }
             if (!isAnswered || random.nextInt(8) == 0) {
-                node = next();
+                server = next();
             }
         }
     }
 
     private InstanceId next() {
         return switch (random.nextInt(4)) {
-            case 0 -> nodes.get(random.nextInt(nodes.size()));
-            case 1 -> history.writer().orElse(node);
-            default -> node;
+            case 0 -> servers.get(random.nextInt(servers.size()));
+            case 1 -> history.writer().orElse(server);
+            default -> server;
         };
     }
 
@@ -90,7 +90,7 @@ final class RegisterClient {
         try {
             ask(register, value);
             history.add(new RegisterOperation(register, true, value, begin, history.event()));
-            history.writer(node);
+            history.writer(server);
             return true;
         } catch (HedgerowException _) {
             history.add(unknown);
@@ -100,7 +100,7 @@ final class RegisterClient {
 
     private long ask(int register, long value) {
         byte[] request = RegisterServer.request(register, value);
-        return ByteBuffer.wrap(transport.request(node, RegisterServer.SERVICE, request, TIMEOUT))
+        return ByteBuffer.wrap(transport.request(server, RegisterServer.SERVICE, request, TIMEOUT))
                 .getLong();
     }
 }

@@ -55,8 +55,8 @@ final class RegisterHistory {
         return writer;
     }
 
-    void writer(InstanceId node) {
-        writer = Optional.of(node);
+    void writer(InstanceId server) {
+        writer = Optional.of(server);
     }
 
     List<RegisterOperation> operations() {

@@ -97,7 +97,7 @@ final class MigrationWorkload implements Workload {
     public void begin() {
         try (var store = machine.open()) {
             Graph created =
-                    new Graphs(store, machine.node().environment())
+                    new Graphs(store, machine.server().environment())
                             .create(
                                     new Graphs.CreateGraph(
                                             "tenant", "ring", wanted.text(), "ring.pg", "founder"));
@@ -132,7 +132,7 @@ final class MigrationWorkload implements Workload {
     }
 
     private Graph open(Store store) {
-        return new Graphs(store, machine.node().environment(), loads).open(graph.orElseThrow());
+        return new Graphs(store, machine.server().environment(), loads).open(graph.orElseThrow());
     }
 
     @Override
@@ -148,7 +148,7 @@ final class MigrationWorkload implements Workload {
     }
 
     private void repeat(String name, Runnable request) {
-        Environment environment = machine.node().environment();
+        Environment environment = machine.server().environment();
         environment
                 .threads()
                 .start(
@@ -277,7 +277,7 @@ final class MigrationWorkload implements Workload {
             public void advance() {
                 if (isChanging && !isBegun) {
                     isBegun = true;
-                    machine.node()
+                    machine.server()
                             .environment()
                             .threads()
                             .start(

@@ -35,7 +35,7 @@ final class OperationsWorkload implements Workload {
         for (int client = 0; client < 3; client++) {
             clients.add(new OperationsClient(client, clientHistory, world.random()));
         }
-        var ids = new Ids(machine.node().environment());
+        var ids = new Ids(machine.server().environment());
         instances.add(ids.instance());
         instances.add(ids.instance());
     }
@@ -46,7 +46,7 @@ final class OperationsWorkload implements Workload {
     }
 
     private OperationsClient.Session session(Store store) {
-        var environment = machine.node().environment();
+        var environment = machine.server().environment();
         var seen = scenario.around().apply(store);
         var operations = new Operations(seen, environment);
         return new OperationsClient.Session(

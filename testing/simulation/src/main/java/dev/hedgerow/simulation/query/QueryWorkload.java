@@ -57,7 +57,7 @@ final class QueryWorkload implements Workload {
         files =
                 world.random().nextBoolean()
                         ? Optional.of(
-                                new FileDisk(machine.node().environment().clock(), world.random())
+                                new FileDisk(machine.server().environment().clock(), world.random())
                                         .mount())
                         : Optional.empty();
         for (int client = 0; client < 2; client++) {
@@ -76,7 +76,7 @@ final class QueryWorkload implements Workload {
     public void begin() {
         try (var store = machine.open()) {
             Graph graph =
-                    new Graphs(store, machine.node().environment())
+                    new Graphs(store, machine.server().environment())
                             .create(
                                     new CreateGraph(
                                             "tenant",
@@ -102,7 +102,7 @@ final class QueryWorkload implements Workload {
 
     private Session session(Store store) {
         files.ifPresent(Mount::crash);
-        var environment = machine.node().environment();
+        var environment = machine.server().environment();
         var seen = scenario.around().apply(store);
         var graphs = new Graphs(seen, environment);
         var queries =

@@ -22,7 +22,7 @@ import java.util.function.UnaryOperator;
  * the end, every server must have the same history.
  */
 final class ClusterWorkload {
-    private static final int NODES = 3;
+    private static final int SERVERS = 3;
     private static final int CLIENTS = 5;
     private static final Duration FAULTS = Duration.ofSeconds(6);
     private static final Duration PAUSE = Duration.ofMillis(100);
@@ -54,14 +54,14 @@ final class ClusterWorkload {
         moves = new RangeMoves(groups, TestKeys.bounds(), world.random());
         this.world = world;
         this.around = around;
-        machine = new ClusterMachine(world, NODES, OPTIONS, logs);
+        machine = new ClusterMachine(world, SERVERS, OPTIONS, logs);
         clock = world.outside().clock();
         for (int client = 0; client < CLIENTS; client++) {
             clients.add(new Client(client, history, world.random(), true));
         }
         // a server that is behind has an old horizon, so the age of its rows says nothing
         var horizon = new HorizonCheck(clock, Duration.ZERO);
-        for (int node = 0; node < NODES; node++) {
+        for (int server = 0; server < SERVERS; server++) {
             observers.add(new SnapshotClient(history, horizon, world.random()));
         }
         retentionClient = new RetentionClient(history, world.random());
@@ -107,29 +107,29 @@ final class ClusterWorkload {
         return history.attempts().getLast().state() == ClientTransaction.State.ACKNOWLEDGED;
     }
 
-    private void work(int node, Store store, Environment environment) {
+    private void work(int server, Store store, Environment environment) {
         var seen = around.apply(store);
         var threads = environment.threads();
-        for (int number = node; number < CLIENTS; number += NODES) {
+        for (int number = server; number < CLIENTS; number += SERVERS) {
             Client client = clients.get(number);
             threads.start("client-" + number, () -> client.work(seen, environment));
         }
         moves.start(store, environment);
-        threads.start("observer", () -> observers.get(node).work(seen, environment));
-        if (node == 0) {
+        threads.start("observer", () -> observers.get(server).work(seen, environment));
+        if (server == 0) {
             threads.start("watcher", () -> watcher.work(seen));
             threads.start("retention", () -> retentionClient.work(seen, environment));
         }
     }
 
-    private void settle(int node, Store store, Environment environment) {
+    private void settle(int server, Store store, Environment environment) {
         var seen = around.apply(store);
         var threads = environment.threads();
-        for (int number = node; number < CLIENTS; number += NODES) {
+        for (int number = server; number < CLIENTS; number += SERVERS) {
             Client client = clients.get(number);
             threads.start("settle-" + number, () -> client.settle(seen, environment));
         }
-        if (node == 0) {
+        if (server == 0) {
             threads.start("watcher", () -> watcher.work(seen));
         }
     }

@@ -67,7 +67,7 @@ final class StoreWorkload implements Workload {
     public void work(Store store) {
         checkWhatIsThere(store);
         var seen = scenario.around().apply(store);
-        var environment = machine.node().environment();
+        var environment = machine.server().environment();
         for (Client client : clients) {
             environment
                     .threads()
@@ -91,9 +91,9 @@ final class StoreWorkload implements Workload {
     public Settlement settle(Store store) {
         checkWhatIsThere(store);
         var seen = scenario.around().apply(store);
-        var threads = machine.node().environment().threads();
+        var threads = machine.server().environment().threads();
         for (Client client : clients) {
-            threads.start("settle", () -> client.settle(seen, machine.node().environment()));
+            threads.start("settle", () -> client.settle(seen, machine.server().environment()));
         }
         threads.start("watcher", () -> watcher.work(seen));
         return new Settlement() {

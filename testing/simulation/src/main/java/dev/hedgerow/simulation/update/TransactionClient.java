@@ -40,7 +40,7 @@ final class TransactionClient {
     private final List<Run> runs;
     private final WorkloadStatistics.Counts counts;
     private final RandomGenerator random;
-    private final boolean hasSecondNode;
+    private final boolean hasSecondServer;
 
     /**
      * A statement with its result.
@@ -76,12 +76,12 @@ final class TransactionClient {
             List<Run> runs,
             WorkloadStatistics.Counts counts,
             RandomGenerator random,
-            boolean hasSecondNode) {
+            boolean hasSecondServer) {
         this.session = session;
         this.runs = runs;
         this.counts = counts;
         this.random = random;
-        this.hasSecondNode = hasSecondNode;
+        this.hasSecondServer = hasSecondServer;
     }
 
     /** Runs transactions until its thread ends. */
@@ -146,7 +146,7 @@ final class TransactionClient {
                 switch (e.failure()) {
                     case TRANSACTION_CONFLICT ->
                             run.isSerializable
-                                    || hasSecondNode
+                                    || hasSecondServer
                                     || e.context().containsKey("deadlock");
 
                     case LOCKED -> true;

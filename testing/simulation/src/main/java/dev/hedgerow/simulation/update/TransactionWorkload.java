@@ -27,7 +27,7 @@ final class TransactionWorkload implements Workload {
     private final List<TransactionClient.Run> runs = new ArrayList<>();
     private final LoadRequest.Limits loads;
     private final int clients;
-    private final boolean hasSecondNode;
+    private final boolean hasSecondServer;
     private Optional<GraphId> graph = Optional.empty();
 
     TransactionWorkload(SimulatedWorld world) {
@@ -41,7 +41,7 @@ final class TransactionWorkload implements Workload {
                         500,
                         2);
         clients = random.nextInt(2, 6);
-        hasSecondNode = random.nextBoolean();
+        hasSecondServer = random.nextBoolean();
     }
 
     @Override
@@ -54,7 +54,7 @@ final class TransactionWorkload implements Workload {
         try (var store = machine.open()) {
             graph =
                     Optional.of(
-                            new Graphs(store, machine.node().environment())
+                            new Graphs(store, machine.server().environment())
                                     .create(UpdateWorkload.GRAPH)
                                     .id());
         }
@@ -62,10 +62,11 @@ final class TransactionWorkload implements Workload {
 
     @Override
     public void work(Store store) {
-        Environment environment = machine.node().environment();
+        Environment environment = machine.server().environment();
         var graphs = new Graphs(store, environment, loads);
         Queries first = UpdateWorkload.queries(store, graphs, environment);
-        Queries second = hasSecondNode ? UpdateWorkload.queries(store, graphs, environment) : first;
+        Queries second =
+                hasSecondServer ? UpdateWorkload.queries(store, graphs, environment) : first;
         for (int i = 0; i < clients; i++) {
             var session =
                     new UpdateClient.Session(
@@ -73,7 +74,7 @@ final class TransactionWorkload implements Workload {
                             graphs.open(graph.orElseThrow()),
                             i == 0 ? second : first,
                             environment);
-            var client = new TransactionClient(session, runs, counts, random, hasSecondNode);
+            var client = new TransactionClient(session, runs, counts, random, hasSecondServer);
             environment.threads().start("client", client::work);
         }
     }
@@ -94,7 +95,7 @@ final class TransactionWorkload implements Workload {
             @Override
             public void check() {
                 new TransactionCheck(
-                                new Graphs(store, machine.node().environment())
+                                new Graphs(store, machine.server().environment())
                                         .open(graph.orElseThrow()),
                                 runs)
                         .run();

@@ -88,12 +88,14 @@ final class UpdateWorkload implements Workload {
     @Override
     public void begin() {
         try (var store = machine.open()) {
-            graph = Optional.of(new Graphs(store, machine.node().environment()).create(GRAPH).id());
+            graph =
+                    Optional.of(
+                            new Graphs(store, machine.server().environment()).create(GRAPH).id());
         }
     }
 
     private UpdateClient.Session session(Store store) {
-        var environment = machine.node().environment();
+        var environment = machine.server().environment();
         var seen = scenario.around().apply(store);
         var graphs = new Graphs(seen, environment, loads);
         return new UpdateClient.Session(

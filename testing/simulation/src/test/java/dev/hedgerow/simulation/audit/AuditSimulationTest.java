@@ -91,7 +91,7 @@ final class AuditSimulationTest implements Scenario {
         }
 
         private AuditedServer start(Store store) {
-            return new AuditedServer(store, machine.node().environment(), uploads, ++starts);
+            return new AuditedServer(store, machine.server().environment(), uploads, ++starts);
         }
 
         @Override
@@ -104,7 +104,7 @@ final class AuditSimulationTest implements Scenario {
                                         new Client(i, Step.story(hashes && i == 0), core, counts)));
                 core.engine().stop();
             }
-            machine.node().crash();
+            machine.server().crash();
         }
 
         @Override
@@ -119,7 +119,7 @@ final class AuditSimulationTest implements Scenario {
 
         private AuditedServer serve(Store store) {
             AuditedServer server = start(store);
-            Environment environment = machine.node().environment();
+            Environment environment = machine.server().environment();
             clients.forEach(each ->
                     environment
                             .threads()

@@ -298,7 +298,7 @@ final class CellsTest {
         Pair(SimulatedWorld world, Duration skew, Failpoints<Moves.Step> steps) {
             clock = world.outside().clock();
             disk = new MemoryDisk(clock);
-            SimulatedServer far = world.node("far");
+            SimulatedServer far = world.server("far");
             far.jump(skew);
             source = Stores.open(new MemoryDisk(clock).attach(), world.outside());
             var settings =

@@ -65,7 +65,7 @@ final class DeposedLeader {
         var test = new DeposedLeader(world, fault);
         world.play(() -> {
             test.cluster.start();
-            test.write(test.cluster.nodes(), BEFORE);
+            test.write(test.cluster.servers(), BEFORE);
             test.clock.sleep(LeaderLease.WAIT);
             if (transfers) {
                 test.transferInVain();
@@ -77,7 +77,7 @@ final class DeposedLeader {
 
     private void run(SimulatedWorld world, Cut cut) {
         // the leader needs a moment if it is new
-        write(cluster.nodes(), BEFORE);
+        write(cluster.servers(), BEFORE);
         var old = cluster.leader(RaftGroups.SYSTEM).orElseThrow();
         assertThat(read(old.id())).isEqualTo(BEFORE);
 
@@ -92,7 +92,7 @@ final class DeposedLeader {
                                 served = Duration.ofNanos(clock.nanos() - start);
                             }
                         });
-        var others = new ArrayList<>(cluster.nodes());
+        var others = new ArrayList<>(cluster.servers());
         others.remove(old);
         cluster.run(others.getFirst(), RaftGroups.SYSTEM, SimulatedLog::campaign);
         write(others, AFTER);
@@ -102,10 +102,10 @@ final class DeposedLeader {
     }
 
     /** Writes at the server that accepts it. */
-    private void write(List<ClusterServer<RegisterServer>> nodes, long value) {
+    private void write(List<ClusterServer<RegisterServer>> servers, long value) {
         while (true) {
-            for (ClusterServer<RegisterServer> node : nodes) {
-                if (ask(node.id(), value) == value) {
+            for (ClusterServer<RegisterServer> server : servers) {
+                if (ask(server.id(), value) == value) {
                     return;
                 }
             }
@@ -113,17 +113,17 @@ final class DeposedLeader {
         }
     }
 
-    private long read(InstanceId node) {
-        return ask(node, RegisterServer.READ);
+    private long read(InstanceId server) {
+        return ask(server, RegisterServer.READ);
     }
 
     /** The answer of a server; -1 if it refuses. */
-    private long ask(InstanceId node, long value) {
+    private long ask(InstanceId server, long value) {
         byte[] request = RegisterServer.request(0, value);
         try {
             return ByteBuffer.wrap(
                             client.request(
-                                    node, RegisterServer.SERVICE, request, Duration.ofSeconds(1)))
+                                    server, RegisterServer.SERVICE, request, Duration.ofSeconds(1)))
                     .getLong();
         } catch (HedgerowException _) {
             return -1;
@@ -136,13 +136,13 @@ final class DeposedLeader {
      */
     private void transferInVain() {
         var leader = cluster.leader(RaftGroups.SYSTEM).orElseThrow();
-        var next = new ArrayList<>(cluster.nodes());
+        var next = new ArrayList<>(cluster.servers());
         next.remove(leader);
         cluster.cut(leader, next.getFirst());
         cluster.run(leader, RaftGroups.SYSTEM, log -> log.transfer(next.getFirst().id()));
         long term = leader.leads(RaftGroups.SYSTEM);
         while (cluster.leader(RaftGroups.SYSTEM).stream()
-                .allMatch(node -> node.leads(RaftGroups.SYSTEM) <= term)) {
+                .allMatch(server -> server.leads(RaftGroups.SYSTEM) <= term)) {
             clock.sleep(Duration.ofMillis(10));
         }
         cluster.repair();
@@ -150,7 +150,7 @@ final class DeposedLeader {
 
     static void cutOff(
             SimulatedCluster<RegisterServer> cluster, ClusterServer<RegisterServer> leader) {
-        var others = new ArrayList<>(cluster.nodes());
+        var others = new ArrayList<>(cluster.servers());
         others.remove(leader);
         cluster.cut(List.of(leader), others);
     }

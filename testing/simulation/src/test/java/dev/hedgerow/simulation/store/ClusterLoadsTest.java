@@ -40,7 +40,7 @@ class ClusterLoadsTest {
     }
 
     @Test
-    void loadOfAStoppedNodeLocksItsRangesForLessThanThirtySeconds() {
+    void loadOfAStoppedServerLocksItsRangesForLessThanThirtySeconds() {
         for (long seed = 0; seed < 10; seed++) {
             var world = new SimulatedWorld(seed);
             var machine = new ClusterMachine(world, 3, StoreOptions.DEFAULT);
@@ -65,7 +65,7 @@ class ClusterLoadsTest {
     }
 
     @Test
-    void loadOfARunningNodeIsNotEnded() {
+    void loadOfARunningServerIsNotEnded() {
         var world = new SimulatedWorld(1);
         var machine = new ClusterMachine(world, 3, StoreOptions.DEFAULT);
         world.play(() -> {

@@ -41,9 +41,9 @@ public final class BoltAccounts implements TransferWorkload.Accounts {
                     .build();
 
     @Override
-    public void create(Endpoint node, int count, long balance) {
-        var _ = node.rest().graphs().create(GRAPH, "open");
-        try (Session session = node.bolt().session(WRITE)) {
+    public void create(Endpoint server, int count, long balance) {
+        var _ = server.rest().graphs().create(GRAPH, "open");
+        try (Session session = server.bolt().session(WRITE)) {
             var _ =
                     session.run(
                                     "UNWIND range(0, $count - 1) AS id CREATE (:Account {id: id, balance: $balance})",
@@ -53,9 +53,9 @@ public final class BoltAccounts implements TransferWorkload.Accounts {
     }
 
     @Override
-    public Outcome transfer(Endpoint node, Transfer transfer) {
+    public Outcome transfer(Endpoint server, Transfer transfer) {
         boolean hasAskedToCommit = false;
-        Driver driver = transfer.id() % 2 == 0 ? node.routed() : node.bolt();
+        Driver driver = transfer.id() % 2 == 0 ? server.routed() : server.bolt();
         try (Session session = driver.session(WRITE);
                 Transaction transaction = session.beginTransaction(SHORT)) {
             add(transaction, transfer.source(), -transfer.amount());
@@ -116,9 +116,9 @@ public final class BoltAccounts implements TransferWorkload.Accounts {
     }
 
     @Override
-    public Optional<Totals> totals(Endpoint node) {
+    public Optional<Totals> totals(Endpoint server) {
         return read(
-                node.routed(),
+                server.routed(),
                 transaction ->
                         new Totals(
                                 transaction
@@ -134,9 +134,9 @@ public final class BoltAccounts implements TransferWorkload.Accounts {
     }
 
     @Override
-    public Optional<Ledger> ledger(Endpoint node) {
+    public Optional<Ledger> ledger(Endpoint server) {
         return read(
-                node.bolt(),
+                server.bolt(),
                 transaction ->
                         new Ledger(
                                 transaction.run("MATCH (a:Account) RETURN a.id, a.balance").stream()

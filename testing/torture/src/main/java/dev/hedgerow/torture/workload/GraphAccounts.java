@@ -43,22 +43,22 @@ public final class GraphAccounts implements TransferWorkload.Accounts {
     private static final Query TRANSFERS =
             Query.of("MATCH (t:Transfer) RETURN t.id, t.source, t.target, t.amount");
 
-    private static GraphClient graph(Endpoint node) {
-        return node.rest().graph(GRAPH);
+    private static GraphClient graph(Endpoint server) {
+        return server.rest().graph(GRAPH);
     }
 
     @Override
-    public void create(Endpoint node, int count, long balance) {
-        var _ = node.rest().graphs().create(GRAPH, SCHEMA);
+    public void create(Endpoint server, int count, long balance) {
+        var _ = server.rest().graphs().create(GRAPH, SCHEMA);
         var rows = new ArrayList<Row>();
         for (int account = 0; account < count; account++) {
             rows.add(Row.upsert("Account", Map.of("id", account, "balance", balance)));
         }
-        graph(node).mutate("main", rows, Optional.empty());
+        graph(server).mutate("main", rows, Optional.empty());
     }
 
     @Override
-    public Outcome transfer(Endpoint node, Transfer transfer) {
+    public Outcome transfer(Endpoint server, Transfer transfer) {
         var values =
                 Map.<String, @Nullable Object>of(
                         "id",
@@ -70,7 +70,7 @@ public final class GraphAccounts implements TransferWorkload.Accounts {
                         "amount",
                         transfer.amount());
         try {
-            var _ = graph(node).query(TRANSFER.toBuilder().parameters(values).build());
+            var _ = graph(server).query(TRANSFER.toBuilder().parameters(values).build());
             return Outcome.WRITTEN;
         } catch (ClientException e) {
             return Failures.outcome(e);
@@ -78,9 +78,9 @@ public final class GraphAccounts implements TransferWorkload.Accounts {
     }
 
     @Override
-    public Optional<Totals> totals(Endpoint node) {
+    public Optional<Totals> totals(Endpoint server) {
         try {
-            List<@Nullable Object> row = graph(node).query(STATE).rows().getFirst();
+            List<@Nullable Object> row = graph(server).query(STATE).rows().getFirst();
             return Optional.of(new Totals(number(row.get(0)), number(row.get(1))));
         } catch (ClientException _) {
             return Optional.empty();
@@ -92,15 +92,15 @@ public final class GraphAccounts implements TransferWorkload.Accounts {
     }
 
     @Override
-    public Optional<Ledger> ledger(Endpoint node) {
+    public Optional<Ledger> ledger(Endpoint server) {
         try {
-            QueryResult accounts = graph(node).query(BALANCES);
+            QueryResult accounts = graph(server).query(BALANCES);
             var balances = new HashMap<Long, Long>();
             accounts.rows().forEach(row -> balances.put(number(row.get(0)), number(row.get(1))));
             var transfers = new ArrayList<Transfer>();
             // a write with an unknown outcome can still take effect between the two queries
             try (QueryRows rows =
-                    graph(node).rows(TRANSFERS.toBuilder().at(accounts.commit()).build())) {
+                    graph(server).rows(TRANSFERS.toBuilder().at(accounts.commit()).build())) {
                 for (var row = rows.row(); row.isPresent(); row = rows.row()) {
                     List<@Nullable Object> cells = row.orElseThrow();
                     transfers.add(

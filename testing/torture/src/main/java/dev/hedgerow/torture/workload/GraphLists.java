@@ -17,15 +17,18 @@ public final class GraphLists implements ListWorkload.Lists {
             "UNWIND range(0, size($ids) - 1) AS i OPTIONAL MATCH (l:Log {id: $ids[i]}) RETURN l.entries ORDER BY i";
 
     @Override
-    public void create(Endpoint node) {
-        var _ = node.rest().graphs().create(GRAPH, "node Log { id: String @key  entries: [I64]? }");
+    public void create(Endpoint server) {
+        var _ =
+                server.rest()
+                        .graphs()
+                        .create(GRAPH, "node Log { id: String @key  entries: [I64]? }");
     }
 
     @Override
-    public Outcome append(Endpoint node, List<String> ids, long value) {
+    public Outcome append(Endpoint server, List<String> ids, long value) {
         try {
             var _ =
-                    node.rest()
+                    server.rest()
                             .graph(GRAPH)
                             .query(
                                     Query.builder(APPEND)
@@ -38,11 +41,11 @@ public final class GraphLists implements ListWorkload.Lists {
     }
 
     @Override
-    public Optional<List<List<Long>>> read(Endpoint node, List<String> ids) {
+    public Optional<List<List<Long>>> read(Endpoint server, List<String> ids) {
         Query query = Query.builder(READ).parameters(Map.of("ids", ids)).build();
         try {
             return Optional.of(
-                    node.rest().graph(GRAPH).query(query).rows().stream()
+                    server.rest().graph(GRAPH).query(query).rows().stream()
                             .map(row -> numbers(row.getFirst()))
                             .toList());
         } catch (ClientException _) {

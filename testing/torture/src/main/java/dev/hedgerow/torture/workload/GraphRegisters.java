@@ -24,30 +24,30 @@ public final class GraphRegisters implements Registers {
                     "MATCH (r:Register {id: $id}) WHERE r.value = $expected SET r.value = $value RETURN r.id");
 
     @Override
-    public void create(Endpoint node) {
-        var _ = node.rest().graphs().create(GRAPH, SCHEMA);
+    public void create(Endpoint server) {
+        var _ = server.rest().graphs().create(GRAPH, SCHEMA);
     }
 
-    private static GraphClient graph(Endpoint node) {
-        return node.rest().graph(GRAPH);
+    private static GraphClient graph(Endpoint server) {
+        return server.rest().graph(GRAPH);
     }
 
     @Override
-    public Outcome write(Endpoint node, int register, long value, long expected) {
+    public Outcome write(Endpoint server, int register, long value, long expected) {
         try {
             if (expected != RegisterOperation.ANY) {
                 var values =
                         Map.<String, @Nullable Object>of(
                                 "id", register, "value", value, "expected", expected);
                 boolean fits =
-                        !graph(node)
+                        !graph(server)
                                 .query(CHANGE.toBuilder().parameters(values).build())
                                 .rows()
                                 .isEmpty();
                 return fits ? Outcome.WRITTEN : Outcome.REFUSED;
             }
             Row row = Row.upsert(TYPE, Map.of("id", register, "value", value));
-            graph(node).mutate("main", List.of(row), Optional.empty());
+            graph(server).mutate("main", List.of(row), Optional.empty());
             return Outcome.WRITTEN;
         } catch (ClientException e) {
             return Failures.outcome(e);
@@ -55,27 +55,27 @@ public final class GraphRegisters implements Registers {
     }
 
     @Override
-    public OptionalLong read(Endpoint node, int register, RandomGenerator random) {
+    public OptionalLong read(Endpoint server, int register, RandomGenerator random) {
         try {
             return OptionalLong.of(
-                    random.nextBoolean() ? queried(node, register) : found(node, register));
+                    random.nextBoolean() ? queried(server, register) : found(server, register));
         } catch (ClientException e) {
             return OptionalLong.empty();
         }
     }
 
-    private static long queried(Endpoint node, int register) {
+    private static long queried(Endpoint server, int register) {
         var rows =
-                graph(node)
+                graph(server)
                         .query(READ.toBuilder().parameters(Map.of("id", register)).build())
                         .rows();
         return rows.isEmpty() ? 0 : number(rows.getFirst().getFirst());
     }
 
-    private static long found(Endpoint node, int register) {
+    private static long found(Endpoint server, int register) {
         try {
             return number(
-                    graph(node)
+                    graph(server)
                             .node(TYPE, Integer.toString(register), Optional.empty())
                             .node()
                             .properties()

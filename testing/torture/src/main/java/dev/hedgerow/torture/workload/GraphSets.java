@@ -18,17 +18,17 @@ public final class GraphSets implements SetWorkload.Sets {
             "MATCH (m:Member {bag: $set}) RETURN m.id, m.seen ORDER BY m.seen";
 
     @Override
-    public void create(Endpoint node) {
+    public void create(Endpoint server) {
         var _ =
-                node.rest()
+                server.rest()
                         .graphs()
                         .create(GRAPH, "node Member { id: I64 @key  bag: I64  seen: I64 }");
     }
 
     @Override
-    public Outcome add(Endpoint node, long set, long value) {
+    public Outcome add(Endpoint server, long set, long value) {
         try {
-            var _ = query(node, ADD, Map.of("set", set, "value", value));
+            var _ = query(server, ADD, Map.of("set", set, "value", value));
             return Outcome.WRITTEN;
         } catch (ClientException e) {
             return Failures.outcome(e);
@@ -36,10 +36,10 @@ public final class GraphSets implements SetWorkload.Sets {
     }
 
     @Override
-    public Optional<List<Member>> read(Endpoint node, long set) {
+    public Optional<List<Member>> read(Endpoint server, long set) {
         try {
             return Optional.of(
-                    query(node, READ, Map.of("set", set)).stream()
+                    query(server, READ, Map.of("set", set)).stream()
                             .map(row -> new Member(row.getFirst(), row.getLast()))
                             .toList());
         } catch (ClientException _) {
@@ -48,8 +48,8 @@ public final class GraphSets implements SetWorkload.Sets {
     }
 
     private static List<List<Long>> query(
-            Endpoint node, String cypher, Map<String, @Nullable Object> parameters) {
-        return node
+            Endpoint server, String cypher, Map<String, @Nullable Object> parameters) {
+        return server
                 .rest()
                 .graph(GRAPH)
                 .query(Query.builder(cypher).parameters(parameters).build())

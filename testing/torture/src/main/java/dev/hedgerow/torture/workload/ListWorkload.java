@@ -33,15 +33,15 @@ public final class ListWorkload implements Workload {
 
     /** Where the lists are stored. A list that does not exist is empty. */
     public interface Lists {
-        void create(Endpoint node);
+        void create(Endpoint server);
 
         /** Appends to all these lists in one transaction. */
-        Outcome append(Endpoint node, List<String> ids, long value);
+        Outcome append(Endpoint server, List<String> ids, long value);
 
         /**
          * One snapshot of the lists, in the order of the ids; empty if the server did not answer.
          */
-        Optional<List<List<Long>>> read(Endpoint node, List<String> ids);
+        Optional<List<List<Long>>> read(Endpoint server, List<String> ids);
     }
 
     private final String name;
@@ -61,8 +61,8 @@ public final class ListWorkload implements Workload {
     }
 
     @Override
-    public void prepare(Endpoint node) {
-        stored.create(node);
+    public void prepare(Endpoint server) {
+        stored.create(server);
     }
 
     private static String id(long group, int list) {
@@ -70,14 +70,14 @@ public final class ListWorkload implements Workload {
     }
 
     @Override
-    public void write(Endpoint node, RandomGenerator random) {
+    public void write(Endpoint server, RandomGenerator random) {
         long value = values.incrementAndGet();
         long group = value / VALUES_IN_GROUP;
         int first = random.nextInt(LISTS);
         Set<Integer> lists = Set.of(first, (first + random.nextInt(1, LISTS)) % LISTS);
         long begin = events.incrementAndGet();
         Outcome outcome =
-                stored.append(node, lists.stream().map(list -> id(group, list)).toList(), value);
+                stored.append(server, lists.stream().map(list -> id(group, list)).toList(), value);
         if (outcome == Outcome.REFUSED) {
             return;
         }
@@ -87,14 +87,14 @@ public final class ListWorkload implements Workload {
     }
 
     @Override
-    public boolean read(Endpoint node, RandomGenerator random) {
-        return read(node, values.get() / VALUES_IN_GROUP);
+    public boolean read(Endpoint server, RandomGenerator random) {
+        return read(server, values.get() / VALUES_IN_GROUP);
     }
 
-    private boolean read(Endpoint node, long group) {
+    private boolean read(Endpoint server, long group) {
         List<String> ids = IntStream.range(0, LISTS).mapToObj(list -> id(group, list)).toList();
         long begin = events.incrementAndGet();
-        Optional<List<List<Long>>> found = stored.read(node, ids);
+        Optional<List<List<Long>>> found = stored.read(server, ids);
         if (found.isEmpty()) {
             return false;
         }
@@ -108,9 +108,9 @@ public final class ListWorkload implements Workload {
     }
 
     @Override
-    public boolean readAll(Endpoint node) {
+    public boolean readAll(Endpoint server) {
         for (long group = 0; group <= values.get() / VALUES_IN_GROUP; group++) {
-            if (!read(node, group)) {
+            if (!read(server, group)) {
                 return false;
             }
         }

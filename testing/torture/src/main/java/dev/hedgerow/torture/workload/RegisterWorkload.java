@@ -37,8 +37,8 @@ public final class RegisterWorkload implements Workload {
     }
 
     @Override
-    public void prepare(Endpoint node) {
-        registers.create(node);
+    public void prepare(Endpoint server) {
+        registers.create(server);
     }
 
     /** How many writes were acknowledged. */
@@ -47,13 +47,13 @@ public final class RegisterWorkload implements Workload {
     }
 
     @Override
-    public void write(Endpoint node, RandomGenerator random) {
+    public void write(Endpoint server, RandomGenerator random) {
         int register = random.nextInt(REGISTERS);
         long before = random.nextInt(3) == 0 ? known.get(register) : 0;
         long expected = before == 0 ? RegisterOperation.ANY : before;
         long value = values.incrementAndGet();
         long begin = events.incrementAndGet();
-        Outcome outcome = registers.write(node, register, value, expected);
+        Outcome outcome = registers.write(server, register, value, expected);
         if (outcome == Outcome.REFUSED) {
             return;
         }
@@ -67,13 +67,13 @@ public final class RegisterWorkload implements Workload {
     }
 
     @Override
-    public boolean read(Endpoint node, RandomGenerator random) {
-        return read(node, random.nextInt(REGISTERS), random);
+    public boolean read(Endpoint server, RandomGenerator random) {
+        return read(server, random.nextInt(REGISTERS), random);
     }
 
-    private boolean read(Endpoint node, int register, RandomGenerator random) {
+    private boolean read(Endpoint server, int register, RandomGenerator random) {
         long begin = events.incrementAndGet();
-        OptionalLong value = registers.read(node, register, random);
+        OptionalLong value = registers.read(server, register, random);
         value.ifPresent(seen -> {
             operations.add(
                     new RegisterOperation(register, false, seen, begin, events.incrementAndGet()));
@@ -83,10 +83,10 @@ public final class RegisterWorkload implements Workload {
     }
 
     @Override
-    public boolean readAll(Endpoint node) {
+    public boolean readAll(Endpoint server) {
         RandomGenerator random = new SplittableRandom(REGISTERS);
         for (int register = 0; register < REGISTERS; register++) {
-            if (!read(node, register, random)) {
+            if (!read(server, register, random)) {
                 return false;
             }
         }

@@ -13,14 +13,14 @@ public interface Registers {
         UNKNOWN
     }
 
-    void create(Endpoint node);
+    void create(Endpoint server);
 
     /**
      * @param expected the write is refused if the register has another value; {@link
      *     dev.hedgerow.simulation.RegisterOperation#ANY} without a condition
      */
-    Outcome write(Endpoint node, int register, long value, long expected);
+    Outcome write(Endpoint server, int register, long value, long expected);
 
     /** 0 if nothing was written yet; empty if the server refused the read. */
-    OptionalLong read(Endpoint node, int register, RandomGenerator random);
+    OptionalLong read(Endpoint server, int register, RandomGenerator random);
 }

@@ -26,12 +26,12 @@ public final class SetWorkload implements Workload {
 
     /** The sets behind one API. */
     public interface Sets {
-        void create(Endpoint node);
+        void create(Endpoint server);
 
-        Outcome add(Endpoint node, long set, long value);
+        Outcome add(Endpoint server, long set, long value);
 
         /** Empty if the server does not answer. */
-        Optional<List<Member>> read(Endpoint node, long set);
+        Optional<List<Member>> read(Endpoint server, long set);
     }
 
     /** A value, and the size of the set before it was added. */
@@ -57,15 +57,15 @@ public final class SetWorkload implements Workload {
     }
 
     @Override
-    public void prepare(Endpoint node) {
-        sets.create(node);
+    public void prepare(Endpoint server) {
+        sets.create(server);
     }
 
     @Override
-    public void write(Endpoint node, RandomGenerator random) {
+    public void write(Endpoint server, RandomGenerator random) {
         long value = values.incrementAndGet();
         long begin = events.incrementAndGet();
-        Outcome outcome = sets.add(node, value / VALUES_IN_SET, value);
+        Outcome outcome = sets.add(server, value / VALUES_IN_SET, value);
         if (outcome != Outcome.REFUSED) {
             long end =
                     outcome == Outcome.UNKNOWN ? RegisterOperation.NEVER : events.incrementAndGet();
@@ -74,13 +74,13 @@ public final class SetWorkload implements Workload {
     }
 
     @Override
-    public boolean read(Endpoint node, RandomGenerator random) {
-        return read(node, values.get() / VALUES_IN_SET);
+    public boolean read(Endpoint server, RandomGenerator random) {
+        return read(server, values.get() / VALUES_IN_SET);
     }
 
-    private boolean read(Endpoint node, long set) {
+    private boolean read(Endpoint server, long set) {
         long begin = events.incrementAndGet();
-        List<Member> members = sets.read(node, set).orElse(null);
+        List<Member> members = sets.read(server, set).orElse(null);
         if (members == null) {
             return false;
         }
@@ -91,9 +91,9 @@ public final class SetWorkload implements Workload {
     }
 
     @Override
-    public boolean readAll(Endpoint node) {
+    public boolean readAll(Endpoint server) {
         return LongStream.rangeClosed(0, values.get() / VALUES_IN_SET)
-                .allMatch(set -> read(node, set));
+                .allMatch(set -> read(server, set));
     }
 
     @Override

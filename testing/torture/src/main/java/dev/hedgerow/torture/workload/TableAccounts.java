@@ -31,11 +31,11 @@ public final class TableAccounts implements TransferWorkload.Accounts {
     }
 
     @Override
-    public void create(Endpoint node, int count, long balance) {
-        TableItems.createTable(node.tables(), TABLE, environment);
+    public void create(Endpoint server, int count, long balance) {
+        TableItems.createTable(server.tables(), TABLE, environment);
         accounts = IntStream.range(0, count).mapToObj(TableAccounts::account).toList();
         TableItems.transact(
-                node,
+                server,
                 IntStream.range(0, count).mapToObj(number -> add(number, balance, 0)).toList());
     }
 
@@ -51,7 +51,7 @@ public final class TableAccounts implements TransferWorkload.Accounts {
     }
 
     @Override
-    public Outcome transfer(Endpoint node, Transfer transfer) {
+    public Outcome transfer(Endpoint server, Transfer transfer) {
         var item = new HashMap<>(TableItems.key("transfer " + transfer.id()));
         item.put(
                 "transfer",
@@ -59,7 +59,7 @@ public final class TableAccounts implements TransferWorkload.Accounts {
                         transfer.id(), transfer.source(), transfer.target(), transfer.amount()));
         try {
             TableItems.transact(
-                    node,
+                    server,
                     List.of(
                             add(transfer.source(), -transfer.amount(), 1),
                             add(transfer.target(), transfer.amount(), 0),
@@ -73,9 +73,9 @@ public final class TableAccounts implements TransferWorkload.Accounts {
     }
 
     @Override
-    public Optional<Totals> totals(Endpoint node) {
+    public Optional<Totals> totals(Endpoint server) {
         try {
-            var items = TableItems.readAll(node, TABLE, accounts);
+            var items = TableItems.readAll(server, TABLE, accounts);
             return Optional.of(
                     new Totals(
                             items.stream().mapToLong(item -> number(item, "balance")).sum(),
@@ -90,11 +90,11 @@ public final class TableAccounts implements TransferWorkload.Accounts {
     }
 
     @Override
-    public Optional<Ledger> ledger(Endpoint node) {
+    public Optional<Ledger> ledger(Endpoint server) {
         try {
-            var items = TableItems.readAll(node, TABLE, accounts);
+            var items = TableItems.readAll(server, TABLE, accounts);
             List<Transfer> transfers =
-                    node
+                    server
                             .tables()
                             .scanPaginator(scan -> scan.tableName(TABLE).consistentRead(true))
                             .items()
@@ -105,7 +105,7 @@ public final class TableAccounts implements TransferWorkload.Accounts {
                                     new Transfer(
                                             parts.get(0), parts.get(1), parts.get(2), parts.get(3)))
                             .toList();
-            if (!items.equals(TableItems.readAll(node, TABLE, accounts))) {
+            if (!items.equals(TableItems.readAll(server, TABLE, accounts))) {
                 // a write with an unknown outcome took effect during the scan
                 return Optional.empty();
             }

@@ -28,9 +28,9 @@ public final class TableItems {
     private TableItems() {}
 
     /** Returns when the table can be used. */
-    public static void createTable(DynamoDbClient node, String name, Environment environment) {
+    public static void createTable(DynamoDbClient server, String name, Environment environment) {
         var _ =
-                node.createTable(create ->
+                server.createTable(create ->
                         create.tableName(name)
                                 .billingMode(BillingMode.PAY_PER_REQUEST)
                                 .attributeDefinitions(
@@ -43,7 +43,7 @@ public final class TableItems {
                                                 .attributeName(KEY)
                                                 .keyType(KeyType.HASH)
                                                 .build()));
-        while (node.describeTable(describe -> describe.tableName(name)).table().tableStatus()
+        while (server.describeTable(describe -> describe.tableName(name)).table().tableStatus()
                 != TableStatus.ACTIVE) {
             environment.clock().sleep(PAUSE);
         }
@@ -69,13 +69,13 @@ public final class TableItems {
         return list.l().stream().map(each -> Long.valueOf(each.n())).toList();
     }
 
-    static void transact(Endpoint node, List<TransactWriteItem> items) {
-        var _ = node.tables().transactWriteItems(write -> write.transactItems(items));
+    static void transact(Endpoint server, List<TransactWriteItem> items) {
+        var _ = server.tables().transactWriteItems(write -> write.transactItems(items));
     }
 
     /** Reads items in one transaction. A missing item is an empty map. */
     static List<Map<String, AttributeValue>> readAll(
-            Endpoint node, String table, List<String> ids) {
+            Endpoint server, String table, List<String> ids) {
         List<TransactGetItem> items =
                 ids.stream()
                         .map(id ->
@@ -83,7 +83,11 @@ public final class TableItems {
                                         .get(get -> get.tableName(table).key(key(id)))
                                         .build())
                         .toList();
-        return node.tables().transactGetItems(get -> get.transactItems(items)).responses().stream()
+        return server
+                .tables()
+                .transactGetItems(get -> get.transactItems(items))
+                .responses()
+                .stream()
                 .map(ItemResponse::item)
                 .toList();
     }

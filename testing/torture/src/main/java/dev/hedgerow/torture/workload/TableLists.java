@@ -15,12 +15,12 @@ public record TableLists(Environment environment) implements ListWorkload.Lists 
     public static final String TABLE = "lists";
 
     @Override
-    public void create(Endpoint node) {
-        TableItems.createTable(node.tables(), TABLE, environment);
+    public void create(Endpoint server) {
+        TableItems.createTable(server.tables(), TABLE, environment);
     }
 
     @Override
-    public Outcome append(Endpoint node, List<String> ids, long value) {
+    public Outcome append(Endpoint server, List<String> ids, long value) {
         var items = new ArrayList<TransactWriteItem>();
         for (String id : ids) {
             items.add(
@@ -42,7 +42,7 @@ public record TableLists(Environment environment) implements ListWorkload.Lists 
                             .build());
         }
         try {
-            TableItems.transact(node, items);
+            TableItems.transact(server, items);
             return Outcome.WRITTEN;
         } catch (SdkException e) {
             return Failures.outcome(e);
@@ -50,10 +50,10 @@ public record TableLists(Environment environment) implements ListWorkload.Lists 
     }
 
     @Override
-    public Optional<List<List<Long>>> read(Endpoint node, List<String> ids) {
+    public Optional<List<List<Long>>> read(Endpoint server, List<String> ids) {
         try {
             return Optional.of(
-                    TableItems.readAll(node, TABLE, ids).stream()
+                    TableItems.readAll(server, TABLE, ids).stream()
                             .map(TableLists::entries)
                             .toList());
         } catch (SdkException _) {

@@ -21,18 +21,18 @@ public final class TableRegisters implements Registers {
     }
 
     @Override
-    public void create(Endpoint node) {
-        TableItems.createTable(node.tables(), TABLE, environment);
+    public void create(Endpoint server) {
+        TableItems.createTable(server.tables(), TABLE, environment);
     }
 
     @Override
-    public Outcome write(Endpoint node, int register, long value, long expected) {
+    public Outcome write(Endpoint server, int register, long value, long expected) {
         Map<String, AttributeValue> key = TableItems.key(Integer.toString(register));
         AttributeValue number = TableItems.number(value);
         try {
             if (expected == RegisterOperation.ANY) {
                 var _ =
-                        node.tables()
+                        server.tables()
                                 .putItem(put ->
                                         put.tableName(TABLE)
                                                 .item(
@@ -43,7 +43,7 @@ public final class TableRegisters implements Registers {
                                                                 number)));
             } else {
                 var _ =
-                        node.tables()
+                        server.tables()
                                 .updateItem(update ->
                                         update.tableName(TABLE)
                                                 .key(key)
@@ -63,10 +63,10 @@ public final class TableRegisters implements Registers {
     }
 
     @Override
-    public OptionalLong read(Endpoint node, int register, RandomGenerator random) {
+    public OptionalLong read(Endpoint server, int register, RandomGenerator random) {
         try {
             AttributeValue value =
-                    node.tables()
+                    server.tables()
                             .getItem(get ->
                                     get.tableName(TABLE)
                                             .key(TableItems.key(Integer.toString(register)))
@@ -80,11 +80,11 @@ public final class TableRegisters implements Registers {
     }
 
     /** Writes an item that no read returns, and that needs much room. */
-    public static long writeLarge(Endpoint node) {
+    public static long writeLarge(Endpoint server) {
         AttributeValue content = AttributeValue.fromS("x".repeat(LARGE_BYTES));
         try {
             var _ =
-                    node.tables()
+                    server.tables()
                             .putItem(put ->
                                     put.tableName(TABLE)
                                             .item(

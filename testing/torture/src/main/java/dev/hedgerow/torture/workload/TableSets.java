@@ -28,17 +28,17 @@ public final class TableSets implements SetWorkload.Sets {
     }
 
     @Override
-    public void create(Endpoint node) {
-        TableItems.createTable(node.tables(), TABLE, environment);
+    public void create(Endpoint server) {
+        TableItems.createTable(server.tables(), TABLE, environment);
     }
 
     @Override
-    public Outcome add(Endpoint node, long set, long value) {
+    public Outcome add(Endpoint server, long set, long value) {
         String own = set + "/" + value % 2;
         String other = set + "/" + (value + 1) % 2;
         List<List<Member>> halves;
         try {
-            halves = read(node, List.of(own, other));
+            halves = read(server, List.of(own, other));
         } catch (SdkException _) {
             return Outcome.REFUSED;
         }
@@ -47,7 +47,7 @@ public final class TableSets implements SetWorkload.Sets {
         AttributeValue member = TableItems.numbers(value, ownSize + otherSize);
         try {
             TableItems.transact(
-                    node, List.of(append(own, ownSize, member), check(other, otherSize)));
+                    server, List.of(append(own, ownSize, member), check(other, otherSize)));
             return Outcome.WRITTEN;
         } catch (SdkException e) {
             return Failures.outcome(e);
@@ -86,10 +86,10 @@ public final class TableSets implements SetWorkload.Sets {
     }
 
     @Override
-    public Optional<List<Member>> read(Endpoint node, long set) {
+    public Optional<List<Member>> read(Endpoint server, long set) {
         try {
             return Optional.of(
-                    read(node, List.of(set + "/0", set + "/1")).stream()
+                    read(server, List.of(set + "/0", set + "/1")).stream()
                             .flatMap(List::stream)
                             .toList());
         } catch (SdkException _) {
@@ -97,8 +97,8 @@ public final class TableSets implements SetWorkload.Sets {
         }
     }
 
-    private static List<List<Member>> read(Endpoint node, List<String> ids) {
-        return TableItems.readAll(node, TABLE, ids).stream().map(TableSets::members).toList();
+    private static List<List<Member>> read(Endpoint server, List<String> ids) {
+        return TableItems.readAll(server, TABLE, ids).stream().map(TableSets::members).toList();
     }
 
     private static List<Member> members(Map<String, AttributeValue> item) {

@@ -24,13 +24,13 @@ public final class TransferWorkload implements Workload {
 
     /** The accounts behind one API. Reads are empty if the server does not answer. */
     public interface Accounts {
-        void create(Endpoint node, int count, long balance);
+        void create(Endpoint server, int count, long balance);
 
-        Outcome transfer(Endpoint node, Transfer transfer);
+        Outcome transfer(Endpoint server, Transfer transfer);
 
-        Optional<Totals> totals(Endpoint node);
+        Optional<Totals> totals(Endpoint server);
 
-        Optional<Ledger> ledger(Endpoint node);
+        Optional<Ledger> ledger(Endpoint server);
     }
 
     public record Transfer(long id, long source, long target, long amount) {}
@@ -67,17 +67,17 @@ public final class TransferWorkload implements Workload {
     }
 
     @Override
-    public void prepare(Endpoint node) {
-        accounts.create(node, ACCOUNTS, EACH);
+    public void prepare(Endpoint server) {
+        accounts.create(server, ACCOUNTS, EACH);
     }
 
     @Override
-    public void write(Endpoint node, RandomGenerator random) {
+    public void write(Endpoint server, RandomGenerator random) {
         long id = started.incrementAndGet();
         long source = random.nextInt(ACCOUNTS);
         long target = (source + random.nextInt(1, ACCOUNTS)) % ACCOUNTS;
         long begin = events.incrementAndGet();
-        Outcome outcome = accounts.transfer(node, new Transfer(id, source, target, id % 100));
+        Outcome outcome = accounts.transfer(server, new Transfer(id, source, target, id % 100));
         if (outcome == Outcome.WRITTEN) {
             acknowledged.add(id);
         } else if (outcome == Outcome.REFUSED) {
@@ -87,10 +87,10 @@ public final class TransferWorkload implements Workload {
     }
 
     @Override
-    public boolean read(Endpoint node, RandomGenerator random) {
+    public boolean read(Endpoint server, RandomGenerator random) {
         long begin = events.incrementAndGet();
         long least = acknowledged.size();
-        Totals seen = accounts.totals(node).orElse(null);
+        Totals seen = accounts.totals(server).orElse(null);
         if (seen == null) {
             return false;
         }
@@ -111,8 +111,8 @@ public final class TransferWorkload implements Workload {
     }
 
     @Override
-    public boolean readAll(Endpoint node) {
-        Optional<Ledger> ledger = accounts.ledger(node);
+    public boolean readAll(Endpoint server) {
+        Optional<Ledger> ledger = accounts.ledger(server);
         ledger.ifPresent(this::compare);
         return ledger.isPresent();
     }

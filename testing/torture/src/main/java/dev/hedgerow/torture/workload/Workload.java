@@ -8,16 +8,16 @@ public interface Workload {
     String name();
 
     /** Creates what the requests need. */
-    void prepare(Endpoint node);
+    void prepare(Endpoint server);
 
     /** Sends a write, and notes its outcome. */
-    void write(Endpoint node, RandomGenerator random);
+    void write(Endpoint server, RandomGenerator random);
 
     /** Sends a read. Returns false if the server did not answer it. */
-    boolean read(Endpoint node, RandomGenerator random);
+    boolean read(Endpoint server, RandomGenerator random);
 
     /** Reads everything. Returns false if the server refused it. */
-    boolean readAll(Endpoint node);
+    boolean readAll(Endpoint server);
 
     /**
      * Checks all operations, after their end.

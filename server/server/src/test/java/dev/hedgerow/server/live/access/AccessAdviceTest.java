@@ -28,7 +28,7 @@ final class AccessAdviceTest {
     @BeforeAll
     static void start(@TempDir Path folder) throws IOException {
         provider = new ForgedProvider();
-        server = provider.node(folder);
+        server = provider.server(folder);
     }
 
     @AfterAll

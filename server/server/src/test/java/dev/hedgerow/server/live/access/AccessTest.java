@@ -86,7 +86,7 @@ class AccessTest {
 
     @Test
     void emptyListsOfAnAccessKeyAllowNothing() {
-        var keys = server.node().features().tables().keys();
+        var keys = server.runtime().features().tables().keys();
         var noTable = Map.of("name", "a", "tables", List.of(), "actions", List.of("admin"));
         var noAction = Map.of("name", "a", "actions", List.of());
         for (Map<String, ?> requested : List.of(noTable, noAction)) {

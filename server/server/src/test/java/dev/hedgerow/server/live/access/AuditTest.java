@@ -155,7 +155,7 @@ final class AuditTest {
         ofMemories();
         ofGraphs();
 
-        assertThat(server.node().routes())
+        assertThat(server.runtime().routes())
                 .filteredOn(each -> each.audit().equals(Optional.of(new Route.Audit.ByItself())))
                 .extracting(each -> each.endpoint().toString())
                 .filteredOn(each ->
@@ -309,7 +309,7 @@ final class AuditTest {
                                 "POST /schema/apply",
                                 "{'graphs': 'renamed', 'schema': 'node A { k: I64 @key }'}")
                         .text("id"));
-        Core core = server.node().core();
+        Core core = server.runtime().core();
         Actions.Job<?> warm =
                 core.actions()
                         .job(core.accessTokens().caller(server.token(), ""), "warm", "g", "main");
@@ -337,7 +337,7 @@ final class AuditTest {
     }
 
     @Test
-    void nodeDoesNotStartWithAChangeThatDeclaresNothing() {
+    void serverDoesNotStartWithAChangeThatDeclaresNothing() {
         Route silent =
                 Route.of(
                                 BranchEndpoints.CREATE_TAG,
@@ -346,7 +346,7 @@ final class AuditTest {
                                 })
                         .needs(Privilege.WRITE, "tag");
         var rest = new RestContext(server.environment(), Quotas.DEFAULT, 1 << 20);
-        assertThatThrownBy(() -> rest.open(server.node().core(), List.of(silent)))
+        assertThatThrownBy(() -> rest.open(server.runtime().core(), List.of(silent)))
                 .hasMessageContaining("audit log")
                 .hasMessageContaining("/tags");
     }

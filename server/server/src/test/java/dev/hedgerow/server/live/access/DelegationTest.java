@@ -53,7 +53,7 @@ final class DelegationTest {
     @BeforeAll
     static void start(@TempDir Path folder) throws IOException {
         provider = new ForgedProvider();
-        server = provider.node(folder.resolve("control"));
+        server = provider.server(folder.resolve("control"));
     }
 
     @AfterAll
@@ -285,37 +285,41 @@ final class DelegationTest {
             throws IOException {
         try (var old = new ForgedProvider();
                 var next = new ForgedProvider();
-                var node =
+                var server =
                         LiveServer.withFlags(
                                 folder.resolve("control"),
                                 List.of("--oidc-hosts", old.host() + "," + next.host()))) {
-            old.register(node);
-            LiveServer east = node.addCell("east");
+            old.register(server);
+            LiveServer east = server.addCell("east");
             // more than one transaction signs out
             var secrets =
                     new ArrayList<>(
                             IntStream.range(0, 25).mapToObj(i -> old.jwt("user" + i)).toList());
             secrets.add(
-                    node.ask(
+                    server.ask(
                                     secrets.getLast(),
                                     "POST",
                                     "/v1/tokens",
                                     Map.of("name", "t", "validSeconds", 600))
                             .text("token"));
-            old.register(node);
+            old.register(server);
             secrets.forEach(each -> ok(east.ask(each, "GET", "/v1/tokens/self", null)));
-            node.policy("rules: [{id: a, user: user0, graphs: ['*'], actions: [administer]}]");
+            server.policy("rules: [{id: a, user: user0, graphs: ['*'], actions: [administer]}]");
             assertThat(
-                            node.ask(secrets.getFirst(), "DELETE", "/v1/tenants/default/oidc", null)
+                            server.ask(
+                                            secrets.getFirst(),
+                                            "DELETE",
+                                            "/v1/tenants/default/oidc",
+                                            null)
                                     .text("detail"))
                     .contains("Use the operator's token");
-            var core = node.node().core();
+            var core = server.runtime().core();
             var running = core.accessTokens().caller(secrets.getFirst(), "");
 
             if (isReplaced) {
-                next.register(node);
+                next.register(server);
             } else {
-                ok(node.delete("/v1/tenants/default/oidc"));
+                ok(server.delete("/v1/tenants/default/oidc"));
             }
 
             assertThat(secrets)
@@ -323,7 +327,7 @@ final class DelegationTest {
                             each -> east.ask(each, "GET", "/v1/tokens/self", null).status() == 401);
             assertThatThrownBy(() -> core.once().execute(running, Optional.empty(), "", _ -> ""))
                     .hasMessageContaining("revoked");
-            old.register(node);
+            old.register(server);
             assertThat(secrets)
                     .allMatch(
                             each -> east.ask(each, "GET", "/v1/tokens/self", null).status() == 401);
@@ -702,7 +706,7 @@ id
     @ParameterizedTest
     @ValueSource(
             strings = {"Rule of main", "expire-branches", "zed via x", "zed via", "x as reviewer"})
-    void tokenCannotPassForAnActorThatTheNodeNames(String name) {
+    void tokenCannotPassForAnActorThatTheServerNames(String name) {
         assertThat(server.post("/v1/tokens", Map.of("name", name)).code())
                 .isEqualTo("invalid_request");
     }

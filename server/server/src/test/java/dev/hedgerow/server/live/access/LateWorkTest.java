@@ -46,7 +46,7 @@ final class LateWorkTest {
     @BeforeEach
     void start() throws IOException {
         provider = new ForgedProvider();
-        server = provider.node(folder, "--csv-hosts", provider.host());
+        server = provider.server(folder, "--csv-hosts", provider.host());
         server.towns("g");
         server.policy(RULE);
     }
@@ -95,7 +95,7 @@ final class LateWorkTest {
         String jwt = provider.jwt("mia", "staff");
         Runnable expiry =
                 () -> {
-                    server.node().core().accessTokens().sessions().end(jwt);
+                    server.runtime().core().accessTokens().sessions().end(jwt);
                     server.policy(RULE.replace("'*'", "'*', more"));
                 };
         assertThat(server.askLate(jwt, "POST", G + "/load", ROW, expiry).status()).isEqualTo(200);
@@ -180,9 +180,9 @@ final class LateWorkTest {
 
     /** An operation that was cancelled before it could run. */
     private <Q> String cancelled(OperationType<Q> type, Q request) {
-        Operations operations = server.node().core().operations();
+        Operations operations = server.runtime().core().operations();
         return "/v1/operations/"
-                + server.node()
+                + server.runtime()
                         .core()
                         .store()
                         .transact(tx -> {
@@ -198,7 +198,7 @@ final class LateWorkTest {
 
     @Test
     void retryHasTheRightsOfItsCallerAndOfNow() {
-        Core core = server.node().core();
+        Core core = server.runtime().core();
         String schema = LiveServer.TOWNS + "node More { code: String @key }";
         String ofMany =
                 "/v1/operations/"

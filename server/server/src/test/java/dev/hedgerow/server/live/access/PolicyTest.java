@@ -49,7 +49,7 @@ final class PolicyTest {
     @BeforeEach
     void start() throws IOException {
         provider = new ForgedProvider();
-        server = provider.node(folder.resolve("control"));
+        server = provider.server(folder.resolve("control"));
     }
 
     @AfterEach
@@ -283,7 +283,7 @@ final class PolicyTest {
         post(server.token(), "", "name", "g");
         String nobody = user("nobody");
         List<String> admitted =
-                server.node().routes().stream()
+                server.runtime().routes().stream()
                         .filter(route -> route.endpoint().needsToken())
                         .map(route -> route.endpoint())
                         .filter(each ->
@@ -646,7 +646,7 @@ rules:
 
     @Test
     void refusalsTakeLittleMemoryAndHideNobody() {
-        AuditLog log = server.node().core().audit();
+        AuditLog log = server.runtime().core().audit();
         var rita = new AuditLog.Subject(AccessTokens.TENANT, "", "rita", "", "");
         IntStream.range(0, 10_001)
                 .forEach(i ->
@@ -692,7 +692,7 @@ rules:
             assertThat(server.get("/v1/graphs/g").status()).isEqualTo(200);
             server.ended(server.delete("/v1/graphs/g?purge=true").text("id"));
             expected.add("admin|purge a graph|g|done");
-            east.node().core().audit().flush();
+            east.runtime().core().audit().flush();
             assertThat(east.audit(""))
                     .contains("admin|read|g|done")
                     .filteredOn(expected::contains)
@@ -706,7 +706,7 @@ rules:
         }
         assertThat(server.get("/v1/audit").json().at("/silentCells/0").asString())
                 .isEqualTo("east");
-        AuditLog log = server.node().core().audit();
+        AuditLog log = server.runtime().core().audit();
         var _ = log.trim(server.environment().clock().instant().plusSeconds(60));
         assertThat(log.read(Instant.EPOCH, "", false, 10)).isEmpty();
     }

@@ -73,7 +73,7 @@ final class SignInTest {
     @BeforeEach
     void start() throws IOException {
         provider = new ForgedProvider();
-        server = provider.node(folder.resolve("control"));
+        server = provider.server(folder.resolve("control"));
     }
 
     @AfterEach
@@ -369,14 +369,14 @@ final class SignInTest {
 
     @Test
     void agentDisplacesNoSessionOfItsUser() {
-        Principal mia = server.node().core().accessTokens().anyCaller(provider.jwt("mia"), "");
+        Principal mia = server.runtime().core().accessTokens().anyCaller(provider.jwt("mia"), "");
         String agent = provider.ofAgent("mia", "graphs:read");
         assertThat(
                         Stream.of("~", "=")
                                 .map(end ->
                                         server.tool(agent + end, "list_graphs", Map.of()).status()))
                 .containsOnly(401);
-        AccessTokens tokens = server.node().core().accessTokens();
+        AccessTokens tokens = server.runtime().core().accessTokens();
         List<Principal> agents =
                 Stream.generate(() -> tokens.anyCaller(provider.ofAgent("mia", "graphs:read"), ""))
                         .limit(100)
@@ -533,7 +533,7 @@ final class SignInTest {
         assertThat(
                         Stream.of(mia, owned, provider.ofAgent("mia", "graphs:read"))
                                 .map(each ->
-                                        server.node()
+                                        server.runtime()
                                                 .core()
                                                 .accessTokens()
                                                 .anyCaller(each, "")

@@ -297,7 +297,7 @@ final class ArchivesTest {
                         seen.addAll(now);
                         return !now.isEmpty() && !now.contains(seen.first());
                     });
-            CellLink link = server.node().core().locator().link();
+            CellLink link = server.runtime().core().locator().link();
             assertThat(CellBackup.covers(link, 0, Instant.EPOCH)).isTrue();
             assertThat(
                             CellBackup.covers(
@@ -339,7 +339,7 @@ final class ArchivesTest {
     void dumpAcrossAHibernationFails() throws IOException {
         try (var server = new LiveServer(folder)) {
             server.towns("shop");
-            Core all = server.node().core();
+            Core all = server.runtime().core();
             var shop =
                     all.authorizer()
                             .whole(all.accessTokens().caller(server.token(), ""), "dump", "shop");

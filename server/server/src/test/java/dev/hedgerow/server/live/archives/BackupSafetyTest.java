@@ -64,7 +64,7 @@ final class BackupSafetyTest {
     @BeforeAll
     static void start() throws IOException {
         server = LiveServer.withFlags(folder, List.of("--backup-check-interval", "1d"));
-        core = server.node().core();
+        core = server.runtime().core();
     }
 
     @AfterAll
@@ -206,11 +206,11 @@ final class BackupSafetyTest {
     }
 
     /** Returns a time at which the graph has the towns A and B, which it lacks afterwards. */
-    private static Instant emptiedAfter(LiveServer node, String graph) {
-        Store store = node.node().core().store();
+    private static Instant emptiedAfter(LiveServer server, String graph) {
+        Store store = server.runtime().core().store();
         Instant time = store.time().plusMillis(1);
-        await(node, () -> store.time().isAfter(time.plusMillis(1)));
-        ok(query(node, graph, "MATCH (t:Town) DETACH DELETE t"));
+        await(server, () -> store.time().isAfter(time.plusMillis(1)));
+        ok(query(server, graph, "MATCH (t:Town) DETACH DELETE t"));
         return time;
     }
 
@@ -240,7 +240,7 @@ final class BackupSafetyTest {
         server.towns("charged");
         byte[] dump =
                 ok(server.get("/v1/graphs/charged/dump")).body().getBytes(StandardCharsets.UTF_8);
-        var caller = Principal.ofNode("ann", "ann", "default", Privilege.ADMINISTER);
+        var caller = Principal.ofServer("ann", "ann", "default", Privilege.ADMINISTER);
         Function<RequestOperation, Graphs.Staged> stage =
                 _ -> {
                     assertThat(ResourceAccount.current()).isNotSameAs(ResourceAccount.UNLIMITED);

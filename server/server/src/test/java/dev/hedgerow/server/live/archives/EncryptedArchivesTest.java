@@ -166,7 +166,7 @@ final class EncryptedArchivesTest {
                             .contains("has none of its keys", id(OLD));
                 }
                 assertThat(server.get("/v1/archive").json().get("problems")).hasSize(4);
-                assertThat(ArchiveInspection.missingKeys(server.node().core()))
+                assertThat(ArchiveInspection.missingKeys(server.runtime().core()))
                         .singleElement()
                         .asString()
                         .contains("--archive-key-file", id(OLD));
@@ -210,7 +210,7 @@ final class EncryptedArchivesTest {
         }
         try (var server = start(OLD)) {
             assertThat(server.post(SHOP + "/wake", null).body()).contains("archive-plaintext");
-            assertThat(ArchiveInspection.missingKeys(server.node().core()))
+            assertThat(ArchiveInspection.missingKeys(server.runtime().core()))
                     .containsExactly("--archive-plaintext");
         }
         List<String> migration = flags(OLD);

@@ -75,7 +75,7 @@ class ExportsTest {
     }
 
     @Test
-    void nodeWritesOnlyToEmptyAllowedLocationsAndReportsThemAfterAnErasure() throws IOException {
+    void serverWritesOnlyToEmptyAllowedLocationsAndReportsThemAfterAnErasure() throws IOException {
         try (var server = new LiveServer(folder)) {
             server.towns("g");
             Path to = server.files().resolve("one");

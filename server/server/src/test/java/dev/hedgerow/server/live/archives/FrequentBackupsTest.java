@@ -53,7 +53,7 @@ final class FrequentBackupsTest {
 
     /** A time after all commits so far, and before all later ones. */
     private static Instant now(LiveServer server) {
-        Store store = server.node().core().store();
+        Store store = server.runtime().core().store();
         Instant time = store.time().plusMillis(1);
         await(server, () -> store.time().isAfter(time.plusMillis(1)));
         return time;
@@ -120,7 +120,7 @@ final class FrequentBackupsTest {
     @LongTier
     void thinnedBackupsOfThreeDaysRestoreAndReachEachCommit() throws IOException {
         try (var server = new LiveServer(folder)) {
-            Core core = server.node().core();
+            Core core = server.runtime().core();
             var graph = core.graphs().open(new GraphId(server.towns("shop")));
             Instant first = Instant.parse("2020-01-01T00:00:00Z");
             var commits = new ArrayList<String>();
@@ -179,7 +179,7 @@ final class FrequentBackupsTest {
             Instant first = now(server);
             await(
                     server,
-                    () -> server.node().core().store().time().isAfter(first.plusMillis(1_001)));
+                    () -> server.runtime().core().store().time().isAfter(first.plusMillis(1_001)));
             done(server, server.post("/v1/backups", null));
 
             JsonNode report =
@@ -232,7 +232,7 @@ final class FrequentBackupsTest {
     void backupOfAnIdleStoreReadsUnderOnePercent() throws IOException {
         assumeTrue(Files.exists(IO));
         try (var server = new LiveServer(folder)) {
-            Store store = server.node().core().store();
+            Store store = server.runtime().core().store();
             fill(store, new Random(1), 100);
             store.compact();
             done(server, server.post("/v1/backups", null));

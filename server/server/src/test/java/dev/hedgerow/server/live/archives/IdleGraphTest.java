@@ -100,7 +100,7 @@ final class IdleGraphTest {
             done(server, server.post(SHOP + "/hibernate", null));
         }
         try (var server = new LiveServer(folder)) {
-            String asleep = server.node().core().store().time().toString();
+            String asleep = server.runtime().core().store().time().toString();
             assertThat(server.get(SHOP + "/storage").json().get("stateBytes").asLong())
                     .isEqualTo(bytes);
             ok(server.get("/v1/usage"));

@@ -88,7 +88,7 @@ final class RestoreInPlaceTest {
 
     private long epoch() {
         var id = new GraphId(server.get(SHOP).text("id"));
-        return server.node().core().store().transact(tx -> Graphs.epoch(tx, id));
+        return server.runtime().core().store().transact(tx -> Graphs.epoch(tx, id));
     }
 
     private List<String> deleted() {
@@ -113,7 +113,7 @@ final class RestoreInPlaceTest {
         backUp();
         ok(server.delete("/v1/tokens/" + revoked.text("id")));
         String token = token("app", "write", Map.of()).text("token");
-        Core core = server.node().core();
+        Core core = server.runtime().core();
         String session =
                 core.accessTokens()
                         .sessions()
@@ -248,11 +248,11 @@ final class RestoreInPlaceTest {
     @Test
     void renamedGraphReturnsToATime() {
         server.towns("shop");
-        String time = server.node().core().store().time().plusMillis(1).toString();
+        String time = server.runtime().core().store().time().plusMillis(1).toString();
         await(
                 server,
                 () ->
-                        server.node()
+                        server.runtime()
                                 .core()
                                 .store()
                                 .time()

@@ -349,7 +349,7 @@ final class AutomationTest {
                         return super.read(into, offset, length);
                     }
                 };
-        Core core = server.node().core();
+        Core core = server.runtime().core();
         var load =
                 new LoadResource.Load(
                         "main",
@@ -400,7 +400,7 @@ final class AutomationTest {
                         return super.read(into, offset, length);
                     }
                 };
-        Core core = server.node().core();
+        Core core = server.runtime().core();
         assertThatThrownBy(() ->
                         core.catalog()
                                 .loadDump(

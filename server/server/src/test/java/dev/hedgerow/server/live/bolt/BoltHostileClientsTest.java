@@ -56,7 +56,7 @@ final class BoltHostileClientsTest {
     private int port;
 
     @BeforeEach
-    void startNode() throws IOException {
+    void startServer() throws IOException {
         Limits.Bodies bodies = new Limits.Bodies(1 << 20, 1 << 20, 64, 1_000, 16 << 20);
         server =
                 new LiveServer(

@@ -487,7 +487,7 @@ final class BoltTest {
     }
 
     @Test
-    void portUsesTheCertificateOfTheNode(@TempDir Path other) throws IOException {
+    void portUsesTheCertificateOfTheServer(@TempDir Path other) throws IOException {
         try (LiveServer secure = LiveServer.withTls(other);
                 var own = new BoltDrivers()) {
             int tls = secure.openBolt(BoltLimits.DEFAULT);

@@ -157,7 +157,7 @@ class ImportCommandTest {
     }
 
     @Test
-    void filesAreSentAgainToANodeThatLacksThem() throws IOException {
+    void filesAreSentAgainToAServerThatLacksThem() throws IOException {
         server.post(
                 "/v1/graphs",
                 Map.of("name", "boats", "schema", "node Boat { id: I64 @key name: String }"));

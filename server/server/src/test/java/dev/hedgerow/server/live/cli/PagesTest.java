@@ -169,7 +169,7 @@ final class PagesTest {
         server.post("/v1/graphs", Map.of("name", "m"));
         for (int i = 0; i < COUNT; i++) {
             createInGraph("item" + i);
-            createInNode("item" + i);
+            createInServer("item" + i);
         }
     }
 
@@ -192,7 +192,7 @@ final class PagesTest {
         created(name, MemoryEndpoints.LIST_FACTS);
     }
 
-    private static void createInNode(String name) throws IOException {
+    private static void createInServer(String name) throws IOException {
         Stream.of(
                         GraphEndpoints.LIST_GRAPHS,
                         GraphEndpoints.LIST_USAGE,
@@ -226,7 +226,7 @@ final class PagesTest {
         var ids = new Ids(server.environment());
         var volume = new VolumeClaim(ids.volume(), 0, false, new VolumeSpace(1, 1));
         var spec = new InstanceSpec("127.0.0.1:1", "z", "t", new Capacity(1, 1, 1), Map.of());
-        var fleet = new Fleet(server.node().core().store(), server.environment());
+        var fleet = new Fleet(server.runtime().core().store(), server.environment());
         created(
                 fleet.join(ids.instance(), spec, name, volume).id().value(),
                 FleetEndpoints.LIST_INSTANCES);

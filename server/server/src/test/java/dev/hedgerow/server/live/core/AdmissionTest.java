@@ -38,7 +38,7 @@ class AdmissionTest {
         var release = new CompletableFuture<Boolean>();
         try (var server = new LiveServer(folder);
                 var threads = Executors.newVirtualThreadPerTaskExecutor()) {
-            Queries queries = server.node().core().queries();
+            Queries queries = server.runtime().core().queries();
             var holders = new AtomicInteger();
             List<CompletableFuture<Answer>> answers;
             try {
@@ -106,7 +106,7 @@ class AdmissionTest {
             String ofMain = apply(server, acme, "main", "w: I64?");
 
             assertThat(
-                            server.node()
+                            server.runtime()
                                     .core()
                                     .operations()
                                     .require(new OperationId(slow))
@@ -181,7 +181,7 @@ class AdmissionTest {
         try (var server = new LiveServer(folder)) {
             server.post(
                     "/v1/graphs", Map.of("name", "g", "schema", SCHEMA.formatted("text: String")));
-            server.node().core().queries().limitMemory(() -> 1 << 20);
+            server.runtime().core().queries().limitMemory(() -> 1 << 20);
             var rows =
                     Stream.of(1, 2, 3, 4)
                             .map(id ->

@@ -22,7 +22,7 @@ class BackupTest {
     @TempDir Path folder;
 
     @Test
-    void restoredNodeHasWhatWasThere() throws IOException {
+    void restoredServerHasWhatWasThere() throws IOException {
         Path copy = folder.resolve("copy");
         String head;
         String secret;
@@ -140,7 +140,7 @@ class BackupTest {
     }
 
     @Test
-    void restoredNodeRejectsLostCommitsAndCanEndOldTokens() throws IOException {
+    void restoredServerRejectsLostCommitsAndCanEndOldTokens() throws IOException {
         Path copy = folder.resolve("copy");
         String kept;
         String lost;

@@ -42,7 +42,7 @@ final class CypherPortsTest {
     @BeforeAll
     static void start(@TempDir Path folder) throws IOException {
         files = new ForgedProvider();
-        server = files.node(folder, "--csv-hosts", files.host());
+        server = files.server(folder, "--csv-hosts", files.host());
         bolt = server.openBolt(BoltLimits.DEFAULT);
     }
 

@@ -767,7 +767,7 @@ final class FeatureModelTest {
     }
 
     private Core coreOf(String graph) {
-        return (fleet.cellOf(graph).equals("east") ? fleet.cell("east") : server).node().core();
+        return (fleet.cellOf(graph).equals("east") ? fleet.cell("east") : server).runtime().core();
     }
 
     private String head(String graph) {

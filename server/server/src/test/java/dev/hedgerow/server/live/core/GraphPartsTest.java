@@ -90,7 +90,7 @@ final class GraphPartsTest {
     }
 
     private static List<String> keysWith(LiveServer server, String id) {
-        try (var now = server.node().core().store().snapshot()) {
+        try (var now = server.runtime().core().store().snapshot()) {
             return StreamSupport.stream(now.stream(KeyRange.ALL).spliterator(), false)
                     .filter(row ->
                             row.key().toString().contains(id)

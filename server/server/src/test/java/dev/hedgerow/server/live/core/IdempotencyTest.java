@@ -566,23 +566,23 @@ class IdempotencyTest {
     @Test
     void writeOfAUserOrProviderRepeatedWithItsKeyHappensOnce(@TempDir Path own) throws IOException {
         try (var provider = new ForgedProvider();
-                var node = provider.node(own)) {
+                var server = provider.server(own)) {
             String mia = provider.jwt("mia", "staff");
-            node.policy(
+            server.policy(
                     "rules: [{id: a, group: 'oidc:staff', graphs: ['*'], actions: [administer]}]");
-            node.towns("g");
-            node.post("/v1/graphs/g/branches", Map.of("name", "x"));
-            String review = node.post("/v1/graphs/g/reviews", Map.of("from", "x")).text("id");
+            server.towns("g");
+            server.post("/v1/graphs/g/branches", Map.of("name", "x"));
+            String review = server.post("/v1/graphs/g/reviews", Map.of("from", "x")).text("id");
             List<Object> bodies =
                     List.of(
                             Map.of(),
                             Map.of("name", "noor", "password", "12345678"),
                             Map.of("disabled", true),
                             "",
-                            node.get("/v1/tenants/default/oidc").body(),
-                            Map.of("text", node.get("/v1/policy").text("text")),
+                            server.get("/v1/tenants/default/oidc").body(),
+                            Map.of("text", server.get("/v1/policy").text("text")),
                             "");
-            assertThat(node.ask(mia, "GET", "/v1/tokens/self", null).status()).isEqualTo(200);
+            assertThat(server.ask(mia, "GET", "/v1/tokens/self", null).status()).isEqualTo(200);
             for (int i = 0; i < OF_USERS.size(); i++) {
                 String[] route =
                         OF_USERS.get(i)
@@ -594,17 +594,17 @@ class IdempotencyTest {
                 Supplier<Integer> entries =
                         () ->
                                 (int)
-                                        node.audit("").stream()
+                                        server.audit("").stream()
                                                 .filter(each ->
                                                         !each.matches(
                                                                 ".*(sign in|close a provider).*"))
                                                 .count();
                 // a user cannot remove the own provider
-                String caller = i < OF_USERS.size() - 1 ? mia : node.token();
+                String caller = i < OF_USERS.size() - 1 ? mia : server.token();
                 int before = entries.get();
                 for (int again = 0; again < 2; again++) {
                     assertThat(
-                                    node.ask(
+                                    server.ask(
                                                     caller,
                                                     route[0],
                                                     route[1],

@@ -54,7 +54,7 @@ class LoadEventsTest {
     void loadOfParquetIsChargedItsFullBuffers() throws IOException {
         try (var server = new LiveServer(folder)) {
             server.towns("towns");
-            Core core = server.node().core();
+            Core core = server.runtime().core();
             var charged = new AtomicLong();
             var load =
                     new LoadResource.Load(

@@ -93,8 +93,8 @@ final class RevisionsTest {
     }
 
     private void expireHistory() {
-        Store store = server.node().core().store();
-        Graph open = server.node().core().graphs().find("default", name).orElseThrow();
+        Store store = server.runtime().core().store();
+        Graph open = server.runtime().core().graphs().find("default", name).orElseThrow();
         store.transact(tx -> {
             Store.Scope.find(tx, open.keys()).orElseThrow().retain(tx, Optional.of(Duration.ZERO));
             return open;

@@ -122,7 +122,7 @@ final class TreesTest {
     }
 
     private Graph open() {
-        return server.node().core().graphs().find("default", name).orElseThrow();
+        return server.runtime().core().graphs().find("default", name).orElseThrow();
     }
 
     /** Creates b0 below main, and then b1 and so on. */
@@ -400,7 +400,7 @@ final class TreesTest {
         ok(server.ask(admin, "PUT", path("agent/guarded"), Map.of("protected", true)));
         ok(post(robin, "/reviews", Map.of("from", "agent/reviewed")));
         var _ =
-                server.node()
+                server.runtime()
                         .core()
                         .store()
                         .transact(tx -> {

@@ -598,53 +598,54 @@ class OpenapiLiveTest {
 
         private void users() {
             try (var provider = new ForgedProvider();
-                    var node = provider.node(server.data().resolveSibling("users"))) {
+                    var member = provider.server(server.data().resolveSibling("users"))) {
                 String oidc = "/v1/tenants/default/oidc";
-                JsonNode settings = recorded("showOidc", node.get(oidc)).json();
-                recorded("setOidc", node.ask(node.token(), "PUT", oidc, settings.toString()));
-                recorded("showSignIn", node.get("/v1/sign-in"));
+                JsonNode settings = recorded("showOidc", member.get(oidc)).json();
+                recorded("setOidc", member.ask(member.token(), "PUT", oidc, settings.toString()));
+                recorded("showSignIn", member.get("/v1/sign-in"));
                 recorded(
                         "createUser",
-                        node.post("/v1/users", Map.of("name", "mia", "password", "12345678")));
+                        member.post("/v1/users", Map.of("name", "mia", "password", "12345678")));
                 String mia =
                         recorded(
                                         "signIn",
-                                        node.post(
+                                        member.post(
                                                 "/v1/sign-in",
                                                 Map.of("user", "mia", "password", "12345678")))
                                 .text("token");
                 recorded(
                         "applyPolicy",
-                        node.post(
+                        member.post(
                                 "/v1/policy",
                                 Map.of(
                                         "text",
                                         "rules: [{id: a, user: mia, graphs: [g], actions: [approve]}]")));
-                recorded("showPolicy", node.get("/v1/policy"));
-                recorded("showOwnToken", node.ask(mia, "GET", "/v1/tokens/self", null));
+                recorded("showPolicy", member.get("/v1/policy"));
+                recorded("showOwnToken", member.ask(mia, "GET", "/v1/tokens/self", null));
                 recorded(
                         "explainPolicy",
-                        node.get("/v1/policy/explanation?user=mia&action=read&graph=g"));
-                node.towns("g");
-                node.post("/v1/graphs/g/branches", Map.of("name", "x"));
-                String review = node.post("/v1/graphs/g/reviews", Map.of("from", "x")).text("id");
+                        member.get("/v1/policy/explanation?user=mia&action=read&graph=g"));
+                member.towns("g");
+                member.post("/v1/graphs/g/branches", Map.of("name", "x"));
+                String review = member.post("/v1/graphs/g/reviews", Map.of("from", "x")).text("id");
                 recorded(
                         "approveReview",
-                        node.ask(
+                        member.ask(
                                 mia,
                                 "POST",
                                 "/v1/graphs/g/reviews/%s/approve".formatted(review),
                                 Map.of()));
                 recorded(
                         "changePassword",
-                        node.post("/v1/password", Map.of("current", "a", "password", "b")));
+                        member.post("/v1/password", Map.of("current", "a", "password", "b")));
                 recorded(
                         "changeUser",
-                        node.ask(node.token(), "PUT", "/v1/users/mia", Map.of("disabled", true)));
-                recorded("listUsers", node.get("/v1/users"));
-                recorded("deleteUser", node.delete("/v1/users/mia"));
-                recorded("deleteOidc", node.delete(oidc));
-                recorded("listAudit", node.get("/v1/audit"));
+                        member.ask(
+                                member.token(), "PUT", "/v1/users/mia", Map.of("disabled", true)));
+                recorded("listUsers", member.get("/v1/users"));
+                recorded("deleteUser", member.delete("/v1/users/mia"));
+                recorded("deleteOidc", member.delete(oidc));
+                recorded("listAudit", member.get("/v1/audit"));
             } catch (IOException e) {
                 throw new UncheckedIOException(e);
             }

@@ -58,8 +58,8 @@ final class TlsTest {
         return Optional.of(server.data().resolve("cluster/authority.pem"));
     }
 
-    private HedgerowClient client(URI url, Optional<Path> authorities, List<Path> nodes) {
-        var trust = new TrustedCertificates(authorities, nodes);
+    private HedgerowClient client(URI url, Optional<Path> authorities, List<Path> servers) {
+        var trust = new TrustedCertificates(authorities, servers);
         return HedgerowClient.connect(
                 new Address(List.of(url), Optional.of(server.token()), trust),
                 server.environment(),
@@ -71,7 +71,7 @@ final class TlsTest {
     }
 
     @Test
-    void clientsTrustTheAuthorityOfTheClusterOrTheFilesOfTheNode() {
+    void clientsTrustTheAuthorityOfTheClusterOrTheFilesOfTheServer() {
         URI url = server.url("");
         assertWorks(client(url, authority(), NONE));
         assertWorks(client(URI.create("https://localhost:" + server.port()), authority(), NONE));
@@ -128,8 +128,8 @@ final class TlsTest {
         try (var port =
                         DynamoDbEndpoint.open(
                                 settings,
-                                server.node().features().tables().tables(),
-                                server.node().features().tables().keys(),
+                                server.runtime().features().tables().tables(),
+                                server.runtime().features().tables().keys(),
                                 server.environment(),
                                 new SimpleMeterRegistry());
                 var http = HttpClient.newBuilder().sslContext(trusting()).build()) {

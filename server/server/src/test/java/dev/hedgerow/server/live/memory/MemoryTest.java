@@ -73,7 +73,7 @@ final class MemoryTest extends MemoryFixture {
         Environment machine = Environment.system();
         var _ =
                 new Graphs(
-                                server.node().core().store(),
+                                server.runtime().core().store(),
                                 new Environment(machine.clock(), machine.threads(), () -> 0L))
                         .create(
                                 new Graphs.CreateGraph(

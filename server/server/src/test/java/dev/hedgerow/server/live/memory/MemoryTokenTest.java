@@ -89,14 +89,14 @@ final class MemoryTokenTest {
                         : memory.token(
                                 Map.of("name", "robin", "memory", memory.name(), "right", right));
 
-        for (LiveServer node : List.of(control, fleet.cell("east"))) {
+        for (LiveServer server : List.of(control, fleet.cell("east"))) {
             for (Endpoint<?, ?> endpoint :
                     Endpoints.all().stream().filter(Endpoint::needsToken).toList()) {
                 String path =
                         endpoint.path()
                                 .replace("{graph}", memory.name())
                                 .replaceAll("\\{[^}]+}", "x");
-                Answer answer = node.ask(token, endpoint.method(), path, null);
+                Answer answer = server.ask(token, endpoint.method(), path, null);
                 assertThat(
                                 answer.status() == 403
                                         && answer.body().contains("limited to one memory"))

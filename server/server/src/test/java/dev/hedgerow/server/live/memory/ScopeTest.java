@@ -292,7 +292,7 @@ final class ScopeTest extends MemoryFixture {
     @Test
     void boundTokenSeesOnlyItsOwnWritesAmongThoseOfItsAccount() {
         String token = memory.bound("ann").token();
-        var core = server.node().core();
+        var core = server.runtime().core();
         var ann = core.accessTokens().anyCaller(token, "");
         var graph = core.authorizer().graph(ann, Privilege.READ, "read", memory.name());
         var running = core.queries().running();

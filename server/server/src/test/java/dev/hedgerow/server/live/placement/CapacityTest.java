@@ -28,16 +28,16 @@ class CapacityTest {
     @TempDir Path folder;
 
     private record Load(double stored, double memory, double entries) {
-        static Load of(LiveServer node) {
+        static Load of(LiveServer server) {
             return new Load(
-                    node.gauge("hedgerow.store.bytes"),
-                    node.gauge("hedgerow.query.memory"),
-                    node.get("/v1/ranges").json().at("/groups/0/committed").asDouble());
+                    server.gauge("hedgerow.store.bytes"),
+                    server.gauge("hedgerow.query.memory"),
+                    server.get("/v1/ranges").json().at("/groups/0/committed").asDouble());
         }
     }
 
     @Test
-    void doublingTheCellsHalvesTheLoadOfEachNode() throws IOException {
+    void doublingTheCellsHalvesTheLoadOfEachServer() throws IOException {
         List<Load> two = loads(2);
         List<Load> four = loads(4);
 
@@ -46,41 +46,41 @@ class CapacityTest {
                 List.<ToDoubleFunction<Load>>of(Load::stored, Load::memory, Load::entries)) {
             double before = two.stream().mapToDouble(measure).average().orElseThrow();
             assertThat(four)
-                    .allSatisfy(node ->
-                            assertThat(measure.applyAsDouble(node) / before).isBetween(0.4, 0.6));
+                    .allSatisfy(server ->
+                            assertThat(measure.applyAsDouble(server) / before).isBetween(0.4, 0.6));
         }
     }
 
     private List<Load> loads(int cells) throws IOException {
-        var nodes =
+        var servers =
                 new ArrayList<>(List.of(LiveServer.inCluster(folder.resolve(cells + "-control"))));
         try {
-            LiveServer control = nodes.getFirst();
+            LiveServer control = servers.getFirst();
             for (int i = 1; i < cells; i++) {
                 Path home = folder.resolve(cells + "-" + i);
-                nodes.add(
+                servers.add(
                         LiveServer.inCluster(
                                 home, false, control.invited(home, Map.of("name", "cell" + i))));
             }
             IntStream.range(0, GRAPHS).forEach(graph -> fill(control, "g" + graph));
-            return nodes.stream().map(Load::of).toList();
+            return servers.stream().map(Load::of).toList();
         } finally {
-            nodes.reversed().forEach(LiveServer::close);
+            servers.reversed().forEach(LiveServer::close);
         }
     }
 
-    private static void fill(LiveServer node, String graph) {
-        node.towns(graph);
+    private static void fill(LiveServer server, String graph) {
+        server.towns(graph);
         for (int i = 0; i < COMMITS; i++) {
             assertThat(
                             LiveFleet.query(
-                                            node,
+                                            server,
                                             graph,
                                             "UNWIND range(1, 100) AS i CREATE (:Town {code: randomUUID()})")
                                     .status())
                     .isEqualTo(200);
         }
-        assertThat(LiveFleet.query(node, graph, "MATCH (t:Town) RETURN count(t)").body())
+        assertThat(LiveFleet.query(server, graph, "MATCH (t:Town) RETURN count(t)").body())
                 .contains("[[8002]]");
     }
 }

@@ -71,23 +71,23 @@ class CellsTest {
     }
 
     @Test
-    void graphsSpreadEvenlyAndEveryNodeAnswersForEach() {
+    void graphsSpreadEvenlyAndEveryServerAnswersForEach() {
         List<String> names = IntStream.range(0, 9).mapToObj(i -> "g" + i).toList();
         List<String> ids = names.stream().map(west::towns).toList();
 
         assertThat(control.get("/v1/cells").json().findValuesAsString("graphs"))
                 .containsExactly("3", "3", "3");
-        for (LiveServer node : fleet.all()) {
+        for (LiveServer server : fleet.all()) {
             assertThat(Stream.concat(names.stream(), ids.stream()))
-                    .allMatch(graph -> towns(node, graph).equals("A B"));
-            assertThat(pages(node, "/v1/graphs?limit=2", "graphs", "name")).isEqualTo(names);
-            assertThat(pages(node, "/v1/graphs?limit=2&sort=size", "graphs", "name"))
+                    .allMatch(graph -> towns(server, graph).equals("A B"));
+            assertThat(pages(server, "/v1/graphs?limit=2", "graphs", "name")).isEqualTo(names);
+            assertThat(pages(server, "/v1/graphs?limit=2&sort=size", "graphs", "name"))
                     .isEqualTo(names);
-            assertThat(pages(node, "/v1/instances?limit=1", "instances", "zone"))
+            assertThat(pages(server, "/v1/instances?limit=1", "instances", "zone"))
                     .containsExactlyInAnyOrder("local", "east", "west");
-            assertThat(node.post("/v1/graphs", Map.of("name", "g0")).code())
+            assertThat(server.post("/v1/graphs", Map.of("name", "g0")).code())
                     .isEqualTo("already_exists");
-            assertThat(towns(node, "none")).isEqualTo("graph_not_found");
+            assertThat(towns(server, "none")).isEqualTo("graph_not_found");
         }
         List<String> warmed =
                 names.stream()
@@ -99,11 +99,11 @@ class CellsTest {
                 .isSortedAccordingTo(Comparator.reverseOrder());
     }
 
-    private static List<String> pages(LiveServer node, String path, String field, String key) {
+    private static List<String> pages(LiveServer server, String path, String field, String key) {
         var all = new ArrayList<String>();
         String after = "";
         do {
-            JsonNode page = node.get(path + "&after=" + after).json();
+            JsonNode page = server.get(path + "&after=" + after).json();
             assertThat(page.has(field)).as("%s", page).isTrue();
             page.get(field).forEach(each -> all.add(each.get(key).asString()));
             after = page.path("next").asString("");
@@ -287,7 +287,7 @@ class CellsTest {
     @Test
     void operationsOfAnInstanceOrVolumeAreListedWhileACellIsSilent() {
         fleet.create("shop", "west");
-        var operations = fleet.control().node().core().operations();
+        var operations = fleet.control().runtime().core().operations();
         var type = new OnMachine("on-machine", String.class);
         String first = operations.enqueue(type, "a", Origin.of("admin", "default")).value();
         String second = operations.enqueue(type, "b", Origin.of("admin", "default")).value();
@@ -312,7 +312,7 @@ class CellsTest {
     }
 
     @Test
-    void revocationReachesEveryNodeBeforeItReturns() {
+    void revocationReachesEveryServerBeforeItReturns() {
         fleet.create("shop", "west");
         var token = west.post("/v1/tokens", Map.of("name", "app", "graphs", List.of("shop")));
         assertThat(west.ask(token.text("token"), "GET", "/v1/graphs/shop", null).status())

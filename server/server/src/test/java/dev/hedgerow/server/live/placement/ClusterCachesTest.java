@@ -28,14 +28,14 @@ import org.junit.jupiter.api.io.TempDir;
 @Timeout(120)
 @SystemTier
 final class ClusterCachesTest {
-    private static final int NODES = 3;
+    private static final int MEMBERS = 3;
     private static final int ROUNDS = 20;
     private static final List<LiveServer> SERVERS = new ArrayList<>();
 
     @BeforeAll
     static void start(@TempDir Path folder) throws IOException {
         SERVERS.add(LiveServer.inCluster(folder.resolve("0")));
-        for (int i = 1; i < NODES; i++) {
+        for (int i = 1; i < MEMBERS; i++) {
             SERVERS.add(
                     LiveServer.joining(folder.resolve(Integer.toString(i)), SERVERS.getFirst()));
         }
@@ -47,7 +47,7 @@ final class ClusterCachesTest {
     }
 
     private static LiveServer server(int number) {
-        return SERVERS.get(number % NODES);
+        return SERVERS.get(number % MEMBERS);
     }
 
     private static String table(LiveServer server, String operation, String body) {
@@ -56,13 +56,13 @@ final class ClusterCachesTest {
 
     /** What the DynamoDB port does with a request that this key has signed. */
     private static String withKey(LiveServer server, String id) {
-        TableKeys keys = server.node().features().tables().keys();
+        TableKeys keys = server.runtime().features().tables().keys();
         Optional<TableKeys.Secret> found = keys.find(id);
         if (found.isEmpty()) {
             return "unknown";
         }
         ApiResponse answer =
-                server.node()
+                server.runtime()
                         .features()
                         .tables()
                         .tables()
@@ -74,7 +74,7 @@ final class ClusterCachesTest {
     }
 
     @Test
-    void revokedAccessKeyIsRefusedByEveryNode() {
+    void revokedAccessKeyIsRefusedByEveryServer() {
         for (int i = 0; i < ROUNDS; i++) {
             LiveServer server = server(i);
             String id =
@@ -91,7 +91,7 @@ final class ClusterCachesTest {
     }
 
     @Test
-    void revokedTokenIsRefusedByEveryNode() {
+    void revokedTokenIsRefusedByEveryServer() {
         for (int i = 0; i < ROUNDS; i++) {
             LiveServer server = server(i);
             LiveServer.Answer made =
@@ -108,7 +108,7 @@ final class ClusterCachesTest {
     }
 
     @Test
-    void sessionIsValidOnEveryNodeUntilItsTokenIsRevoked() {
+    void sessionIsValidOnEveryServerUntilItsTokenIsRevoked() {
         for (int i = 0; i < ROUNDS; i++) {
             LiveServer.Answer made = server(i).post("/v1/tokens", Map.of("name", "ada"));
             String[] session =
@@ -125,7 +125,7 @@ final class ClusterCachesTest {
     }
 
     @Test
-    void changedTableIsSeenByEveryNode() {
+    void changedTableIsSeenByEveryServer() {
         for (int i = 0; i < ROUNDS; i++) {
             String key = "key" + i;
             String created =
@@ -160,7 +160,7 @@ final class ClusterCachesTest {
     }
 
     @Test
-    void changedGraphAndSchemaAreSeenByEveryNode() {
+    void changedGraphAndSchemaAreSeenByEveryServer() {
         for (int i = 0; i < ROUNDS; i++) {
             LiveServer server = server(i);
             server.post("/v1/graphs", Map.of("name", "towns", "schema", LiveServer.TOWNS));
@@ -195,7 +195,7 @@ final class ClusterCachesTest {
     private static void assertMetricsOfAStableCluster() {
         double leaders = 0;
         for (LiveServer each : SERVERS) {
-            assertThat(metric(each, "voters")).isEqualTo(NODES);
+            assertThat(metric(each, "voters")).isEqualTo(MEMBERS);
             assertThat(metric(each, "silent")).isZero();
             assertThat(metric(each, "term")).isPositive();
             assertThat(metric(each, "log_committed")).isPositive();
@@ -203,10 +203,10 @@ final class ClusterCachesTest {
             assertThat(metric(each, "read_lag_seconds")).isPositive();
             assertThat(metric(each, "intents")).isZero();
             assertThat(metric(each, "lease")).isEqualTo(metric(each, "leads"));
-            assertThat(metric(each, "sessions")).isEqualTo(metric(each, "leads") * NODES);
+            assertThat(metric(each, "sessions")).isEqualTo(metric(each, "leads") * MEMBERS);
             assertThat(metric(each, "log_bytes")).isPositive();
             assertThat(metric(each, "log_held")).isBetween(0.0, 1.0);
-            assertThat(metric(each, "peer_connections")).isGreaterThanOrEqualTo(NODES - 1);
+            assertThat(metric(each, "peer_connections")).isGreaterThanOrEqualTo(MEMBERS - 1);
             assertThat(metric(each, "peer_unanswered_total")).isNotNegative();
             leaders += metric(each, "leads");
         }

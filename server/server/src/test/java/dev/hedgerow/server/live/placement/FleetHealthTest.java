@@ -82,7 +82,7 @@ class FleetHealthTest {
     }
 
     private void heartbeatOfEast(long free, Optional<String> writeFailure) {
-        Core core = fleet.control().node().core();
+        Core core = fleet.control().runtime().core();
         CellRegistry registry = core.cells().registry();
         Cell.Report last = core.store().transact(registry::statuses).get(1).report();
         core.store()
@@ -173,9 +173,9 @@ class FleetHealthTest {
                 .contains("standard")
                 .doesNotContain("gold");
         for (var wish : List.of(Map.of("tier", "gold"), Map.of("cell", "vault"))) {
-            for (LiveServer node : fleet.all()) {
+            for (LiveServer server : fleet.all()) {
                 assertThat(
-                                node.ask(
+                                server.ask(
                                                 acme,
                                                 "POST",
                                                 "/v1/graphs",

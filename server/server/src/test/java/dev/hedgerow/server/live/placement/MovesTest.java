@@ -129,7 +129,7 @@ final class MovesTest {
         fleet.stop("east");
         var created = CommitTimestamp.parse(made.text("commit")).orElseThrow();
         var id = new GraphId(made.text("id"));
-        var scope = new ArrayList<>(control.node().core().engine().parts().keys(id));
+        var scope = new ArrayList<>(control.runtime().core().engine().parts().keys(id));
         scope.addAll(
                 List.of(Graphs.keys(id), Operations.queue(Target.shared("graph", id.value()))));
         try (Store east = Stores.open(folder.resolve("east/data/store"), Environment.system());
@@ -160,22 +160,22 @@ final class MovesTest {
     }
 
     @Test
-    void writersAtEveryNodeLoseNothingAndSubgraphsFollow() {
+    void writersAtEveryServerLoseNothingAndSubgraphsFollow() {
         fleet.create("shop", "east");
         ok(fleet.create("child", Map.of("parent", "shop")));
         var isOver = new AtomicBoolean();
         var written = new AtomicInteger();
         List<Task<?>> writers =
                 fleet.all().stream()
-                        .<Task<?>>map(node ->
+                        .<Task<?>>map(server ->
                                 Task.start(
-                                        node.environment().threads(),
+                                        server.environment().threads(),
                                         "writer",
                                         () -> {
                                             do {
                                                 ok(
                                                         query(
-                                                                node,
+                                                                server,
                                                                 "child",
                                                                 "CREATE (:Town {code: 't%d'})"
                                                                         .formatted(
@@ -238,7 +238,7 @@ final class MovesTest {
             move("shop", cell);
         }
         assertThat(fleet.all())
-                .allMatch(node -> !FileSearch.filesWith(node.data(), MARKER).isEmpty());
+                .allMatch(server -> !FileSearch.filesWith(server.data(), MARKER).isEmpty());
         done(
                 control,
                 control.post(SHOP + "/erase", Map.of("type", "Town", "key", List.of(MARKER))));
@@ -260,7 +260,7 @@ final class MovesTest {
 
         done(control, control.delete(SHOP + "?purge=true"));
         assertThat(FileSearch.filesWith(folder, "second-marker")).isEmpty();
-        assertThat(fleet.all()).allMatch(node -> towns(node, "shop").equals("graph_not_found"));
+        assertThat(fleet.all()).allMatch(server -> towns(server, "shop").equals("graph_not_found"));
     }
 
     @Test
@@ -321,7 +321,7 @@ final class MovesTest {
         fleet.create("shop", "east");
         int port =
                 fleet.all().stream()
-                        .map(node -> node.openBolt(BoltLimits.DEFAULT))
+                        .map(server -> server.openBolt(BoltLimits.DEFAULT))
                         .toList()
                         .getLast();
         var isOver = new AtomicBoolean();
@@ -392,14 +392,14 @@ final class MovesTest {
     void stagedCopyOfALostSourceBecomesABackup() throws ReflectiveOperationException {
         String id = fleet.create("shop", "east");
         LiveServer west = fleet.cell("west");
-        var store = west.node().core().store();
+        var store = west.runtime().core().store();
         BooleanSupplier isStaged =
                 () ->
                         store.transact(tx -> Moves.custody(tx, id))
                                 .filter(row -> row.state() == Custody.State.STAGED)
                                 .isPresent();
         // The destination hears nothing after it has staged the graph.
-        CellLink link = west.node().core().cells().link();
+        CellLink link = west.runtime().core().cells().link();
         var field = CellLink.class.getDeclaredField("handlers");
         field.setAccessible(true);
         @SuppressWarnings("unchecked")
@@ -556,7 +556,7 @@ final class MovesTest {
         restoreEast(newer);
 
         assertThat(towns(fleet.cell("east"), shop)).isEqualTo("shop");
-        assertThat(fleet.all()).allMatch(node -> towns(node, "shop").isEmpty());
+        assertThat(fleet.all()).allMatch(server -> towns(server, "shop").isEmpty());
         assertThat(repair()).contains("was freed as 'shop'", "\"open\":0");
         assertThat(towns(control, shop)).isEqualTo("shop");
         ok(control.post("/v1/graphs/" + child + "/rename", Map.of("name", "child")));

@@ -75,7 +75,7 @@ class RestoredCellTest {
                     .isEqualTo(200);
             assertThat(towns(copy, "found")).isEqualTo("gone");
             assertThat(copy.get("/v1/cells").json().get("cells")).hasSize(1);
-            assertThat(fleet.all()).allMatch(node -> towns(node, "shop").equals("shop"));
+            assertThat(fleet.all()).allMatch(server -> towns(server, "shop").equals("shop"));
         }
     }
 
@@ -171,12 +171,12 @@ class RestoredCellTest {
         }
     }
 
-    private static String remainingAfterErasure(LiveServer node, String graph) {
+    private static String remainingAfterErasure(LiveServer server, String graph) {
         var erasure =
-                node.post(
+                server.post(
                         "/v1/graphs/%s/erase".formatted(graph),
                         Map.of("type", "Town", "key", List.of(graph)));
-        return node.ended(erasure.text("id")).requiredAt("/output/remaining").toString();
+        return server.ended(erasure.text("id")).requiredAt("/output/remaining").toString();
     }
 
     @Test
@@ -194,9 +194,9 @@ class RestoredCellTest {
         }
     }
 
-    private static Instant expiry(LiveServer node) {
+    private static Instant expiry(LiveServer server) {
         return Instant.parse(
-                node.get("/v1/deleted-graphs").json().at("/graphs/0/expiresAt").asString());
+                server.get("/v1/deleted-graphs").json().at("/graphs/0/expiresAt").asString());
     }
 
     @Test

@@ -612,7 +612,7 @@ final class AuthorityTest {
         String id = ok(server.get(graph)).text("id");
         JsonNode all = ok(server.get(graph + "/reviews?state=merged")).json().get("reviews");
         assertThat(all).hasSize(3);
-        try (var now = server.node().core().store().snapshot()) {
+        try (var now = server.runtime().core().store().snapshot()) {
             for (JsonNode review : all) {
                 var row =
                         now.get(

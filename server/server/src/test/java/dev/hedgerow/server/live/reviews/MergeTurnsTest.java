@@ -35,7 +35,7 @@ final class MergeTurnsTest {
     }
 
     @Test
-    void personGetsATurnAmongAgentsOfAnotherNode() throws Exception {
+    void personGetsATurnAmongAgentsOfAnotherServer() throws Exception {
         try (var first = LiveServer.inCluster(folder.resolve("first"));
                 var second = LiveServer.joining(folder.resolve("second"), first)) {
             compete(first, second);

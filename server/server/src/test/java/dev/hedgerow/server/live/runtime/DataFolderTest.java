@@ -17,7 +17,8 @@ import org.junit.jupiter.api.io.TempDir;
 @Timeout(120)
 final class DataFolderTest {
     @Test
-    void nodeNeedsItsNewestStoreButNotItsVolumeDirectory(@TempDir Path folder) throws IOException {
+    void serverNeedsItsNewestStoreButNotItsVolumeDirectory(@TempDir Path folder)
+            throws IOException {
         Path data = folder.resolve("data");
         Path store = data.resolve("store");
         Path older = folder.resolve("older");

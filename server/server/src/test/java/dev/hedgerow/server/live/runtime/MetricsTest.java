@@ -117,7 +117,7 @@ class MetricsTest {
     }
 
     @Test
-    void alertsAndDashboardUseMetricsThatANodeHas(@TempDir Path other) throws IOException {
+    void alertsAndDashboardUseMetricsThatAServerHas(@TempDir Path other) throws IOException {
         try (var plain = new LiveServer(other.resolve("plain"));
                 var member = LiveServer.withTls(other.resolve("member"))) {
             // a request is counted after its response

@@ -288,34 +288,34 @@ class TracesTest {
     @Test
     void collectorThatHangsDelaysNoRequest(@TempDir Path folder) throws IOException {
         try (var silent = new ServerSocket(0, 1, InetAddress.getLoopbackAddress());
-                var node =
+                var server =
                         LiveServer.withFlags(
                                 folder,
                                 List.of(
                                         "--otlp-endpoint",
                                         "http://127.0.0.1:" + silent.getLocalPort()))) {
-            var _ = node.towns("towns");
+            var _ = server.towns("towns");
             try (var _ = silent.accept()) {
-                assertPromptAnswer(node);
+                assertPromptAnswer(server);
                 for (int i = 0; i < 20_000; i++) {
-                    node.environment()
+                    server.environment()
                             .tracer()
                             .begin(Tracer.Kind.INTERNAL, "fills the queue", Optional.empty())
                             .close();
                 }
 
-                assertPromptAnswer(node);
-                assertThat(node.counter("hedgerow.spans.ended")).isGreaterThan(20_000);
-                assertThat(node.counter("hedgerow.spans.exported")).isZero();
+                assertPromptAnswer(server);
+                assertThat(server.counter("hedgerow.spans.ended")).isGreaterThan(20_000);
+                assertThat(server.counter("hedgerow.spans.exported")).isZero();
             }
         }
     }
 
     /** The exporter gives up on a batch after 10 s. */
-    private static void assertPromptAnswer(LiveServer node) {
+    private static void assertPromptAnswer(LiveServer server) {
         assertThat(
                         assertTimeoutPreemptively(
-                                Duration.ofSeconds(9), () -> LiveFleet.towns(node, "towns")))
+                                Duration.ofSeconds(9), () -> LiveFleet.towns(server, "towns")))
                 .isEqualTo("A B");
     }
 }

@@ -50,11 +50,11 @@ class UnknownFieldsTest {
     }
 
     private static Reader.Entry row(LiveServer at, Key key) {
-        return at.node().core().store().transact(tx -> tx.get(key)).orElseThrow();
+        return at.runtime().core().store().transact(tx -> tx.get(key)).orElseThrow();
     }
 
     private void add(Key key, String field) {
-        server.node()
+        server.runtime()
                 .core()
                 .store()
                 .transact(tx -> {
@@ -203,7 +203,7 @@ class UnknownFieldsTest {
     @Test
     void restrictedAccessKeyIsRejectedButCanBeRevoked() {
         String id = ok(server.post("/v1/keys", Map.of("name", "app"))).text("id");
-        var keys = server.node().features().tables().keys();
+        var keys = server.runtime().features().tables().keys();
         assertThat(keys.find(id)).isPresent();
         add(SERVICE.key("key", id), RESTRICTION);
 

@@ -97,7 +97,7 @@ class UpgradeTest {
                 .isZero();
     }
 
-    private static LiveServer node(Path folder, Instant time) throws IOException {
+    private static LiveServer server(Path folder, Instant time) throws IOException {
         Path key =
                 Files.writeString(
                         folder.resolve("key"), Base64.getEncoder().encodeToString(new byte[32]));
@@ -109,43 +109,46 @@ class UpgradeTest {
         return answer;
     }
 
-    private static JsonNode cypher(LiveServer node, String graph, String at, String text) {
-        return ok(node.post(
+    private static JsonNode cypher(LiveServer server, String graph, String at, String text) {
+        return ok(server.post(
                         "/v1/graphs/%s/query".formatted(graph), Map.of("at", at, "cypher", text)))
                 .json()
                 .get("rows");
     }
 
-    private static void succeed(LiveServer node, String path) {
-        JsonNode ended = node.ended(ok(node.post(path, null)).text("id"));
+    private static void succeed(LiveServer server, String path) {
+        JsonNode ended = server.ended(ok(server.post(path, null)).text("id"));
         assertThat(ended.get("state").asString()).as("%s", ended).isEqualTo("succeeded");
     }
 
     private static void write(Path folder) throws IOException {
-        try (var node = node(folder, Environment.system().clock().instant())) {
-            ok(node.post("/v1/graphs", Map.of("name", "notes")));
+        try (var server = server(folder, Environment.system().clock().instant())) {
+            ok(server.post("/v1/graphs", Map.of("name", "notes")));
             Stream.of(
                             "CREATE CONSTRAINT ids FOR (n:Note) REQUIRE n.id IS UNIQUE",
                             "CREATE FULLTEXT INDEX texts FOR (n:Note) ON EACH [n.text]",
                             "CREATE VECTOR INDEX near FOR (n:Note) ON n.v OPTIONS {indexConfig: {`vector.dimensions`: 2, `vector.similarity_function`: 'cosine'}}",
                             "CREATE (:Note:Pinned {id: 1, text: 'hawthorn ' + apoc.text.lpad('', 3000, 'x'), v: [1.0, 0.0], tags: ['a', 'ß']})-[:CITES {weight: -0.5}]->(:Note {id: 2, text: 'hazel', v: [0.0, 1.0], due: date('2026-12-29'), at: datetime('2026-12-29T12:00[Europe/Berlin]'), place: point({x: 1, y: 2})})")
-                    .forEach(text -> cypher(node, "notes", "main", text));
-            ok(node.post("/v1/graphs/notes/tags", Map.of("name", "first")));
-            ok(node.post("/v1/graphs/notes/branches", Map.of("name", "draft")));
-            cypher(node, "notes", "main", "MATCH (n:Note) SET n.seen = true");
-            cypher(node, "notes", "draft", "CREATE (:Note {id: 3, text: 'holly'})");
-            ok(node.post("/v1/graphs/notes/reviews", Map.of("from", "draft")));
-            ok(node.post("/v1/users", Map.of("name", "noor", "password", "only for this fixture")));
-            node.towns("towns");
-            writeTableReleaseAndErasure(node);
-            succeed(node, "/v1/graphs/towns/hibernate");
-            succeed(node, "/v1/graphs/notes/backups");
-            succeed(node, "/v1/backups");
+                    .forEach(text -> cypher(server, "notes", "main", text));
+            ok(server.post("/v1/graphs/notes/tags", Map.of("name", "first")));
+            ok(server.post("/v1/graphs/notes/branches", Map.of("name", "draft")));
+            cypher(server, "notes", "main", "MATCH (n:Note) SET n.seen = true");
+            cypher(server, "notes", "draft", "CREATE (:Note {id: 3, text: 'holly'})");
+            ok(server.post("/v1/graphs/notes/reviews", Map.of("from", "draft")));
+            ok(
+                    server.post(
+                            "/v1/users",
+                            Map.of("name", "noor", "password", "only for this fixture")));
+            server.towns("towns");
+            writeTableReleaseAndErasure(server);
+            succeed(server, "/v1/graphs/towns/hibernate");
+            succeed(server, "/v1/graphs/notes/backups");
+            succeed(server, "/v1/backups");
             // nothing receives the delivery, so the task waits for it
-            ok(node.ask(node.token(), "PUT", "/v1/webhooks/hook", Requests.WEBHOOK));
-            String delivery = ok(node.post("/v1/webhooks/hook/test", null)).text("id");
+            ok(server.ask(server.token(), "PUT", "/v1/webhooks/hook", Requests.WEBHOOK));
+            String delivery = ok(server.post("/v1/webhooks/hook/test", null)).text("id");
             String task =
-                    ok(node.post(
+                    ok(server.post(
                                     "/v1/operations",
                                     Map.of(
                                             "tasks",
@@ -161,53 +164,53 @@ class UpgradeTest {
                             .at("/operations/0/id")
                             .asString();
             Files.writeString(
-                    folder.resolve("notes.dump"), ok(node.get("/v1/graphs/notes/dump")).body());
+                    folder.resolve("notes.dump"), ok(server.get("/v1/graphs/notes/dump")).body());
             Files.writeString(
                     folder.resolve("expected.json"),
                     LiveServer.JSON.writeValueAsString(
                             Map.of(
                                     "token",
-                                    node.token(),
+                                    server.token(),
                                     "delivery",
                                     delivery,
                                     "task",
                                     task,
                                     "answers",
-                                    answers(node, "notes"))));
+                                    answers(server, "notes"))));
         }
     }
 
-    private static void writeTableReleaseAndErasure(LiveServer node) {
-        ok(node.post("/v1/tables/CreateTable", LiveServer.JSON.readTree(TABLE)));
+    private static void writeTableReleaseAndErasure(LiveServer server) {
+        ok(server.post("/v1/tables/CreateTable", LiveServer.JSON.readTree(TABLE)));
         GraphTour.await(
-                node,
+                server,
                 () ->
-                        node.post("/v1/tables/DescribeTable", Map.of("TableName", "items"))
+                        server.post("/v1/tables/DescribeTable", Map.of("TableName", "items"))
                                 .body()
                                 .contains("ACTIVE"));
         ok(
-                node.post(
+                server.post(
                         "/v1/tables/PutItem",
                         Map.of("TableName", "items", "Item", LiveServer.JSON.readTree(ITEM))));
-        node.towns("released");
-        ok(node.post("/v1/graphs/released/release", Map.of("action", "promote")));
-        cypher(node, "released", "main", "CREATE (:Town {code: 'C'})");
+        server.towns("released");
+        ok(server.post("/v1/graphs/released/release", Map.of("action", "promote")));
+        cypher(server, "released", "main", "CREATE (:Town {code: 'C'})");
         GraphTour.done(
-                node,
-                node.post(
+                server,
+                server.post(
                         "/v1/graphs/released/erase", Map.of("type", "Town", "key", List.of("A"))));
     }
 
-    private static void checkTableReleaseAndErasure(LiveServer node) {
+    private static void checkTableReleaseAndErasure(LiveServer server) {
         var query = Map.of("TableName", "items", "IndexName", "by-size");
-        assertThat(ok(node.post("/v1/tables/Scan", query)).json().get("Items"))
+        assertThat(ok(server.post("/v1/tables/Scan", query)).json().get("Items"))
                 .containsExactly(LiveServer.JSON.readTree(ITEM));
-        assertThat(LiveFleet.towns(node, "released"))
+        assertThat(LiveFleet.towns(server, "released"))
                 .as("the release, without the erased town")
                 .isEqualTo("B");
-        ok(node.post("/v1/graphs/released/release", Map.of("action", "follow")));
-        assertThat(LiveFleet.towns(node, "released")).isEqualTo("B C");
-        assertThat(node.get("/v1/graphs/released/log").body()).contains("from all history");
+        ok(server.post("/v1/graphs/released/release", Map.of("action", "follow")));
+        assertThat(LiveFleet.towns(server, "released")).isEqualTo("B C");
+        assertThat(server.get("/v1/graphs/released/log").body()).contains("from all history");
     }
 
     /** The graph is only in the Raft log, as after a power loss. */
@@ -216,22 +219,22 @@ class UpgradeTest {
         Path earlier = folder.resolve("earlier.zip");
         LiveServer.inCluster(folder).close();
         zip("--create", "--no-manifest", "--file", earlier.toString(), "-C", store.toString(), ".");
-        try (var node = LiveServer.inCluster(folder)) {
-            node.towns("logged");
+        try (var server = LiveServer.inCluster(folder)) {
+            server.towns("logged");
         }
         DurableFiles.delete(store);
         zip("--extract", "--file", earlier.toString(), "--dir", store.toString());
         DurableFiles.delete(earlier);
     }
 
-    private static JsonNode answers(LiveServer node, String graph) {
+    private static JsonNode answers(LiveServer server, String graph) {
         ObjectNode all = LiveServer.JSON.createObjectNode();
         for (String at : List.of("main", "draft", "first")) {
-            QUESTIONS.forEach(text -> all.set(at + ": " + text, cypher(node, graph, at, text)));
+            QUESTIONS.forEach(text -> all.set(at + ": " + text, cypher(server, graph, at, text)));
         }
         return all.put(
                 "commits",
-                ok(node.get("/v1/graphs/%s/log".formatted(graph))).json().get("commits").size());
+                ok(server.get("/v1/graphs/%s/log".formatted(graph))).json().get("commits").size());
     }
 
     @ParameterizedTest
@@ -246,35 +249,35 @@ class UpgradeTest {
         JsonNode expected = LiveServer.JSON.readTree(folder.resolve("expected.json"));
         Files.writeString(folder.resolve("data/token"), expected.get("token").asString());
         Egress.Archive archive;
-        try (var node = node(folder, afterRelease(expected))) {
-            archive = node.node().core().egress().archive();
+        try (var server = server(folder, afterRelease(expected))) {
+            archive = server.runtime().core().egress().archive();
             ok(
-                    node.ask(
-                            node.token(),
+                    server.ask(
+                            server.token(),
                             "PUT",
                             "/v1/graphs/loaded/dump",
                             Files.readString(folder.resolve("notes.dump"))));
-            ok(node.post("/v1/restores", Map.of("graph", "notes", "name", "restored")));
+            ok(server.post("/v1/restores", Map.of("graph", "notes", "name", "restored")));
             for (String graph : List.of("notes", "loaded", "restored")) {
-                assertThat(answers(node, graph)).as(graph).isEqualTo(expected.get("answers"));
+                assertThat(answers(server, graph)).as(graph).isEqualTo(expected.get("answers"));
             }
-            assertThat(LiveFleet.towns(node, "towns")).isEqualTo("A B");
-            assertThat(node.get("/v1/users").body()).contains("noor");
-            checkTableReleaseAndErasure(node);
+            assertThat(LiveFleet.towns(server, "towns")).isEqualTo("A B");
+            assertThat(server.get("/v1/users").body()).contains("noor");
+            checkTableReleaseAndErasure(server);
             String review =
-                    node.get("/v1/graphs/notes/reviews").json().at("/reviews/0/id").asString();
-            ok(node.post("/v1/graphs/notes/reviews/%s/merge".formatted(review), Map.of()));
-            assertThat(cypher(node, "notes", "main", "MATCH (n) RETURN count(n)"))
+                    server.get("/v1/graphs/notes/reviews").json().at("/reviews/0/id").asString();
+            ok(server.post("/v1/graphs/notes/reviews/%s/merge".formatted(review), Map.of()));
+            assertThat(cypher(server, "notes", "main", "MATCH (n) RETURN count(n)"))
                     .hasToString("[[3]]");
 
             for (String operation : List.of("task", "delivery")) {
                 String id = expected.get(operation).asString();
-                ok(node.post("/v1/operations/%s/cancel".formatted(id), null));
-                assertThat(node.ended(id).get("state").asString())
+                ok(server.post("/v1/operations/%s/cancel".formatted(id), null));
+                assertThat(server.ended(id).get("state").asString())
                         .as(operation)
                         .isEqualTo("cancelled");
             }
-            succeed(node, "/v1/operations/%s/retry".formatted(expected.get("task").asString()));
+            succeed(server, "/v1/operations/%s/retry".formatted(expected.get("task").asString()));
         }
 
         checkCopies(archive, expected);
@@ -308,14 +311,14 @@ class UpgradeTest {
                     Files.readString(member)
                             .replaceFirst(":\\d+\"", ":" + free.getLocalPort() + '"'));
         }
-        try (var node = LiveServer.inCluster(folder.resolve("member"))) {
-            assertThat(LiveFleet.towns(node, "logged")).isEqualTo("A B");
+        try (var server = LiveServer.inCluster(folder.resolve("member"))) {
+            assertThat(LiveFleet.towns(server, "logged")).isEqualTo("A B");
         }
         Path fetched = Files.createDirectory(folder.resolve("fetched"));
         Archives.fetch(archive, "control", Optional.empty(), fetched);
         RestoredDataFolder.restore(fetched, folder.resolve("cell/data"), false);
-        try (var node = node(folder.resolve("cell"), afterRelease(expected))) {
-            assertThat(answers(node, "notes")).isEqualTo(expected.get("answers"));
+        try (var server = server(folder.resolve("cell"), afterRelease(expected))) {
+            assertThat(answers(server, "notes")).isEqualTo(expected.get("answers"));
         }
     }
 }

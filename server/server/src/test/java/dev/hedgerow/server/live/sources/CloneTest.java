@@ -233,8 +233,8 @@ final class CloneTest {
         pair.write("MATCH (n:Note) DETACH DELETE n");
         pair.write("CREATE (:Item {k: 4})");
         pair.write("CREATE (:Item {k: 5})");
-        Store store = origin.node().core().store();
-        Graph graph = origin.node().core().graphs().find("default", pair.name()).orElseThrow();
+        Store store = origin.runtime().core().store();
+        Graph graph = origin.runtime().core().graphs().find("default", pair.name()).orElseThrow();
         store.transact(tx -> {
             Store.Scope.find(tx, graph.keys()).orElseThrow().retain(tx, Optional.of(Duration.ZERO));
             return graph;

@@ -72,10 +72,10 @@ class PostgresSourceTest {
     @BeforeEach
     void start() throws IOException {
         postgres.sql("postgres", "CREATE DATABASE " + database);
-        server = node();
+        server = server();
     }
 
-    private LiveServer node() throws IOException {
+    private LiveServer server() throws IOException {
         return LiveServer.withFlags(folder, List.of("--source-hosts", postgres.host()));
     }
 
@@ -241,7 +241,7 @@ class PostgresSourceTest {
             position = SourceStore.CHECKPOINT.find(crash, id).orElseThrow().position();
         }
         sql("UPDATE items SET n = 3");
-        server = node();
+        server = server();
 
         assertThat(commit.get("message").asString()).isEqualTo("follow to 0/%X", position);
         graph = new FedGraph(server, "g");
@@ -271,7 +271,8 @@ class PostgresSourceTest {
                 .containsExactly("t");
         assertThat(paused.warnings()).contains("behind the source", "it is paused");
         assertThat(paused.rows(ALL)).containsExactly("1|1");
-        paused.await(() -> server.node().features().sources().totals().retainedBytes() > 0, true);
+        paused.await(
+                () -> server.runtime().features().sources().totals().retainedBytes() > 0, true);
 
         paused.act("resume").awaitRows(ALL, "1|2");
         assertThat(paused.commits("snapshot")).hasSize(1);
@@ -367,7 +368,7 @@ class PostgresSourceTest {
         postgres.startAgain();
         sql("SELECT pg_drop_replication_slot(slot_name)" + SLOTS);
         sql("UPDATE items SET n = 2");
-        server = node();
+        server = server();
 
         var graph = new FedGraph(server, "g");
         graph.awaitRows(ALL, "1|2");

@@ -343,7 +343,7 @@ class SourceTest {
         String jar =
                 Path.of(Server.class.getProtectionDomain().getCodeSource().getLocation().toURI())
                         .toString();
-        try (var node =
+        try (var server =
                         LiveServer.withFlags(
                                 own, List.of("--source-hosts", host, "--jdbc-drivers", jar));
                 var connection = DriverManager.getConnection("jdbc:h2:mem:shop", "sa", "secret");
@@ -354,7 +354,7 @@ class SourceTest {
                     INSERT INTO people VALUES ('a', 1.5, '2000-01-01 10:00:00', 'a'), ('%s', 2, NULL, NULL), ('b', 3, NULL, NULL)
                     """
                             .formatted(marker));
-            var graph = new FedGraph(node, "g");
+            var graph = new FedGraph(server, "g");
             String address = "jdbc:h2:tcp://sa@" + host + "/shop";
             for (String hostile :
                     List.of(
@@ -376,15 +376,15 @@ class SourceTest {
             sql.execute("UPDATE people SET pay = -1 WHERE boss IS NULL");
             assertThat(graph.act("touch").await("paused").toString()).contains(marker);
             graph.act("skip").await("fresh");
-            assertThat(FileSearch.filesWith(node.data().resolve("store"), marker)).isNotEmpty();
+            assertThat(FileSearch.filesWith(server.data().resolve("store"), marker)).isNotEmpty();
             JsonNode erasure =
-                    node.ended(
+                    server.ended(
                             graph.post("/erase", Map.of("type", "Person", "key", List.of(marker)))
                                     .get("id")
                                     .asString());
             assertThat(erasure.toString()).contains("succeeded", "returns with the next snapshot");
             assertThat(graph.source().toString()).doesNotContain(marker).contains("PEOPLE[b]");
-            assertThat(FileSearch.filesWith(node.data().resolve("store"), marker)).isEmpty();
+            assertThat(FileSearch.filesWith(server.data().resolve("store"), marker)).isEmpty();
         } finally {
             h2.stop();
         }
@@ -394,7 +394,7 @@ class SourceTest {
     @LongTier
     void bucketIsRefreshedByAnOperation(@TempDir Path own) throws Exception {
         try (var s3 = SeaweedFs.start(Files.createDirectory(own.resolve("s3")));
-                var node =
+                var server =
                         LiveServer.withFlags(
                                 own,
                                 Stream.concat(
@@ -402,10 +402,10 @@ class SourceTest {
                                                 Stream.of("--source-locations", "s3://lake/in"))
                                         .toList())) {
             s3.put("in/items.csv", "id,n\n1,10\n");
-            FedGraph graph = new FedGraph(node, "g").add(Map.of("address", "s3://lake/in"));
+            FedGraph graph = new FedGraph(server, "g").add(Map.of("address", "s3://lake/in"));
             s3.put("in/items.csv", "id,n\n2,20\n");
-            node.ended(
-                    FedGraph.ok(node.post("/v1/operations", Requests.task("refresh", "g")))
+            server.ended(
+                    FedGraph.ok(server.post("/v1/operations", Requests.task("refresh", "g")))
                             .at("/operations/0/id")
                             .asString());
             assertThat(graph.rows(ALL)).containsExactly("2|20");

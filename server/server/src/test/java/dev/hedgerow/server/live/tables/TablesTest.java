@@ -68,7 +68,7 @@ class TablesTest {
     }
 
     private static Optional<TableKey> found(String id) {
-        return server.node().features().tables().keys().find(id).map(TableKeys.Secret::key);
+        return server.runtime().features().tables().keys().find(id).map(TableKeys.Secret::key);
     }
 
     @Test
@@ -145,7 +145,8 @@ class TablesTest {
     @Test
     void secretIsNeitherPrintedNorLogged() {
         var made = server.post("/v1/keys", Map.of("name", "quiet"));
-        var secret = server.node().features().tables().keys().find(made.text("id")).orElseThrow();
+        var secret =
+                server.runtime().features().tables().keys().find(made.text("id")).orElseThrow();
         assertThat(secret.toString()).doesNotContain(secret.secret());
     }
 
@@ -302,7 +303,7 @@ class TablesTest {
             var get = Map.of("TableName", "kept", "Key", Map.of("id", Map.of("S", "a")));
             var found = restored.post("/v1/tables/GetItem", get);
             assertThat(found.json().at("/Item/size/N").asString()).isEqualTo("7");
-            assertThat(restored.node().features().tables().keys().find(key.id()))
+            assertThat(restored.runtime().features().tables().keys().find(key.id()))
                     .map(TableKeys.Secret::key)
                     .contains(key);
         }
@@ -317,8 +318,8 @@ class TablesTest {
                                 "127.0.0.1",
                                 new ServerConfiguration.DynamoDb(0, true),
                                 Optional.empty()),
-                        server.node().features().tables().tables(),
-                        server.node().features().tables().keys(),
+                        server.runtime().features().tables().tables(),
+                        server.runtime().features().tables().keys(),
                         server.environment(),
                         meters)) {
             assertThat(port.unsigned()).isTrue();
@@ -336,15 +337,15 @@ class TablesTest {
     }
 
     @Test
-    void signedPortKnowsTheKeysOfTheNode() throws Exception {
+    void signedPortKnowsTheKeysOfTheServer() throws Exception {
         try (var port =
                 DynamoDbEndpoint.open(
                         new DynamoDbEndpoint.Settings(
                                 "127.0.0.1",
                                 new ServerConfiguration.DynamoDb(0, false),
                                 Optional.empty()),
-                        server.node().features().tables().tables(),
-                        server.node().features().tables().keys(),
+                        server.runtime().features().tables().tables(),
+                        server.runtime().features().tables().keys(),
                         server.environment(),
                         new SimpleMeterRegistry())) {
             assertThat(ask(port, "ListTables")).contains("MissingAuthenticationTokenException");

@@ -424,7 +424,7 @@ final class OpenImportTest {
     }
 
     @Test
-    void nodeExtendsATypedSchemaForAPreviewAndForTheLoad() {
+    void serverExtendsATypedSchemaForAPreviewAndForTheLoad() {
         create(Map.of(), "people.csv", "id,name\n1,Ada\n");
         String newer = "id,name,town\n1,Ada,Bonn\n";
         String head = head();
