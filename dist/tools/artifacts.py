@@ -200,14 +200,14 @@ def write_wheel(folder: Path, name: str, tag: str, files: Files, metadata: list[
     (folder / f"{stem}-py3-none-{tag}.whl").write_bytes(wheel)
 
 
-def write_wheels(folder: Path, node: Files, runtime: Files) -> None:
+def write_wheels(folder: Path, server: Files, runtime: Files) -> None:
     if not (folder / f"hedgerow_client-{WHEEL_VERSION}-py3-none-any.whl").exists():
         sys.exit(f"hedgerow: set the version in clients/python/pyproject.toml to {WHEEL_VERSION}")
     tag, _ = PLATFORMS[MACHINE]
-    onnx = {path: file for path, file in node.items() if ONNX.fullmatch(path)}
+    onnx = {path: file for path, file in server.items() if ONNX.fullmatch(path)}
     own = {
         path: file
-        for path, file in node.items()
+        for path, file in server.items()
         if re.match(r"bin/|lib/|examples/|LICENSE|NOTICE", path)
         and not (path in onnx or EC2.fullmatch(path))
     }
@@ -276,20 +276,20 @@ def main(staging: Path, output: Path, client: Path, linked: Path | None, is_slim
         sys.exit(f"hedgerow: the native libraries are for {', '.join(PLATFORMS)}, not {MACHINE}")
     built = read(ROOT / "dist/target/hedgerow")
     # these class archives belong to the JVM that wrote them
-    node = {path: file for path, file in built.items() if not path.endswith(".jsa")}
+    server = {path: file for path, file in built.items() if not path.endswith(".jsa")}
     if is_slim:
-        node = {path: f for path, f in node.items() if not (ONNX.match(path) or EC2.match(path))}
+        server = {path: f for path, f in server.items() if not (ONNX.match(path) or EC2.match(path))}
     runtime = java_runtime(staging, linked)
 
     (staging / "wheels").mkdir()
     shutil.copy(client, staging / "wheels")
-    write_wheels(staging / "wheels", node, runtime)
+    write_wheels(staging / "wheels", server, runtime)
     shutil.rmtree(output / "wheels", ignore_errors=True)
     wheels = (staging / "wheels").rename(output / "wheels")
     sbom = output / f"hedgerow-{VERSION}.cdx.json"
     write_sbom(sbom, runtime)
     name = f"hedgerow-{VERSION}-{MACHINE}" + ("-slim" if is_slim else "")
-    archives = [] if IS_WINDOWS else [write_archive(output, name, node | runtime)]
+    archives = [] if IS_WINDOWS else [write_archive(output, name, server | runtime)]
 
     (output / "SHA256SUMS").write_text(
         "".join(

@@ -113,18 +113,18 @@ def main(home: Path, scratch: Path) -> None:
         return _platform.start(command, environment, sys.stderr.buffer)
 
     # Later servers compile these methods at tier 2. At tier 1, a large load would never reach C2.
-    node = start("-XX:AOTMode=record -XX:TieredStopAtLevel=3")
+    server = start("-XX:AOTMode=record -XX:TieredStopAtLevel=3")
     try:
         while not (data / "server.json").exists():
-            if node.poll() is not None:
+            if server.poll() is not None:
                 sys.exit("hedgerow: the training server did not start")
             time.sleep(0.05)
         (data / "logs/server.out").touch()  # a holder expects the output of the server there
         work(data)
-        node.wait(600)
+        server.wait(600)
     finally:
-        node.kill()
-    if node.returncode or start("-XX:AOTMode=create -XX:AOTCache=server.aot").wait():
+        server.kill()
+    if server.returncode or start("-XX:AOTMode=create -XX:AOTCache=server.aot").wait():
         sys.exit("hedgerow: the JVM did not write the AOT cache")
 
     (home / "cache").mkdir(exist_ok=True)

@@ -1362,7 +1362,7 @@ export interface JoinRequest {
     /** The id of the join token */
     token: string;
     /** The id that the new server has chosen */
-    node: string;
+    member: string;
     /** At which other servers reach it, `HOST:PORT` */
     address: string;
     /** For its certificate, in Base64 */

@@ -39,7 +39,7 @@ public interface AccessEndpoints {
 
     /** Shows the caller and its permissions. */
     Endpoint<NoParameters, Token.Self> SHOW_OWN_TOKEN =
-            Endpoint.get("/v1/tokens/self", NoParameters.class, Token.Self.class).at(Site.NODE);
+            Endpoint.get("/v1/tokens/self", NoParameters.class, Token.Self.class).at(Site.SERVER);
 
     /** Revokes a token. The next request with it is rejected. */
     Endpoint<OfToken, Token.Revoked> REVOKE_TOKEN =
@@ -61,7 +61,7 @@ public interface AccessEndpoints {
             Endpoint.post("/v1/sign-in/codes", NoParameters.class, Token.SignInCode.class)
                     .withStatus(201)
                     .withoutKey()
-                    .at(Site.NODE);
+                    .at(Site.SERVER);
 
     /**
      * Signs a browser in with a password, an access token, or the one-time code of a sign-in link.

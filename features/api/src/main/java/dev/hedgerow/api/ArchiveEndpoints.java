@@ -92,7 +92,7 @@ public interface ArchiveEndpoints {
     Endpoint<NoParameters, Operation> BACK_UP_CELL =
             Endpoint.post("/v1/backups", NoParameters.class, Operation.class)
                     .withStatus(202)
-                    .at(Site.NODE);
+                    .at(Site.SERVER);
 
     /**
      * Starts an operation that reads an archived backup of the graph completely, and verifies its
@@ -114,12 +114,12 @@ public interface ArchiveEndpoints {
     Endpoint<Graph.CheckBackup, Operation> CHECK_CELL_BACKUP =
             Endpoint.post("/v1/backups/check", Graph.CheckBackup.class, Operation.class)
                     .withStatus(202)
-                    .at(Site.NODE);
+                    .at(Site.SERVER);
 
     /** Lists the archived backups of a graph, or by default those of this server's cell. */
     Endpoint<ListBackupsRequest, Graph.ArchivedBackups> LIST_BACKUPS =
             Endpoint.get("/v1/backups", ListBackupsRequest.class, Graph.ArchivedBackups.class)
-                    .at(Site.NODE);
+                    .at(Site.SERVER);
 
     /**
      * The request of {@link #LIST_BACKUPS}.
@@ -135,7 +135,7 @@ public interface ArchiveEndpoints {
     Endpoint<Graph.RestoreBackup, Graph> RESTORE_BACKUP =
             Endpoint.post("/v1/restores", Graph.RestoreBackup.class, Graph.class)
                     .withStatus(201)
-                    .at(Site.NODE);
+                    .at(Site.SERVER);
 
     /**
      * Replaces a graph with one of its backups, atomically. It gets a new id, and keeps its name
@@ -156,5 +156,5 @@ public interface ArchiveEndpoints {
      */
     Endpoint<NoParameters, ServerStatus.Archive> CHECK_ARCHIVE =
             Endpoint.get("/v1/archive", NoParameters.class, ServerStatus.Archive.class)
-                    .at(Site.NODE);
+                    .at(Site.SERVER);
 }

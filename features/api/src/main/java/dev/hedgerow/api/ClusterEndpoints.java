@@ -9,11 +9,11 @@ public interface ClusterEndpoints {
 
     /** Shows the members of the cluster. */
     Endpoint<NoParameters, Cluster> SHOW_CLUSTER =
-            Endpoint.get("/v1/cluster", NoParameters.class, Cluster.class).at(Site.NODE);
+            Endpoint.get("/v1/cluster", NoParameters.class, Cluster.class).at(Site.SERVER);
 
     /** The ranges of the store and the Raft groups that own them. */
     Endpoint<NoParameters, Cluster.Ranges> LIST_RANGES =
-            Endpoint.get("/v1/ranges", NoParameters.class, Cluster.Ranges.class).at(Site.NODE);
+            Endpoint.get("/v1/ranges", NoParameters.class, Cluster.Ranges.class).at(Site.SERVER);
 
     /**
      * Splits a table from its range, and gives it to a Raft group. Reads and writes continue. A
@@ -22,7 +22,7 @@ public interface ClusterEndpoints {
     Endpoint<Cluster.Move, Cluster.Ranges> MOVE_RANGE =
             Endpoint.post("/v1/ranges/move", Cluster.Move.class, Cluster.Ranges.class)
                     .withoutKey()
-                    .at(Site.NODE);
+                    .at(Site.SERVER);
 
     /**
      * Creates a token with which one server can join the cluster. Only this response contains it.
@@ -32,7 +32,7 @@ public interface ClusterEndpoints {
             Endpoint.post("/v1/cluster/tokens", NoParameters.class, Cluster.JoinToken.class)
                     .withStatus(201)
                     .withoutKey()
-                    .at(Site.NODE);
+                    .at(Site.SERVER);
 
     /**
      * Gives a new server its certificate. The server signs the request with a join token, whose
@@ -48,7 +48,7 @@ public interface ClusterEndpoints {
     Endpoint<Cluster.ChangeLeader, Cluster> CHANGE_LEADER =
             Endpoint.post("/v1/cluster/leader", Cluster.ChangeLeader.class, Cluster.class)
                     .withoutKey()
-                    .at(Site.NODE);
+                    .at(Site.SERVER);
 
     /**
      * Activates the newest format. All members must run and support it. Requires the right to
@@ -57,7 +57,7 @@ public interface ClusterEndpoints {
     Endpoint<NoParameters, Cluster> UPGRADE_CLUSTER =
             Endpoint.post("/v1/cluster/upgrade", NoParameters.class, Cluster.class)
                     .withoutKey()
-                    .at(Site.NODE);
+                    .at(Site.SERVER);
 
     /** Gives a running member a new key and certificate. Requires the right to administer. */
     Endpoint<OfMember, Cluster.MemberKey> ROTATE_MEMBER_KEY =
@@ -66,7 +66,7 @@ public interface ClusterEndpoints {
                             OfMember.class,
                             Cluster.MemberKey.class)
                     .withoutKey()
-                    .at(Site.NODE);
+                    .at(Site.SERVER);
 
     /**
      * Names one member.
@@ -82,7 +82,7 @@ public interface ClusterEndpoints {
     Endpoint<Cluster.ChangeRetention, Cluster> CHANGE_RETENTION =
             Endpoint.post("/v1/cluster/retention", Cluster.ChangeRetention.class, Cluster.class)
                     .withoutKey()
-                    .at(Site.NODE);
+                    .at(Site.SERVER);
 
     /**
      * Removes a member permanently. It is rejected if the remaining live members would not form a
@@ -91,7 +91,7 @@ public interface ClusterEndpoints {
     Endpoint<OfMember, Cluster> REMOVE_MEMBER =
             Endpoint.delete("/v1/cluster/members/{member}", OfMember.class, Cluster.class)
                     .withoutKey()
-                    .at(Site.NODE);
+                    .at(Site.SERVER);
 
     /**
      * Reads everything that a member stores. Members with different checksums at the same timestamp
@@ -102,7 +102,7 @@ public interface ClusterEndpoints {
                             "/v1/cluster/members/{member}/checksum",
                             ChecksumMemberRequest.class,
                             Cluster.Checksum.class)
-                    .at(Site.NODE);
+                    .at(Site.SERVER);
 
     /**
      * The request of {@link #CHECKSUM_MEMBER}.

@@ -24,7 +24,7 @@ public final class Endpoint<Q, R> {
      */
     public enum Site {
         /** The server that is asked. */
-        NODE,
+        SERVER,
         /**
          * The cell of the graph in the parameter {@code graph}, or this server without one. The
          * default below {@code /v1/graphs/{graph}}.
@@ -128,7 +128,7 @@ public final class Endpoint<Q, R> {
 
     /** Without a tenant to look up, the server that is asked answers. */
     Endpoint<Q, R> withoutToken() {
-        return at(Site.NODE).with(copy -> copy.needsToken = false);
+        return at(Site.SERVER).with(copy -> copy.needsToken = false);
     }
 
     /** The statuses of success, the usual one first. */

@@ -71,7 +71,7 @@ public interface QueryEndpoints {
      */
     Endpoint<ListSlowQueriesRequest, Query.SlowQueries> LIST_SLOW_QUERIES =
             Endpoint.get("/v1/slow-queries", ListSlowQueriesRequest.class, Query.SlowQueries.class)
-                    .at(Site.NODE);
+                    .at(Site.SERVER);
 
     /**
      * The request of {@link #LIST_SLOW_QUERIES}.

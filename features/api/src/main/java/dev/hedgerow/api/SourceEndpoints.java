@@ -27,7 +27,7 @@ public interface SourceEndpoints {
     Endpoint<Source.Upstream, Source.Plan> PLAN_SOURCE =
             Endpoint.post("/v1/sources/plan", Source.Upstream.class, Source.Plan.class)
                     .readOnly()
-                    .at(Site.NODE);
+                    .at(Site.SERVER);
 
     /** The source with its freshness, last failure and mapping. */
     Endpoint<OfGraph, Source> SHOW_SOURCE =
@@ -62,7 +62,7 @@ public interface SourceEndpoints {
     Endpoint<Source.CloneGraph, Source.Pulled> CLONE_GRAPH =
             Endpoint.post("/v1/clones", Source.CloneGraph.class, Source.Pulled.class)
                     .withProgress()
-                    .at(Site.NODE);
+                    .at(Site.SERVER);
 
     /**
      * Brings the main of a clone up to date, and changes no other branch. Requires the right to

@@ -58,5 +58,5 @@ public interface StorageEndpoints {
                             ServerStatus.Backup.CreateBackup.class,
                             ServerStatus.Backup.class)
                     .withStatus(201)
-                    .at(Site.NODE);
+                    .at(Site.SERVER);
 }

@@ -16,7 +16,7 @@ public interface TableEndpoints {
     Endpoint<OfAction, Object> USE_TABLES =
             Endpoint.post("/v1/tables/{action}", OfAction.class, Object.class)
                     .reading(Endpoint.JSON, Object.class)
-                    .at(Site.NODE);
+                    .at(Site.SERVER);
 
     /**
      * Names one action.
@@ -30,7 +30,7 @@ public interface TableEndpoints {
      * right to administer all graphs.
      */
     Endpoint<PageRequest, AccessKey.Page> LIST_KEYS =
-            Endpoint.get("/v1/keys", PageRequest.class, AccessKey.Page.class).at(Site.NODE);
+            Endpoint.get("/v1/keys", PageRequest.class, AccessKey.Page.class).at(Site.SERVER);
 
     /**
      * Creates an access key for the DynamoDB API. Only this response contains the secret. A
@@ -40,11 +40,11 @@ public interface TableEndpoints {
     Endpoint<AccessKey.CreateKey, AccessKey> CREATE_KEY =
             Endpoint.post("/v1/keys", AccessKey.CreateKey.class, AccessKey.class)
                     .withStatus(201)
-                    .at(Site.NODE);
+                    .at(Site.SERVER);
 
     /** Revokes an access key. The next request with it is rejected. */
     Endpoint<OfKey, AccessKey.Revoked> REVOKE_KEY =
-            Endpoint.delete("/v1/keys/{key}", OfKey.class, AccessKey.Revoked.class).at(Site.NODE);
+            Endpoint.delete("/v1/keys/{key}", OfKey.class, AccessKey.Revoked.class).at(Site.SERVER);
 
     /**
      * Names one key.

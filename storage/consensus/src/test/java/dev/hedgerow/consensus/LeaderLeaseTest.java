@@ -80,7 +80,7 @@ final class LeaderLeaseTest {
         playLeader(group -> {
             group.terms.put(group.member(1), TERM + 1);
             group.sleepUntil(3000);
-            assertThat(group.lease().isValid(TERM)).as("two nodes are a majority").isTrue();
+            assertThat(group.lease().isValid(TERM)).as("two members are a majority").isTrue();
             group.terms.put(group.member(0), TERM + 1);
             group.sleepUntil(3601);
             assertThat(group.lease().isValid(TERM)).as("the leader has voted").isFalse();

@@ -42,7 +42,7 @@ public record MemberCertificate(
     private KeyManager keyManager() {
         try {
             KeyStore keys = store();
-            keys.setKeyEntry("node", key, PASSWORD, new Certificate[] {certificate});
+            keys.setKeyEntry("member", key, PASSWORD, new Certificate[] {certificate});
             var factory = KeyManagerFactory.getInstance(KeyManagerFactory.getDefaultAlgorithm());
             factory.init(keys, PASSWORD);
             return factory.getKeyManagers()[0];

@@ -408,10 +408,10 @@ public final class RatisLog implements ReplicatedLog {
         long term = info.getCurrentTerm();
         Optional<InstanceId> leader = Optional.ofNullable(info.getLeaderId()).map(RatisLog::member);
         var voters = new ArrayList<Set<InstanceId>>();
-        voters.add(servers(division.getRaftConf().getCurrentPeers()));
+        voters.add(memberIds(division.getRaftConf().getCurrentPeers()));
         Collection<RaftPeer> previous = division.getRaftConf().getPreviousPeers();
         if (!previous.isEmpty()) {
-            voters.add(servers(previous));
+            voters.add(memberIds(previous));
         }
         return new Membership(options.self(), term, leader, voters);
     }
@@ -419,7 +419,7 @@ public final class RatisLog implements ReplicatedLog {
     @Override
     public Set<InstanceId> replicas() {
         Set<InstanceId> all = ReplicatedLog.super.replicas();
-        all.addAll(servers(division().getRaftConf().getAllPeers(RaftPeerRole.LISTENER)));
+        all.addAll(memberIds(division().getRaftConf().getAllPeers(RaftPeerRole.LISTENER)));
         return all;
     }
 
@@ -434,7 +434,7 @@ public final class RatisLog implements ReplicatedLog {
         return new InstanceId(peer.toString());
     }
 
-    private static Set<InstanceId> servers(Collection<RaftPeer> peers) {
+    private static Set<InstanceId> memberIds(Collection<RaftPeer> peers) {
         return peers.stream().map(peer -> member(peer.getId())).collect(Collectors.toSet());
     }
 

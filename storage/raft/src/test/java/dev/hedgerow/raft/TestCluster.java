@@ -187,7 +187,7 @@ final class TestCluster implements AutoCloseable {
                 }
             }
         }
-        throw new AssertionError("no node leads");
+        throw new AssertionError("no member leads");
     }
 
     Store store(int number) {

@@ -100,7 +100,7 @@ final class Dispatcher {
 
     private Reply bySite(Visit visit) {
         return switch (visit.endpoint().site()) {
-            case NODE -> visit.here();
+            case SERVER -> visit.here();
             case OWNER ->
                     visit.endpoint().path().contains("{graph}")
                             ? proxy.atOwner(visit, visit.call().parameter("graph"))

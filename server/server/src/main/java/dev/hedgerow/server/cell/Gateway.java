@@ -93,7 +93,7 @@ public final class Gateway {
                 received ->
                         context.serve(
                                 endpoint, received, caller -> atHolder(endpoint, received, caller));
-        if (endpoint.site() == Endpoint.Site.NODE) {
+        if (endpoint.site() == Endpoint.Site.SERVER) {
             return local.handle(call);
         }
         CellLink link = context.core().locator().link();

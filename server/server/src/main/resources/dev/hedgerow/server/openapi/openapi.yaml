@@ -3773,10 +3773,10 @@ components:
     JoinRequest:
       description: "The request of a new server to a member."
       type: object
-      required: [token, node, address, publicKey, signature]
+      required: [token, member, address, publicKey, signature]
       properties:
         token: {type: string, description: "The id of the join token"}
-        node: {type: string, description: "The id that the new server has chosen"}
+        member: {type: string, description: "The id that the new server has chosen"}
         address: {type: string, description: "At which other servers reach it, `HOST:PORT`"}
         publicKey: {type: string, format: byte, description: "For its certificate, in Base64"}
         signature: {type: string, format: byte, description: "Of the other fields with the secret of the token, in Base64"}
