@@ -18,7 +18,7 @@ def test_separator_applies_to_the_csv_files(db: hedgerow.Client, tmp_path: Path)
     imported = db.import_files("separated", links, towns, separator="^")
 
     assert "edge Link: Node -> Node" in imported.schema
-    with pytest.raises(hedgerow.InvalidRequestError, match="there is none"):
+    with pytest.raises(hedgerow.InvalidRequestError, match="none was given"):
         db.import_files("separated", towns, separator="^")
 
 

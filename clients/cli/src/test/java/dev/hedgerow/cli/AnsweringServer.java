@@ -77,7 +77,7 @@ public final class AnsweringServer implements AutoCloseable {
         return asked;
     }
 
-    /** Runs a command with additional environment variables. Its node is this object. */
+    /** Runs a command with additional environment variables. Its server is this object. */
     public int run(Map<String, String> more, String... arguments) {
         return run(out, more, arguments);
     }

@@ -94,7 +94,9 @@ class CommandsTest {
         assertThat(err()).isEqualTo("hedgerow: d\n");
         assertThat(run("graph", "show", "g")).isEqualTo(6);
         assertThat(err())
-                .contains("Your sign-in has ended: use 'hedgerow auth login " + server.url());
+                .contains(
+                        "Your sign-in has expired or was revoked: use 'hedgerow auth login "
+                                + server.url());
     }
 
     @Test
@@ -105,7 +107,7 @@ class CommandsTest {
         assertThat(run("auth", "user", "delete", "mia")).isZero();
         assertThat(out()).contains("hedgerow audit --user us_1");
         assertThat(run("audit", "--user", "mai")).isZero();
-        assertThat(err()).contains("No entry of a user or token 'mai'");
+        assertThat(err()).contains("No audit entries match the user or token 'mai'");
     }
 
     @Test
@@ -241,7 +243,7 @@ class CommandsTest {
         assertThat(server.asked().getLast()).startsWith("GET /v1/graphs/other/log");
         server.forget();
         assertThat(run("use")).isZero();
-        assertThat(out()).isEqualTo("The current graph is flights@dev; write it '.'\n");
+        assertThat(out()).isEqualTo("The current graph is flights@dev; refer to it as '.'\n");
         assertThat(Files.exists(home.resolve(".hedgerow/graph"))).isTrue();
     }
 
@@ -321,7 +323,7 @@ class CommandsTest {
                 .contains("vo_2 is lost")
                 .contains("behind the cluster's time", "hedgerow cluster remove in_3")
                 .doesNotContain("member a:1")
-                .contains("the command is development, the node 9")
+                .contains("the CLI version is development, but the server version is 9")
                 .contains("100 MB of 100 GB free, 1 of 50 graphs", "free disk space")
                 .contains("admin, to administer all graphs");
     }
@@ -374,8 +376,7 @@ class CommandsTest {
         server.answers("/v1/graphs/g/export", "{}\n".repeat(10_000));
 
         assertThat(run("export", "g", "--to", "/dev/full")).isEqualTo(1);
-        assertThat(err())
-                .isEqualTo("hedgerow: /dev/full could not be written: No space left on device\n");
+        assertThat(err()).isEqualTo("hedgerow: Cannot write /dev/full: No space left on device\n");
     }
 
     @Test
@@ -407,8 +408,7 @@ class CommandsTest {
         try (var full = new FileOutputStream("/dev/full")) {
             assertThat(server.run(full, Map.of(), command.split(" "))).isEqualTo(1);
         }
-        assertThat(err())
-                .contains("hedgerow: The output could not be written: No space left on device");
+        assertThat(err()).contains("hedgerow: Cannot write the output: No space left on device");
     }
 
     @Test

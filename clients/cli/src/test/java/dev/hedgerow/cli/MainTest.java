@@ -102,11 +102,11 @@ class MainTest {
     void formsOfACommandRejectEachOthersArguments() {
         Map.of(
                         "revert g",
-                        "Give either",
+                        "Specify either",
                         "revert g co_1 --to v1",
-                        "Give either",
+                        "Specify either",
                         "revert g --to v1 --take ours",
-                        "leave out --take",
+                        "Cannot combine --to with --take",
                         "backup create",
                         "exactly one",
                         "backup create --graph g --cell",
@@ -116,11 +116,11 @@ class MainTest {
                         "query g RETURN 1",
                         "in quotes",
                         "query g RETURN(1) --wait",
-                        "--wait is for",
+                        "--wait applies only to",
                         "stored-query add g name",
-                        "Give the Cypher",
+                        "Missing query text",
                         "help query --all",
-                        "leave out")
+                        "Cannot combine --all")
                 .forEach((command, message) -> {
                     server.forget();
                     assertThat(run(command.split(" "))).as(command).isEqualTo(2);
@@ -258,7 +258,7 @@ class MainTest {
     @Test
     void invalidUsageIsExplained() {
         assertThat(run("load", "g")).isEqualTo(2);
-        assertThat(err()).startsWith("hedgerow: There is nothing to load");
+        assertThat(err()).startsWith("hedgerow: Nothing to load");
         server.forget();
         assertThat(run("qery", "g")).isEqualTo(2);
         assertThat(err())
@@ -282,13 +282,13 @@ class MainTest {
         server.forget();
 
         assertThat(run("log", "@main")).isEqualTo(2);
-        assertThat(err()).startsWith("hedgerow: '@main' names no graph");
+        assertThat(err()).startsWith("hedgerow: Invalid graph address '@main'");
     }
 
     @Test
     void missingFileIsNotFound() {
         assertThat(run("graph", "create", "g", "no-such.pg")).isEqualTo(3);
-        assertThat(err()).isEqualTo("hedgerow: There is no file no-such.pg\n");
+        assertThat(err()).isEqualTo("hedgerow: No such file or directory: no-such.pg\n");
         server.forget();
         assertThat(run("load", "g", "--node", "A=no-such.csv")).isEqualTo(3);
         assertThat(err())
@@ -308,7 +308,7 @@ class MainTest {
     void deletingABranchWithoutATerminalWantsYes() {
         assertThat(run("branch", "delete", "g", "dev")).isEqualTo(2);
         assertThat(server.asked()).isEmpty();
-        assertThat(err()).contains("This deletes dev and the commits that no fork has", "--yes");
+        assertThat(err()).contains("This deletes dev and the commits that no fork shares", "--yes");
         assertThat(run("branch", "delete", "g", "dev", "--yes")).isZero();
     }
 

@@ -170,7 +170,7 @@ final class SparkTest {
                 $ ! hedgerow graph analyze open pagerank --weight w --spark local
                 The weight 'w' of 2 relationships is not a number
                 $ hedgerow graph analyze open communities --spark local
-                hedgerow: GraphFrames has no Leiden or Louvain
+                hedgerow: Spark GraphFrames does not support Leiden or Louvain
                 $ hedgerow graph analyze open %s --spark local
                 """
                         .formatted(arguments));

@@ -67,7 +67,7 @@ public final class AuditCommand {
                 session.terminal()
                         .err()
                         .printf(
-                                "No entry of a user or token '%s' matches. 'hedgerow auth user list' and 'hedgerow token list' have the names.%n",
+                                "No audit entries match the user or token '%s'. Check the name with 'hedgerow auth user list' or 'hedgerow token list'.%n",
                                 user.orElseThrow());
             }
             cursor = Optional.of(page.cursor()).filter(text -> !text.isEmpty());

@@ -77,7 +77,7 @@ public final class LoginCommands {
                                     .filter(each -> each.deviceEndpoint().isPresent())
                                     .orElseThrow(() ->
                                             UsageErrors.of(
-                                                    "The tenant has no identity provider with the device flow: add --user NAME")));
+                                                    "The tenant has no identity provider that supports the device flow: add --user NAME to sign in with a password")));
         }
         Token.Self self =
                 session.connect(url, Optional.of(login.token()))
@@ -141,14 +141,14 @@ public final class LoginCommands {
             throw HedgerowException.causedBy(
                     e,
                     Failure.UNAVAILABLE,
-                    "The identity provider %s does not answer".formatted(provider.issuer()));
+                    "Cannot reach the identity provider %s".formatted(provider.issuer()));
         }
     }
 
     private static HedgerowException refused(String error) {
         return HedgerowException.of(
                 Failure.UNAUTHENTICATED,
-                "The identity provider has refused the sign-in: " + TextFormat.plain(error));
+                "The identity provider rejected the sign-in: " + TextFormat.plain(error));
     }
 
     @Command(name = "logout")

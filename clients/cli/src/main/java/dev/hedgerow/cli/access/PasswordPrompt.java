@@ -28,8 +28,8 @@ final class PasswordPrompt {
         if (typed.isEmpty()) {
             throw UsageErrors.of(
                     hasRead && console.isEmpty()
-                            ? "Standard input needs two lines: the present password, then the new one"
-                            : "Type the password, or send it as a line on standard input");
+                            ? "Standard input must contain two lines: the current password, then the new one"
+                            : "No password given: type it at the prompt, or pass it as a line on standard input");
         }
         hasRead = true;
         return typed.get();
@@ -38,7 +38,7 @@ final class PasswordPrompt {
     String readNew() throws IOException {
         String first = read("New password");
         if (console.isPresent() && !read("Again").equals(first)) {
-            throw UsageErrors.of("The passwords differ; nothing was changed");
+            throw UsageErrors.of("The passwords do not match; nothing was changed");
         }
         return first;
     }

@@ -80,7 +80,7 @@ public final class UserCommands implements PlainCommand.Group {
                                 .call(
                                         UserEndpoints.CHANGE_PASSWORD,
                                         new User.ChangePassword(
-                                                prompt.read("Present password"),
+                                                prompt.read("Current password"),
                                                 prompt.readNew())));
     }
 
@@ -100,7 +100,8 @@ public final class UserCommands implements PlainCommand.Group {
         } catch (ClientException e) {
             // a refusal names its caller
             throw name.equals(e.context().get("actor"))
-                    ? UsageErrors.of("To change your own password, leave out the name")
+                    ? UsageErrors.of(
+                            "Cannot reset your own password: omit the user name to change it")
                     : e;
         }
     }

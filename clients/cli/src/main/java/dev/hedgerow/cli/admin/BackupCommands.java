@@ -36,7 +36,7 @@ public final class BackupCommands {
             @Option(names = "--cell") boolean cell) {
         if (Collections.frequency(List.of(directory.isPresent(), graph.isPresent(), cell), true)
                 != 1) {
-            throw UsageErrors.of("Give exactly one of a directory, --graph and --cell");
+            throw UsageErrors.of("Specify exactly one of a directory, --graph or --cell");
         }
         if (directory.isEmpty()) {
             var graphs = session.server().graphs();
@@ -65,7 +65,7 @@ public final class BackupCommands {
             @Option(names = "--graph", paramLabel = "GRAPH") Optional<GraphAddress> graph,
             @Option(names = "--cell") boolean cell) {
         if (graph.isPresent() ? cell : !cell && backup.isEmpty()) {
-            throw UsageErrors.of("Give exactly one of a directory, --graph and --cell");
+            throw UsageErrors.of("Specify exactly one of a directory, --graph or --cell");
         }
         if (graph.isEmpty() && !cell) {
             return LauncherCommands.needsLauncher("backup check " + backup.orElseThrow());
@@ -85,15 +85,16 @@ public final class BackupCommands {
                     || options.name.isPresent()
                     || options.inPlace
                     || options.allowsErased) {
-                throw UsageErrors.of("--as, --at, --in-place and --allow-erased need --graph");
+                throw UsageErrors.of("--as, --at, --in-place and --allow-erased require --graph");
             }
             return LauncherCommands.needsLauncher("backup restore");
         }
         if (revokesTokens) {
-            throw UsageErrors.of("The backup of a graph has no tokens: leave out --revoke-tokens");
+            throw UsageErrors.of(
+                    "Cannot use --revoke-tokens with a graph backup, which contains no tokens");
         }
         if (options.allowsErased && !options.inPlace) {
-            throw UsageErrors.of("--allow-erased needs --in-place");
+            throw UsageErrors.of("--allow-erased requires --in-place");
         }
         String graph = options.graph.get();
         String name = options.name.orElse(graph);

@@ -53,7 +53,7 @@ public final class CellCommands implements PlainCommand.Group {
         session.terminal()
                 .err()
                 .printf(
-                        "Created the cell %s. Within an hour, start its first node in a new directory:%n  hedgerow up --data %1$s --cell-token TOKEN%n",
+                        "Created the cell %s. Within an hour, start its first server in a new directory:%n  hedgerow up --data %1$s --cell-token TOKEN%n",
                         cell.name());
     }
 

@@ -22,7 +22,7 @@ import picocli.CommandLine.Parameters;
 
 /**
  * The commands {@code cluster
- * init|recover|status|nodes|token|verify|ranges|move|retention|transfer|remove|upgrade|rotate}.
+ * init|recover|status|members|token|verify|ranges|move|retention|transfer|remove|upgrade|rotate}.
  */
 @Command(name = "cluster")
 public final class ClusterCommands implements PlainCommand.Group {
@@ -53,7 +53,7 @@ public final class ClusterCommands implements PlainCommand.Group {
                         .toList();
         long running = voters.stream().filter(ClusterCommands::isRunning).count();
         session.print(
-                "Cluster %s %s write: %d of %d voting nodes run, %d are enough"
+                "Cluster %s %s write: %d of %d voting members are running, %d required"
                         .formatted(
                                 shown.id(),
                                 running > voters.size() / 2 ? "can" : "cannot",
@@ -69,7 +69,7 @@ public final class ClusterCommands implements PlainCommand.Group {
     }
 
     private static Table table(Cluster cluster) {
-        Table table = Table.of("NODE", "ADDRESS", "ROLE", "LAST ANSWER");
+        Table table = Table.of("MEMBER", "ADDRESS", "ROLE", "LAST ANSWER");
         for (Cluster.Member member : cluster.members()) {
             table.row(
                     member.id(),
@@ -122,7 +122,7 @@ public final class ClusterCommands implements PlainCommand.Group {
         session.terminal()
                 .err()
                 .println(
-                        "Run this on the new node, once and before %s."
+                        "Run this on the new server. The token works once and expires at %s."
                                 .formatted(TextFormat.moment(Optional.of(token.expiresAt()))));
     }
 
@@ -146,7 +146,7 @@ public final class ClusterCommands implements PlainCommand.Group {
     }
 
     private void print(List<Cluster.Checksum> checksums, boolean equal) {
-        Table table = Table.of("NODE", "ROWS", "CHECKSUM");
+        Table table = Table.of("MEMBER", "ROWS", "CHECKSUM");
         for (Cluster.Checksum checksum : checksums) {
             table.row(checksum.member(), "%,d".formatted(checksum.rows()), checksum.crc());
         }
@@ -154,7 +154,7 @@ public final class ClusterCommands implements PlainCommand.Group {
         session.print(
                 equal
                         ? "All members have the same data."
-                        : "The members do not have the same data. Remove the one that differs, and let a new node join.");
+                        : "The members do not have the same data. Remove the one that differs, and let a new server join.");
     }
 
     @Command(name = "move")
@@ -230,7 +230,7 @@ public final class ClusterCommands implements PlainCommand.Group {
                 session.server().call(ClusterEndpoints.ROTATE_MEMBER_KEY, new OfMember(id(server))),
                 key ->
                         session.print(
-                                "%s has a key of generation %d, and the members refuse its older ones"
+                                "%s now uses key generation %d; the members reject its older keys"
                                         .formatted(key.member(), key.generation())));
     }
 

@@ -13,7 +13,7 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/** The commands for the nodes of the fleet. */
+/** The commands for the servers of the fleet. */
 @Command(name = "instance")
 public final class InstanceCommands {
     private final Session session;
@@ -38,7 +38,7 @@ public final class InstanceCommands {
                         session.terminal()
                                 .err()
                                 .printf(
-                                        "The cell %s does not answer, so its instances are missing; see --provider%n",
+                                        "The cell %s does not answer, so its instances are missing; add --provider to ask the provider instead%n",
                                         cell));
         Table table =
                 Table.of(

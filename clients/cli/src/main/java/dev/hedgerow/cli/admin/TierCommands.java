@@ -60,7 +60,7 @@ public final class TierCommands implements PlainCommand.Group {
                         tier.name(),
                         TextFormat.count(tier.slots()),
                         tier.graphBytes().map(TextFormat::bytes).orElse("unlimited"),
-                        tier.queryBytes().map(TextFormat::bytes).orElse("the node's"),
+                        tier.queryBytes().map(TextFormat::bytes).orElse("server default"),
                         tier.tenants().map(all -> String.join(", ", all)).orElse("")));
         table.print(session.terminal());
     }

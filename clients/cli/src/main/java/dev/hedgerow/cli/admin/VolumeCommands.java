@@ -36,7 +36,7 @@ public final class VolumeCommands {
                         session.terminal()
                                 .err()
                                 .printf(
-                                        "The cell %s does not answer, so its volumes are missing; see --provider%n",
+                                        "The cell %s does not answer, so its volumes are missing; add --provider to ask the provider instead%n",
                                         cell));
         Table table =
                 Table.of(

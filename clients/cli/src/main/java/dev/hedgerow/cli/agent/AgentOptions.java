@@ -13,8 +13,8 @@ import java.util.Optional;
 import picocli.CommandLine.Option;
 
 /**
- * The options that say who an agent is, and how the node of its directory runs. {@code mcp} and
- * {@code memory brief} start at the same time, so either can be the one that starts the node.
+ * The options that say who an agent is, and how the server of its directory runs. {@code mcp} and
+ * {@code memory brief} start at the same time, so either can be the one that starts the server.
  */
 final class AgentOptions {
     @Option(names = "--as", paramLabel = "NAME")
@@ -36,10 +36,10 @@ final class AgentOptions {
      */
     record Connection(HedgerowClient client, Runnable revoke) {}
 
-    /** Checks the options, and starts or joins the node of {@code --open}. */
+    /** Checks the options, and starts or joins the server of {@code --open}. */
     Optional<ManagedServer> managed(Session session) {
         if (name.isEmpty() && branches.isPresent()) {
-            throw HedgerowException.of(Failure.INVALID_REQUEST, "--branches needs --as NAME");
+            throw HedgerowException.of(Failure.INVALID_REQUEST, "--branches requires --as NAME");
         }
         var settings = new HashMap<>(given);
         model.ifPresent(each -> settings.put("embedding-model", each));
@@ -48,7 +48,7 @@ final class AgentOptions {
                 && (!settings.isEmpty() || (name.isPresent() && !session.isSignedIn()))) {
             throw HedgerowException.of(
                     Failure.INVALID_REQUEST,
-                    "--set and --embedding-model need --open, and --as that or a login. For a server, make a token with 'hedgerow token create'");
+                    "--set and --embedding-model require --open, and --as requires --open or a login. To use a running server, create a token with 'hedgerow token create'");
         }
         return server;
     }

@@ -87,7 +87,7 @@ final class AgentTokens {
         return created;
     }
 
-    /** Revokes the present token, if the node and the login still allow that. */
+    /** Revokes the present token, if the server and the login still allow that. */
     void revoke() {
         lock.lock();
         try {

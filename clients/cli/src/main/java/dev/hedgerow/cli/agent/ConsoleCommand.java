@@ -50,7 +50,7 @@ public final class ConsoleCommand {
         }
         return session.answer(
                 new Link(session.server().signInLink("/")),
-                made -> session.print("Sign in, once, at " + made.link()));
+                made -> session.print("Sign in with this one-time link: " + made.link()));
     }
 
     private int hold(ManagedServer server) throws IOException {
@@ -77,15 +77,15 @@ public final class ConsoleCommand {
                                                             path(each),
                                                             each.author(),
                                                             each.title())));
-                            session.print(waiting.isEmpty() ? "No review waits." : "");
-                            session.print("Sign in, once, at " + opened.link());
+                            session.print(waiting.isEmpty() ? "No reviews are waiting." : "");
+                            session.print("Sign in with this one-time link: " + opened.link());
                             session.print("The console runs until you press Ctrl-C.");
                         });
         session.terminal().check();
         browse(server, page);
         while (true) {
             session.environment().clock().sleep(POLL);
-            // this starts the node again after a crash, and fails if the directory is gone
+            // this starts the server again after a crash, and fails if the directory is gone
             var _ = server.url();
         }
     }
@@ -143,7 +143,7 @@ public final class ConsoleCommand {
             session.terminal()
                     .err()
                     .println(
-                            "No browser was started (%s): open the link yourself"
+                            "Cannot start a browser (%s): open the link yourself"
                                     .formatted(e.getMessage()));
         }
     }

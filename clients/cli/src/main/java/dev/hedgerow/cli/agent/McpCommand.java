@@ -24,7 +24,7 @@ import picocli.CommandLine.Option;
 
 /**
  * The command {@code mcp}: the stdio transport of the Model Context Protocol. Each line of the
- * standard input is a message for the node, and each response is a line of the standard output.
+ * standard input is a message for the server, and each response is a line of the standard output.
  */
 @Command
 public final class McpCommand {
@@ -51,7 +51,7 @@ public final class McpCommand {
             @Mixin ScopeOptions scopes)
             throws IOException {
         if (memory.isEmpty() && scopes.isGiven()) {
-            throw UsageErrors.of("--scope and --scope-from-git need --memory");
+            throw UsageErrors.of("--scope and --scope-from-git require --memory");
         }
         Optional<String> scope = scopes.scope(session);
         var relay =
@@ -120,7 +120,7 @@ public final class McpCommand {
         } catch (InterruptedException _) {
             Thread.currentThread().interrupt();
         } catch (ExecutionException _) {
-            // The node has gone, and nobody can use the token without its secret.
+            // The server has gone, and nobody can use the token without its secret.
         }
     }
 
@@ -139,7 +139,7 @@ public final class McpCommand {
             session.terminal()
                     .err()
                     .println(
-                            "hedgerow: No review was opened, so the next conversation will do that: "
+                            "hedgerow: Cannot open a review (the next conversation will retry): "
                                     + e.getMessage());
         }
     }
@@ -156,7 +156,7 @@ public final class McpCommand {
         if (isProtected && !isReviewed) {
             throw HedgerowException.of(
                     Failure.INVALID_REQUEST,
-                    "Only reviews change the graph %s: give the agent a name with --as NAME"
+                    "Graph %s can be changed only through reviews: give the agent a name with --as NAME"
                             .formatted(graph));
         }
         try {
@@ -165,9 +165,7 @@ public final class McpCommand {
             // The agent can still recall, and its first write reports what is in the way.
             session.terminal()
                     .err()
-                    .println(
-                            "hedgerow: The indexes of the memory are incomplete: "
-                                    + e.getMessage());
+                    .println("hedgerow: Cannot create all memory indexes: " + e.getMessage());
         }
         if (isReviewed && !isProtected) {
             var _ =

@@ -130,7 +130,7 @@ final class McpRelay {
                 message.optional("id").ifPresent(pending::add);
                 start(requests, () -> answer(server, message, text));
             } else if (!text.isBlank()) {
-                write(error(null, PARSE_ERROR, "The line is not a JSON object"));
+                write(error(null, PARSE_ERROR, "Invalid message: each line must be a JSON object"));
             }
         }
         requests.acquireUninterruptibly(RUNNING_MAX);

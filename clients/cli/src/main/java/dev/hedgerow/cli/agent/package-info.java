@@ -1,4 +1,4 @@
-/** The stdio transport of the Model Context Protocol, as a proxy to a node's {@code /mcp}. */
+/** The stdio transport of the Model Context Protocol, as a proxy to a server's {@code /mcp}. */
 @NullMarked
 package dev.hedgerow.cli.agent;
 

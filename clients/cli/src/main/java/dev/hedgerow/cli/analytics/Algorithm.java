@@ -27,7 +27,7 @@ enum Algorithm {
 
     static Algorithm of(String name, Optional<String> method) {
         if (method.isPresent() && !name.equals("communities")) {
-            throw UsageErrors.of("Only communities has a --method");
+            throw UsageErrors.of("--method applies only to the communities algorithm");
         }
         return switch (name) {
             case "pagerank" -> PAGE_RANK;
@@ -40,11 +40,12 @@ enum Algorithm {
                         case "label-propagation" -> LABEL_PROPAGATION;
                         default ->
                                 throw UsageErrors.of(
-                                        "--method is leiden, louvain or label-propagation");
+                                        "--method must be leiden, louvain or label-propagation, got '%s'"
+                                                .formatted(method.orElseThrow()));
                     };
             default ->
                     throw UsageErrors.of(
-                            "'%s' is not an algorithm: expected pagerank, betweenness, components or communities"
+                            "Unknown algorithm '%s': expected pagerank, betweenness, components or communities"
                                     .formatted(name));
         };
     }

@@ -73,7 +73,7 @@ public final class AnalyzeCommand {
             throws IOException {
         for (String option : options.keySet()) {
             if (!algorithm.takes(option)) {
-                throw UsageErrors.of("This algorithm takes no --" + option);
+                throw UsageErrors.of("This algorithm does not support --" + option);
             }
         }
         GraphClient graph = session.server().graph(address.graph());

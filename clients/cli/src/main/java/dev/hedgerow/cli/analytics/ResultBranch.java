@@ -112,7 +112,7 @@ final class ResultBranch {
                         .filter(each -> !each.type().startsWith(analysis.algorithm().type))
                         .isPresent()) {
             throw UsageErrors.of(
-                    "%s.%s is a key, or is not an %s: choose another name with --property"
+                    "Cannot store the results in %s.%s, which is a key or is not of type %s: choose another name with --property"
                             .formatted(name, property, analysis.algorithm().type));
         }
         return type;
@@ -152,7 +152,7 @@ final class ResultBranch {
                 && !server.operations().watch(operation.get(), _ -> {}).succeeded()) {
             throw HedgerowException.of(
                     Failure.SCHEMA_INVALID,
-                    "The property '%s' was not added: see 'hedgerow operation show %s'"
+                    "Cannot add the property '%s': see 'hedgerow operation show %s'"
                             .formatted(property, operation.get()));
         }
     }

@@ -12,7 +12,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.stream.Collectors;
 
-/** Runs an analysis as one Cypher query on the node. */
+/** Runs an analysis as one Cypher query on the server. */
 record ServerEngine(GraphClient graph) implements Engine {
     /** A generated id is the escaped text between the brackets of the element id. */
     private static String generatedId(String typeLiteral) {

@@ -61,13 +61,13 @@ record SparkEngine(
         Optional<Engine> engine(Session session) {
             if (master == null) {
                 if (staging != null || !settings.isEmpty()) {
-                    throw UsageErrors.of("--staging and --spark-conf need --spark MASTER");
+                    throw UsageErrors.of("--staging and --spark-conf require --spark MASTER");
                 }
                 return Optional.empty();
             }
             if (staging == null ? !master.startsWith("local") : !Files.isDirectory(staging)) {
                 throw UsageErrors.of(
-                        "Spark's workers must read the export: add --staging with an existing directory on a shared file system");
+                        "Spark's workers need access to the exported graph: add --staging with an existing directory on a shared file system");
             }
             return Optional.of(
                     new SparkEngine(session, master, Optional.ofNullable(staging), settings));
@@ -150,22 +150,22 @@ record SparkEngine(
                                 type -> type.key().stream().map(Property::name).toList()));
     }
 
-    /** Rejects what the node's procedures reject, before anything is exported. */
+    /** Rejects what the server's procedures reject, before anything is exported. */
     private static void check(Analysis analysis, Schema schema) {
         if (analysis.algorithm() == Algorithm.LEIDEN || analysis.algorithm() == Algorithm.LOUVAIN) {
             throw UsageErrors.of(
-                    "GraphFrames has no Leiden or Louvain: add --method label-propagation");
+                    "Spark GraphFrames does not support Leiden or Louvain: add --method label-propagation");
         }
         if (analysis.algorithm() == Algorithm.BETWEENNESS) {
             throw UsageErrors.of(
-                    "GraphFrames has no betweenness: leave out --spark, and add --samples for a large graph");
+                    "Spark GraphFrames does not support betweenness: omit --spark, and add --samples for a large graph");
         }
         if (analysis.options().get("damping") instanceof Double damping
                 && !(damping >= 0 && damping <= 1)) {
-            throw UsageErrors.of("--damping is between 0 and 1");
+            throw UsageErrors.of("--damping must be between 0 and 1, got " + damping);
         }
         if (analysis.options().get("iterations") instanceof Long iterations && iterations < 1) {
-            throw UsageErrors.of("--iterations is at least 1");
+            throw UsageErrors.of("--iterations must be at least 1, got " + iterations);
         }
         if (!schema.isOpen()) {
             requireKnown(
@@ -202,7 +202,7 @@ record SparkEngine(
                 .findFirst()
                 .orElseThrow(() ->
                         UsageErrors.of(
-                                "spark-submit is neither in SPARK_HOME nor on the PATH: see 'hedgerow help analytics'"));
+                                "Cannot find spark-submit in SPARK_HOME or on the PATH: see 'hedgerow help analytics'"));
     }
 
     private List<String> command(Path program, String graph, long rows, Path folder) {
@@ -238,7 +238,7 @@ record SparkEngine(
         if (code != 0) {
             throw HedgerowException.of(
                     Failure.UNAVAILABLE,
-                    "The job on Spark at %s ended with code %d, and nothing was written: its output above has the reason"
+                    "The Spark job at %s failed with exit code %d, and nothing was written: see its output above"
                             .formatted(master, code));
         }
     }

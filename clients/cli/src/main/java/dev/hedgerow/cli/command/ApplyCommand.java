@@ -36,7 +36,7 @@ public final class ApplyCommand {
             @Option(names = "--no-wait") boolean noWait)
             throws IOException {
         if (dryRun && noWait) {
-            throw UsageErrors.of("--dry-run starts nothing: leave out --no-wait");
+            throw UsageErrors.of("Cannot combine --dry-run with --no-wait");
         }
         if (!Files.isDirectory(directory)) {
             throw UsageErrors.of(

@@ -118,7 +118,7 @@ public final class BranchCommands {
     private static String end(History.Branch branch) {
         return Stream.of(
                         TextFormat.moment(branch.expiresAt()),
-                        branch.deleteOnMerge() ? "with its merge" : "")
+                        branch.deleteOnMerge() ? "when merged" : "")
                 .filter(text -> !text.isEmpty())
                 .collect(Collectors.joining(", or "));
     }
@@ -168,7 +168,7 @@ public final class BranchCommands {
         if (withForks) {
             return deleteTree(calls(graphAddress), name, yes);
         }
-        if (!yes && !Confirmation.given(session, name, "the commits that no fork has")) {
+        if (!yes && !Confirmation.given(session, name, "the commits that no fork shares")) {
             return 1;
         }
         return session.answer(

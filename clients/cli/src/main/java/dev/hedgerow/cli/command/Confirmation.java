@@ -21,7 +21,7 @@ public final class Confirmation {
     public static boolean given(Session session, String name, String rest) throws IOException {
         if (!session.terminal().live()) {
             throw UsageErrors.of(
-                    "This deletes %s and %s: add --yes to do it".formatted(name, rest));
+                    "This deletes %s and %s: add --yes to confirm".formatted(name, rest));
         }
         session.terminal()
                 .err()

@@ -5,7 +5,7 @@ import dev.hedgerow.cli.terminal.Table;
 import dev.hedgerow.kernel.Failure;
 import picocli.CommandLine.Command;
 
-/** The command {@code doctor}, which checks the node and its graphs. */
+/** The command {@code doctor}, which checks the server and its graphs. */
 @Command
 public final class DoctorCommands {
     private final Session session;

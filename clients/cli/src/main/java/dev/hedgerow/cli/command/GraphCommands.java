@@ -106,7 +106,7 @@ public final class GraphCommands implements PlainCommand.Group {
                             .toList();
             if (node.key().isEmpty() && !edges.isEmpty()) {
                 session.print(
-                        "%s has no @key: rows of %s can name its nodes only by generated ids. A key cannot be added later."
+                        "%s has no @key: rows of %s can refer to its nodes only by generated ids. A key cannot be added later."
                                 .formatted(node.name(), String.join(", ", edges)));
             }
         }
@@ -132,7 +132,8 @@ public final class GraphCommands implements PlainCommand.Group {
 
     private int listDeleted(Optional<String> pattern) {
         if (pattern.isPresent()) {
-            throw UsageErrors.of("--deleted lists all deleted graphs: leave the pattern out");
+            throw UsageErrors.of(
+                    "Cannot combine --deleted with a pattern: it lists all deleted graphs");
         }
         List<Graph.Deleted> graphs = session.server().graphs().deleted();
         Table table = Table.of("GRAPH", "ID", "DELETED", "KEPT UNTIL");

@@ -31,7 +31,7 @@ public final class HelpCommands {
             @Option(names = "--all") boolean all) {
         if (all) {
             if (names != null) {
-                throw UsageErrors.of("--all lists the commands: leave out the name, or --all");
+                throw UsageErrors.of("Cannot combine --all with a command or page name");
             }
             HelpLayout.listAll(root);
         }

@@ -74,7 +74,7 @@ public final class HistoryCommands {
         int bracket = text.indexOf('[');
         if (bracket < 1 || !text.endsWith("]")) {
             throw UsageErrors.of(
-                    "'%s' is not a node: expected its type and key, such as Customer C17"
+                    "Invalid node '%s': expected its type and key, such as Customer C17"
                             .formatted(text));
         }
         String type = text.substring(0, bracket);
@@ -172,7 +172,7 @@ public final class HistoryCommands {
             @Mixin PickOptions options) {
         if (commit.isPresent() == to.isPresent()) {
             throw UsageErrors.of(
-                    "Give either the commit to undo, or --to with the state to return to");
+                    "Specify either the commit to undo, or --to with the state to return to");
         }
         return to.isPresent()
                 ? revertTo(graphAddress, to.get(), options)
@@ -181,7 +181,8 @@ public final class HistoryCommands {
 
     private int revertTo(GraphAddress address, String to, PickOptions options) {
         if (options.take.isPresent() || options.resolve != null) {
-            throw UsageErrors.of("--to has no conflicts: leave out --take and --resolve");
+            throw UsageErrors.of(
+                    "Cannot combine --to with --take or --resolve: returning to a state causes no conflicts");
         }
         var request =
                 new History.RevertTo(
@@ -234,7 +235,7 @@ public final class HistoryCommands {
             if (Stream.of(pick.policy(), pick.resolutions(), pick.ifHead(), pick.message())
                     .anyMatch(Optional::isPresent)) {
                 throw UsageErrors.of(
-                        "--dry-run shows the conflicts unresolved, and makes no commit: leave out the other options");
+                        "Cannot combine --dry-run with options for conflicts or for the commit: a dry run resolves and commits nothing");
             }
             return session.answer(
                     calls.dryRunPick(kind, pick.commit(), graphAddress.branch()),
@@ -284,7 +285,7 @@ public final class HistoryCommands {
             throws IOException {
         if (!yes
                 && !Confirmation.given(
-                        session, type + key, "its edges from all history, permanently")) {
+                        session, type + key, "its relationships from all history, permanently")) {
             return 1;
         }
         return awaitErasure(session, session.server().graphs().erase(graph, type, key).id());

@@ -57,7 +57,7 @@ public final class MergeCommands {
         if (preview) {
             if (take.isPresent() || resolve != null || message.isPresent() || reason.isPresent()) {
                 throw UsageErrors.of(
-                        "--dry-run shows the conflicts unresolved, and makes no commit: leave out --take, --resolve, --message and --reason");
+                        "Cannot combine --dry-run with --take, --resolve, --message or --reason");
             }
             return session.answer(calls.dryRunMerge(from, into), this::print);
         }

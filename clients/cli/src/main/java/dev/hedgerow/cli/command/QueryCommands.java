@@ -45,7 +45,7 @@ public final class QueryCommands {
         }
         if (name.isPresent()) {
             throw UsageErrors.of(
-                    "'%s' follows the query: put all of the Cypher in quotes"
+                    "Unexpected argument '%s' after the query: put the whole query in quotes"
                             .formatted(name.get()));
         }
         Query query =

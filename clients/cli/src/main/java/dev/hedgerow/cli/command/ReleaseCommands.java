@@ -116,7 +116,7 @@ public final class ReleaseCommands {
                         .orElse("none: readers follow the newest commit"));
         status.release()
                 .flatMap(Release.Pinned::previous)
-                .ifPresent(previous -> table.row("release before", previous));
+                .ifPresent(previous -> table.row("previous release", previous));
         status.release()
                 .flatMap(Release.Pinned::reason)
                 .ifPresent(reason -> table.row("reason", reason));

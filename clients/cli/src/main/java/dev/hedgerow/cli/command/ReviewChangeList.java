@@ -67,7 +67,7 @@ record ReviewChangeList(Session session, String graph, String review, Optional<S
         }
         if (entries(groups).anyMatch(each -> each.text().isPresent() && !each.before().isEmpty())) {
             session.print(
-                    "  For a replacement, the old text returns, and the refused text stays in the history of the branch.");
+                    "  For a replacement, the old text returns, and the rejected text stays in the history of the branch.");
         }
     }
 
@@ -283,7 +283,7 @@ record ReviewChangeList(Session session, String graph, String review, Optional<S
                                     .formatted(review.graph(), review.id()));
         }
         if (!effect.violations().isEmpty()) {
-            return "It cannot be merged as it is: change its decisions, or return it with 'hedgerow review request-changes'";
+            return "Cannot merge this review: change its conflict resolutions, or use 'hedgerow review request-changes'";
         }
         String merge =
                 session.command(
@@ -305,7 +305,7 @@ record ReviewChangeList(Session session, String graph, String review, Optional<S
                         ? "See the rows with "
                                 + session.quotedCommand(
                                         "check run %s@%s".formatted(review.graph(), review.from()))
-                        : "A review runs the checks as %s has them: see %s"
+                        : "A review runs the checks defined on %s: see %s"
                                 .formatted(
                                         review.into(),
                                         session.quotedCommand(

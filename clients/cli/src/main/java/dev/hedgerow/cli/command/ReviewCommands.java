@@ -144,7 +144,7 @@ public final class ReviewCommands implements PlainCommand.Group {
         Review review = graph.review(id);
         if (isSince && session.json()) {
             throw UsageErrors.of(
-                    "The JSON of a review has no changes: use 'review changes --since-last-review'");
+                    "JSON output of 'review show' does not include changes: use 'review changes --since-last-review'");
         }
         Optional<String> since = isSince ? lastReview(review) : Optional.empty();
         if (session.json() || !isOpen(review)) {
@@ -167,7 +167,7 @@ public final class ReviewCommands implements PlainCommand.Group {
     private static Optional<String> lastReview(Review review) {
         if (review.lastReview().isEmpty()) {
             throw UsageErrors.of(
-                    "--since-last-review needs an open review that you have reviewed with a command that 'review show' printed: read all of review %s without it"
+                    "--since-last-review requires an open review that you already reviewed with a command printed by 'review show': omit it to see all of review %s"
                             .formatted(review.id()));
         }
         return review.lastReview().map(String::valueOf);
@@ -303,7 +303,7 @@ public final class ReviewCommands implements PlainCommand.Group {
             @Option(names = "--label", paramLabel = "LABEL") Optional<String> label,
             @Option(names = "--since-last-review") boolean isSince) {
         if (group.isPresent() && label.isPresent()) {
-            throw UsageErrors.of("Give either an ID or --label");
+            throw UsageErrors.of("Specify either an ID or --label");
         }
         var changes =
                 new ReviewChangeList(
@@ -362,7 +362,7 @@ public final class ReviewCommands implements PlainCommand.Group {
                 if (side != null) {
                     if (!used.add(name) && !name.startsWith(":")) {
                         throw UsageErrors.of(
-                                "%s names several conflicts: use their ids, such as %s"
+                                "%s matches several conflicts: use their ids, such as %s"
                                         .formatted(name, conflict.id()));
                     }
                     decisions.add(
@@ -399,7 +399,7 @@ public final class ReviewCommands implements PlainCommand.Group {
             int equals = choice.lastIndexOf('=');
             if (equals < 1) {
                 throw UsageErrors.of(
-                        "'%s' is not a decision: expected ENTITY.PROPERTY=ours".formatted(choice));
+                        "Invalid resolution '%s': expected ENTITY.PROPERTY=ours".formatted(choice));
             }
             sides.put(choice.substring(0, equals), choice.substring(equals + 1));
         }

@@ -17,7 +17,7 @@ record ReviewTimeline(Session session) {
         review.earlier()
                 .ifPresent(event ->
                         print(
-                                "Earlier work of this branch was refused in review %s: "
+                                "Earlier work on this branch was rejected in review %s: "
                                         .formatted(event.review()),
                                 event));
         review.timeline()

@@ -89,14 +89,14 @@ public final class RowCommands {
         if (load.nodes().isEmpty() && load.edges().isEmpty() && load.rows().isEmpty()) {
             throw HedgerowException.of(
                     Failure.INVALID_REQUEST,
-                    "There is nothing to load: name JSONL files, or CSV files with --node and"
+                    "Nothing to load: specify JSONL files, or CSV files with --node and"
                             + " --relationship");
         }
         for (Path file : load.rows()) {
             String name = file.toString().replaceFirst("\\.gz$", "");
             if (name.endsWith(".csv")) {
                 throw UsageErrors.of(
-                        "%s is a CSV file: name the type of its rows with --node TYPE=%s or --relationship TYPE=%s"
+                        "%s is a CSV file: specify the type of its rows with --node TYPE=%s or --relationship TYPE=%s"
                                 .formatted(file, plain(file), plain(file)));
             }
         }
@@ -156,7 +156,7 @@ public final class RowCommands {
             throw HedgerowException.causedBy(
                     e,
                     Failure.INPUT_OUTPUT,
-                    "The problems could not be written to %s: %s"
+                    "Cannot write the problem report to %s: %s"
                             .formatted(file, TextFormat.plain(String.valueOf(e.getMessage()))));
         }
     }
@@ -202,7 +202,11 @@ public final class RowCommands {
                                     writeResult.commit()));
             return;
         }
-        session.print(summary + (writeResult.replayed() ? " (done before with this key)" : ""));
+        session.print(
+                summary
+                        + (writeResult.replayed()
+                                ? " (already applied with this idempotency key)"
+                                : ""));
         writeResult.schema().orElse(List.of()).forEach(step -> session.print("  schema: " + step));
         writeResult
                 .queries()

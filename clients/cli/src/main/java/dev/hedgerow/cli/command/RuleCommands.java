@@ -75,7 +75,7 @@ public final class RuleCommands implements PlainCommand.Group {
                                                                 + " after the last commit")
                                                 .orElse("no time to live")
                                         + (lifetime.deleteOnMerge().orElse(false)
-                                                ? "; deleted by its merge"
+                                                ? "; deleted when merged"
                                                 : "")));
         rules.captions().forEach((label, property) -> table.row("caption", label, property));
         return session.answer(rules, _ -> session.table(table, "There are no rules."));
@@ -94,7 +94,7 @@ public final class RuleCommands implements PlainCommand.Group {
     private static <T> Optional<Map<String, @Nullable T>> entry(
             String name, Optional<T> rule, boolean off, String needed) {
         if (rule.isPresent() == off) {
-            throw UsageErrors.of("Give either %s, or --off".formatted(needed));
+            throw UsageErrors.of("Specify either %s, or --off".formatted(needed));
         }
         return Optional.of(Collections.<String, @Nullable T>singletonMap(name, rule.orElse(null)));
     }
@@ -117,7 +117,7 @@ public final class RuleCommands implements PlainCommand.Group {
         if (off
                 && Stream.of(deletions, rowsPerHour, deletionsPerHour, allowed, properties, types)
                         .anyMatch(Optional::isPresent)) {
-            throw UsageErrors.of("--off takes no limits");
+            throw UsageErrors.of("Cannot combine --off with limits");
         }
         var rule =
                 rows.map(most ->
@@ -150,7 +150,7 @@ public final class RuleCommands implements PlainCommand.Group {
             String[] parts = each.split("\\.", 2);
             if (parts.length < 2) {
                 throw UsageErrors.of(
-                        "--update takes LABEL.PROPERTY, such as Person.email, not '%s'"
+                        "--update must be LABEL.PROPERTY, such as Person.email, got '%s'"
                                 .formatted(each));
             }
             properties.computeIfAbsent(parts[0], _ -> new ArrayList<>()).add(parts[1]);

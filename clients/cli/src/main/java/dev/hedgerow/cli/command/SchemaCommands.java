@@ -180,14 +180,16 @@ public final class SchemaCommands {
             return false;
         }
         if (!graphAddress.branch().equals(GraphAddress.MAIN)) {
-            throw UsageErrors.of("A pattern of graphs selects their main branches: leave out '@'");
+            throw UsageErrors.of(
+                    "A graph pattern must not contain '@': it always selects the main branches");
         }
         return true;
     }
 
     private static Schema.ChangeGraphs ofGraphs(GraphAddress graphAddress, SchemaFile file) {
         if (file.erases()) {
-            throw UsageErrors.of("--allow-data-loss is for one graph: name it without a pattern");
+            throw UsageErrors.of(
+                    "Cannot combine --allow-data-loss with a pattern: specify a single graph");
         }
         return new Schema.ChangeGraphs(
                 graphAddress.graph(),

@@ -74,7 +74,7 @@ public final class ServerCommands {
             if (e.kind() != Failure.Kind.UNAVAILABLE) {
                 throw e;
             }
-            session.terminal().err().println("The running operations are unknown. " + e.detail());
+            session.terminal().err().println("Cannot list the running operations. " + e.detail());
             return Optional.empty();
         }
     }

@@ -30,9 +30,9 @@ import java.util.Locale;
 import java.util.Objects;
 import java.util.Optional;
 
-/** The checks of {@code doctor}. If the node does not answer, the other checks are skipped. */
+/** The checks of {@code doctor}. If the server does not answer, the other checks are skipped. */
 final class ServerDiagnosis {
-    private static final String SEE_LOG = "see the node's log, in the directory logs of its data";
+    private static final String SEE_LOG = "see the server log, under logs/ in its data directory";
     private static final String START_MEMBERS =
             "start the other members; if the majority is lost: hedgerow cluster recover --help";
 
@@ -75,7 +75,7 @@ final class ServerDiagnosis {
     List<CheckResult> findings() {
         HedgerowClient server = session.server();
         ServerStatus.Version version = server.call(ServerEndpoints.VERSION);
-        good("node", "%s answers, %s".formatted(server.address().url(), version.version()));
+        good("server", "%s answers, %s".formatted(server.address().url(), version.version()));
         version(version);
         if (ready(server) && access(server)) {
             cluster(server);
@@ -131,20 +131,21 @@ final class ServerDiagnosis {
 
     private void version(ServerStatus.Version version) {
         if (version.version().equals(Versions.own())) {
-            good("version", "command and node are " + version.version());
+            good("version", "CLI and server are " + version.version());
         } else {
             warn(
                     "version",
-                    "the command is %s, the node %s".formatted(Versions.own(), version.version()),
+                    "the CLI version is %s, but the server version is %s"
+                            .formatted(Versions.own(), version.version()),
                     "install the same version for both");
         }
     }
 
-    /** Returns false if the node cannot answer the other checks. */
+    /** Returns false if the server cannot answer the other checks. */
     private boolean ready(HedgerowClient server) {
         try {
             server.call(ServerEndpoints.READINESS);
-            good("ready", "it takes requests");
+            good("ready", "it accepts requests");
             return true;
         } catch (ClientException e) {
             if (e.violations().isEmpty()) {
@@ -166,7 +167,7 @@ final class ServerDiagnosis {
             groups = server.call(ClusterEndpoints.LIST_RANGES).groups();
         } catch (ClientException e) {
             if (e.failure().equals(Optional.of(Failure.WRONG_STATE))) {
-                good("cluster", "the node runs alone");
+                good("cluster", "standalone server");
             } else if (e.kind() == Failure.Kind.NOT_ALLOWED) {
                 good("cluster", "not checked: this token sees only some graphs");
             } else {
@@ -183,7 +184,7 @@ final class ServerDiagnosis {
                     "cluster",
                     TextFormat.plural(voters, "voting member")
                             + ": the loss of one stops the cluster",
-                    "let more nodes join: hedgerow cluster token");
+                    "add more servers: hedgerow cluster token");
         }
         if (findings.size() == before) {
             good(
@@ -241,7 +242,7 @@ final class ServerDiagnosis {
                                             self.scope())));
             return true;
         } catch (ClientException e) {
-            bad("token", e.detail(), "set HEDGEROW_TOKEN, or run on the node's own machine");
+            bad("token", e.detail(), "set HEDGEROW_TOKEN, or run on the server's machine");
             return false;
         }
     }
@@ -255,7 +256,7 @@ final class ServerDiagnosis {
                         bad(
                                 "graphs",
                                 GraphCommands.offline(offline),
-                                "start the nodes of these cells, or 'hedgerow fleet instance replace' one on a volume; see 'hedgerow fleet cell list'"));
+                                "start the servers of these cells, or 'hedgerow fleet instance replace' one on a volume; see 'hedgerow fleet cell list'"));
         for (Graph graph : graphs) {
             graph.freshness().ifPresent(fresh -> graph(graph.name(), fresh));
         }
@@ -357,7 +358,7 @@ final class ServerDiagnosis {
                                 volume.graphs(),
                                 volume.slots());
         if (!volume.state().equals("attached")) {
-            bad(check, volume.id() + " is " + volume.state(), "see the node's log");
+            bad(check, volume.id() + " is " + volume.state(), "see the server log");
         } else if (free < LITTLE_BYTES || free < volume.sizeBytes().orElse(0L) * LITTLE_ROOM) {
             warn(check, room, "free disk space, or delete graphs");
         } else {
@@ -382,13 +383,13 @@ final class ServerDiagnosis {
         if (!missing.isEmpty()) {
             bad(
                     "archive",
-                    "the node lacks the keys " + String.join(", ", missing),
+                    "the server lacks the keys " + String.join(", ", missing),
                     "add them to its archive-key-file, and restart it");
         }
         if (archive.plaintext() && !archive.keys().isEmpty()) {
             warn(
                     "archive",
-                    "some archives are from before the encryption",
+                    "some archives were written before encryption was enabled",
                     "keep archive-plaintext until their backups have expired, and their graphs have woken");
         }
         if (archive.location().isPresent() && archive.problems().isEmpty() && missing.isEmpty()) {
@@ -399,7 +400,7 @@ final class ServerDiagnosis {
                                     archive.location().get(),
                                     archive.keys().isEmpty()
                                             ? "and not encrypted"
-                                            : "the key %s writes; needed keys: %s"
+                                            : "new archives use the key %s; needed keys: %s"
                                                     .formatted(
                                                             archive.keys().getFirst(),
                                                             archive.neededKeys().isEmpty()
@@ -409,7 +410,7 @@ final class ServerDiagnosis {
                                                                             archive.neededKeys())),
                                     archive.skipped() == 0
                                             ? ""
-                                            : "; no time for %d of %d checks"
+                                            : "; %d of %d checks skipped at the time limit"
                                                     .formatted(
                                                             archive.skipped(),
                                                             archive.checked()
@@ -425,7 +426,7 @@ final class ServerDiagnosis {
             if (e.kind() != Failure.Kind.UNAVAILABLE) {
                 throw e;
             }
-            bad(check, e.detail(), "start the nodes of that cell");
+            bad(check, e.detail(), "start the servers of that cell");
         }
     }
 }

@@ -110,7 +110,7 @@ public final class TableCommands {
         names.ifPresent(text -> request.put("ExpressionAttributeNames", json(text)));
         long max = limit.orElse(Long.MAX_VALUE);
         if (max < 1) {
-            throw UsageErrors.of("--limit is at least 1");
+            throw UsageErrors.of("--limit must be at least 1, got " + max);
         }
         long printed = 0;
         JsonNode start = null;
@@ -175,7 +175,7 @@ public final class TableCommands {
             @Option(names = "--yes") boolean yes)
             throws IOException {
         if (whole == key.isPresent()) {
-            throw UsageErrors.of("Give the key of an item, or --whole for the table, and not both");
+            throw UsageErrors.of("Specify either an item key, or --whole to delete the table");
         }
         if (whole) {
             if (!yes && !Confirmation.given(session, name, "all its items")) {
@@ -210,7 +210,7 @@ public final class TableCommands {
         try {
             return JsonOutput.MAPPER.readTree(text);
         } catch (JacksonException e) {
-            throw UsageErrors.of("'%s' is not JSON: %s".formatted(text, e.getOriginalMessage()));
+            throw UsageErrors.of("Invalid JSON '%s': %s".formatted(text, e.getOriginalMessage()));
         }
     }
 }

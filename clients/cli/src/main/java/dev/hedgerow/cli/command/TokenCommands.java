@@ -142,7 +142,7 @@ public final class TokenCommands implements PlainCommand.Group {
                                                                 + String.join(
                                                                         ", ", each.queries()))));
         if (self.grants().get().isEmpty()) {
-            text.add("  No rule of the policy gives a grant.");
+            text.add("  No policy rule grants any access.");
         }
         return text;
     }

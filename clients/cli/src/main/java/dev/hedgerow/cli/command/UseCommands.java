@@ -24,7 +24,7 @@ public final class UseCommands {
                     Optional<GraphAddress> requested,
             @Option(names = "--none") boolean none) {
         if (none && requested.isPresent()) {
-            throw UsageErrors.of("Give a graph or --none, not both");
+            throw UsageErrors.of("Specify a graph or --none, not both");
         }
         if (requested.isPresent()) {
             GraphAddress graphAddress = requested.orElseThrow();
@@ -42,6 +42,7 @@ public final class UseCommands {
                         session.print(
                                 now.isEmpty()
                                         ? "There is no current graph; 'hedgerow use GRAPH' sets it."
-                                        : "The current graph is %s; write it '.'".formatted(now)));
+                                        : "The current graph is %s; refer to it as '.'"
+                                                .formatted(now)));
     }
 }

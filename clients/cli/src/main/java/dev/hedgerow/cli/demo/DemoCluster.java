@@ -18,11 +18,11 @@ import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/** The nodes of a cluster on this machine, each a process with its own data folder. */
+/** The servers of a cluster on this machine, each a process with its own data directory. */
 final class DemoCluster implements DemoServers {
     private static final Duration PATIENCE = Duration.ofSeconds(30);
 
-    /** The nodes choose free ports for each other. */
+    /** The servers choose free ports for each other. */
     private static final List<String> ADDRESS = List.of("--cluster-address", "127.0.0.1:0");
 
     private static final int COUNT = 3;
@@ -41,7 +41,7 @@ final class DemoCluster implements DemoServers {
         this.environment = environment;
     }
 
-    /** Makes the first node a cluster, and lets the others join. */
+    /** Makes the first server a cluster, and lets the others join. */
     @Override
     public HedgerowClient start() {
         long begun = demoOutput.now();
@@ -60,11 +60,12 @@ final class DemoCluster implements DemoServers {
             starting.add(
                     Task.start(
                             environment.threads(),
-                            "demo-node-" + i,
+                            "demo-server-" + i,
                             () -> joining.startReady(DemoServers.PATIENCE)));
         }
         starting.forEach(Task::await);
-        demoOutput.line("Three nodes form a cluster after %s:".formatted(demoOutput.since(begun)));
+        demoOutput.line(
+                "Three servers form a cluster after %s:".formatted(demoOutput.since(begun)));
         servers.forEach(
                 server -> demoOutput.line("%s, process %d".formatted(server.url(), server.pid())));
         return client();
@@ -74,7 +75,7 @@ final class DemoCluster implements DemoServers {
         return new ServerProcess(launcher, folder.resolve("server-" + number), 0, environment);
     }
 
-    /** A client that continues with another node if one does not answer. */
+    /** A client that continues with another server if one does not answer. */
     HedgerowClient client() {
         var address =
                 new Address(
@@ -83,7 +84,7 @@ final class DemoCluster implements DemoServers {
         return HedgerowClient.connect(address, environment, PATIENCE);
     }
 
-    /** The node that leads the cluster now. */
+    /** The server that leads the cluster now. */
     ServerProcess leader() {
         HedgerowClient client = client();
         String leader =
@@ -104,7 +105,7 @@ final class DemoCluster implements DemoServers {
                 .filter(server -> address.filter(server.url()::endsWith).isPresent())
                 .findFirst()
                 .orElseThrow(
-                        () -> HedgerowException.of(Failure.NOT_FOUND, "No node leads the cluster"));
+                        () -> HedgerowException.of(Failure.NOT_FOUND, "The cluster has no leader"));
     }
 
     @Override
@@ -118,7 +119,7 @@ final class DemoCluster implements DemoServers {
     public void playLast(String graph) {
         FailoverSteps steps = failover;
         if (steps != null) {
-            demoOutput.step("Start the killed node again", steps::restart);
+            demoOutput.step("Start the killed server again", steps::restart);
         }
     }
 

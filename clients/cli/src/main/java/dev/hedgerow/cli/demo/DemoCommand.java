@@ -16,7 +16,7 @@ import java.util.stream.Stream;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
-/** The command {@code demo}, which starts a node and shows its features. */
+/** The command {@code demo}, which starts a server and shows its features. */
 @Command
 public final class DemoCommand {
     private static final int CLUSTER = 3;
@@ -41,17 +41,18 @@ public final class DemoCommand {
             throws IOException {
         if (fleet && count != 1) {
             throw HedgerowException.of(
-                    Failure.INVALID_REQUEST, "--fleet has cells of one node: leave --servers out");
+                    Failure.INVALID_REQUEST,
+                    "Cannot combine --fleet with --servers: each demo cell runs one server");
         }
         if (agent && (fleet || count != 1)) {
             throw HedgerowException.of(
                     Failure.INVALID_REQUEST,
-                    "--agent runs on one node: leave --servers and --fleet out");
+                    "Cannot combine --agent with --servers or --fleet: it runs on one server");
         }
         if (count != 1 && count != CLUSTER) {
             throw HedgerowException.of(
                     Failure.INVALID_REQUEST,
-                    "The demo runs with 1 or %d nodes, not with %d".formatted(CLUSTER, count));
+                    "--servers must be 1 or %d, got %d".formatted(CLUSTER, count));
         }
         if (fleet || count != 1) {
             Platform.requireClusters("This demo");

@@ -112,7 +112,9 @@ final class DemoFleet implements DemoServers {
             }
         }
         throw HedgerowException.of(
-                Failure.UNAVAILABLE, "No instance %s; see the logs in %s".formatted(what, folder));
+                Failure.UNAVAILABLE,
+                "Timed out waiting until an instance %s; see the logs in %s"
+                        .formatted(what, folder));
     }
 
     private static void await(HedgerowClient client, Operation started) {
@@ -150,7 +152,7 @@ final class DemoFleet implements DemoServers {
     @Override
     public void playLast(String graph) {
         out.step(
-                "Kill the node of %s with -9, and type nothing: after 30 s a spare gets its volume"
+                "Kill the server of %s with -9 and wait: after 30 s a spare takes over its volume"
                         .formatted(ON_VOLUME),
                 this::replace);
     }
@@ -166,11 +168,13 @@ final class DemoFleet implements DemoServers {
                 awaitProvider(
                                 client,
                                 each -> each.id().equals(spare) && each.lastOperation().isPresent(),
-                                "gets the volume")
+                                "takes over the volume")
                         .lastOperation()
                         .orElseThrow());
         if (!heads(client).equals(before)) {
-            throw HedgerowException.of(Failure.CORRUPT, "The graphs differ after the replacement");
+            throw HedgerowException.of(
+                    Failure.CORRUPT,
+                    "The demo failed: the graphs changed when the server was replaced");
         }
         out.line(
                 "replaced in %s; all %d graphs have their last commits"

@@ -7,12 +7,12 @@ import java.time.Duration;
 import java.util.List;
 import java.util.stream.Collectors;
 
-/** The nodes of the demo, and the steps that end one of them. */
+/** The servers of the demo, and the steps that end one of them. */
 interface DemoServers {
     /** How long clients of the demo retry a lost request. */
     Duration PATIENCE = Duration.ofSeconds(30);
 
-    /** Starts the nodes, and prints where they are. */
+    /** Starts the servers, and prints where they are. */
     HedgerowClient start();
 
     /** Plays the steps after the first queries, if there are any. */
@@ -23,7 +23,7 @@ interface DemoServers {
 
     void stop();
 
-    /** Prints how to go on with nodes that keep running. */
+    /** Prints how to go on with servers that keep running. */
     void printSummary();
 
     static void printSummary(

@@ -14,7 +14,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicLong;
 
-/** Writes growing numbers to a branch of the flights while something disturbs their nodes. */
+/** Writes growing numbers to a branch of the flights while something disturbs their servers. */
 final class DemoWriter {
     private static final String BRANCH = "writes";
     private final DemoOutput out;
@@ -77,7 +77,7 @@ final class DemoWriter {
         if (found != acknowledged.get()) {
             throw HedgerowException.of(
                     Failure.CORRUPT,
-                    "%d writes were acknowledged, and the graph has number %d"
+                    "The demo failed: %d writes were acknowledged, but the last write in the graph is number %d"
                             .formatted(acknowledged.get(), found));
         }
         out.line(

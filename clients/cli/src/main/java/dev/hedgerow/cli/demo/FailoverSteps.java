@@ -30,7 +30,7 @@ final class FailoverSteps {
         this.graph = graph;
     }
 
-    /** Kills the leader while a client writes to all nodes. */
+    /** Kills the leader while a client writes to all servers. */
     void killLeader() {
         var writer = new DemoWriter(demoOutput, cluster.client().graph(graph), environment);
         Duration gap =
@@ -50,23 +50,23 @@ final class FailoverSteps {
         writer.verify();
     }
 
-    /** Starts the killed node again, and compares its graph with that of the others. */
+    /** Starts the killed server again, and compares its graph with that of the others. */
     void restart() {
         ServerProcess server = killed;
         if (server == null) {
-            throw new IllegalStateException("no node was killed");
+            throw new IllegalStateException("no server was killed");
         }
         long begun = demoOutput.now();
         Graph own = server.startReady(DemoServers.PATIENCE).graph(graph).show();
         demoOutput.line("up again in %s, at %s".formatted(demoOutput.since(begun), server.url()));
         Table table = Table.of("", "HEAD", "HOLDS");
         Graph others = cluster.client().graph(graph).show();
-        table.row("the killed node", own.commit(), CellFormat.totals(own.counts()));
+        table.row("the killed server", own.commit(), CellFormat.totals(own.counts()));
         table.row("the cluster", others.commit(), CellFormat.totals(others.counts()));
         demoOutput.table(table);
         if (!own.commit().equals(others.commit())) {
             throw HedgerowException.of(
-                    Failure.CORRUPT, "The killed node does not have the newest commit");
+                    Failure.CORRUPT, "The killed server does not have the newest commit");
         }
     }
 }

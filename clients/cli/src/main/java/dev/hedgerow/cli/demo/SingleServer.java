@@ -11,7 +11,7 @@ import dev.hedgerow.kernel.Failure;
 import dev.hedgerow.kernel.HedgerowException;
 import java.nio.file.Path;
 
-/** One node, which is killed and started again in the last step. */
+/** One server, which is killed and started again in the last step. */
 final class SingleServer implements DemoServers {
     private final DemoOutput demoOutput;
     private final ServerProcess process;
@@ -26,7 +26,7 @@ final class SingleServer implements DemoServers {
         this.process = new ServerProcess(launcher, folder, port, environment);
     }
 
-    /** Prepares the node for {@link AgentScript}. */
+    /** Prepares the server for {@link AgentScript}. */
     void forAgents() {
         example = "memory \"MATCH (f:Fact) RETURN f.text\"";
     }
@@ -42,7 +42,7 @@ final class SingleServer implements DemoServers {
 
     @Override
     public void playHalfway(String graph) {
-        // a single node can only be killed at the end
+        // a single server can only be killed at the end
     }
 
     @Override
@@ -70,7 +70,8 @@ final class SingleServer implements DemoServers {
                 1);
         if (!before.commit().equals(after.commit()) || !before.counts().equals(after.counts())) {
             throw HedgerowException.of(
-                    Failure.CORRUPT, "The graph is not as it was before the node was killed");
+                    Failure.CORRUPT,
+                    "The demo failed: the graph changed when the server was killed and restarted");
         }
     }
 

@@ -1,5 +1,6 @@
 /**
- * {@code hedgerow demo}: a guided tour with real data, on a node that it starts as a child process.
+ * {@code hedgerow demo}: a guided tour with real data, on a server that it starts as a child
+ * process.
  */
 @NullMarked
 package dev.hedgerow.cli.demo;

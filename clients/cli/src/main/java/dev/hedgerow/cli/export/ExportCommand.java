@@ -46,14 +46,15 @@ public final class ExportCommand {
         if (format.equals("jsonl")) {
             if (isRemote) {
                 throw UsageErrors.of(
-                        "The node writes only tables: add --format parquet or --format csv");
+                        "Server-side export supports only Parquet and CSV: add --format parquet or --format csv");
             }
             return lines(graphAddress, to.map(Path::of));
         }
         Manifest.Format tables = Manifest.Format.parse(format);
         String place =
-                to.orElseThrow(
-                        () -> UsageErrors.of("This format has many files: add --to DIRECTORY"));
+                to.orElseThrow(() ->
+                        UsageErrors.of(
+                                "This export format writes multiple files: add --to DIRECTORY"));
         if (isRemote) {
             var request = new Graph.StartExport(place, graphAddress.at(), Optional.of(format));
             return OperationCommands.watch(
@@ -130,8 +131,7 @@ public final class ExportCommand {
         return file.isEmpty() || exception instanceof FileSystemException
                 ? exception
                 : new IOException(
-                        "%s could not be written: %s"
-                                .formatted(file.orElseThrow(), exception.getMessage()),
+                        "Cannot write %s: %s".formatted(file.orElseThrow(), exception.getMessage()),
                         exception);
     }
 

@@ -25,7 +25,7 @@ final class DatabaseOptions {
 
     void requireFor(String input) {
         if ((!tables.isEmpty() || file.isPresent()) && !Connectors.isPostgres(input)) {
-            throw UsageErrors.of("--tables and --mapping are only for postgresql://");
+            throw UsageErrors.of("--tables and --mapping apply only to postgresql:// URLs");
         }
     }
 
@@ -34,7 +34,7 @@ final class DatabaseOptions {
             return Optional.empty();
         }
         if (!tables.isEmpty()) {
-            throw UsageErrors.of("Give either --tables or --mapping");
+            throw UsageErrors.of("Specify either --tables or --mapping");
         }
         try {
             return Optional.of(
@@ -44,7 +44,7 @@ final class DatabaseOptions {
                                     new TypeReference<List<Map<String, Object>>>() {}));
         } catch (JacksonException e) {
             throw UsageErrors.of(
-                    "%s is not a JSON array of tables: %s"
+                    "Mapping file %s must contain a JSON array of tables: %s"
                             .formatted(file.get(), e.getOriginalMessage()));
         }
     }

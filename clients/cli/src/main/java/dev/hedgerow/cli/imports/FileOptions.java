@@ -108,7 +108,7 @@ final class FileOptions {
                         .toList();
         if (isForCsv() && applied.stream().allMatch(InputFile::isTyped)) {
             throw UsageErrors.of(
-                    "--separator, --header, --columns and --encoding are for CSV files, and there is none");
+                    "--separator, --header, --columns and --encoding apply only to CSV files, but none was given");
         }
         return applied;
     }
@@ -159,8 +159,7 @@ final class FileOptions {
             String[] sides = option.split("=", 2);
             if (sides.length < 2) {
                 throw UsageErrors.of(
-                        "'%s' does not name a file and its columns: expected FILE=COLUMN,…"
-                                .formatted(option));
+                        "Invalid column list '%s': expected FILE=COLUMN,…".formatted(option));
             }
             if (means(new TableColumn(sides[0], Optional.empty()), file, files)) {
                 if (!columns.isEmpty()) {
@@ -173,7 +172,7 @@ final class FileOptions {
     }
 
     private static RuntimeException twice(String subject) {
-        return UsageErrors.of("Two options decide the same about %s: keep one".formatted(subject));
+        return UsageErrors.of("Conflicting options for %s: specify only one".formatted(subject));
     }
 
     /** A comma separates columns, unless one has it in its name. */
@@ -190,7 +189,7 @@ final class FileOptions {
             TableColumn source = TableColumn.parse(sides[0]);
             if (sides.length < 2 || source.column().isEmpty()) {
                 throw UsageErrors.of(
-                        "'%s' is not a reference: expected one such as payments.order_id=orders"
+                        "Invalid reference '%s': expected FILE.COLUMN=TARGET, such as payments.order_id=orders"
                                 .formatted(option));
             }
             if (means(source, file, files)) {
@@ -213,7 +212,7 @@ final class FileOptions {
                         .toList();
         if (found.size() != 1) {
             throw UsageErrors.of(
-                    "'%s' does not name one of the files %s"
+                    "'%s' must match exactly one of the input files %s"
                             .formatted(name.table(), files.stream().map(InputFile::name).toList()));
         }
         return found.contains(file.typeName());

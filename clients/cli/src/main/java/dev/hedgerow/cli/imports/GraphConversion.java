@@ -68,7 +68,7 @@ public final class GraphConversion {
         var found = source.schema(address.at());
         if (!found.open()) {
             throw UsageErrors.of(
-                    "The graph %s has a schema already: change it with 'hedgerow schema apply'"
+                    "The graph %s already has a schema: change it with 'hedgerow schema apply'"
                             .formatted(found.graph()));
         }
         commit = found.commit();

@@ -36,7 +36,7 @@ final class GraphCreation {
     int run() throws IOException {
         if (context.address().at().isPresent()) {
             throw UsageErrors.of(
-                    "There is no graph %s yet: import into it without a branch first"
+                    "Graph %s does not exist: to create it, omit the branch"
                             .formatted(context.address().graph()));
         }
         var rules = context.rules();

@@ -126,12 +126,12 @@ public final class ImportCommand {
                 || context.files().stream()
                         .anyMatch(file -> !file.targets().isEmpty() || !file.leftOut().isEmpty())) {
             throw UsageErrors.of(
-                    "The files are %s, which is imported as it is: leave out options and mappings"
+                    "Cannot use table options or mappings with %s: this format is imported unchanged"
                             .formatted(format.title()));
         }
         if (!exists && context.address().at().isPresent()) {
             throw UsageErrors.of(
-                    "There is no graph %s: to create it, leave out the branch"
+                    "Graph %s does not exist: to create it, omit the branch"
                             .formatted(context.address().graph()));
         }
         if (paths.stream().map(Path::getFileName).distinct().count() < paths.size()) {
@@ -163,7 +163,7 @@ public final class ImportCommand {
             }
         }
         if (files.isEmpty() && !arguments.isEmpty()) {
-            throw UsageErrors.of("%s has no files".formatted(arguments.getFirst()));
+            throw UsageErrors.of("No files to import in %s".formatted(arguments.getFirst()));
         }
         return files;
     }
@@ -208,12 +208,11 @@ public final class ImportCommand {
             boolean hasOptions)
             throws IOException {
         if (sources.size() > 1 || hasOptions) {
-            throw UsageErrors.of(
-                    "A database is copied as it is: leave out other files and their options");
+            throw UsageErrors.of("Cannot combine a database URL with files or file options");
         }
         if (exists || graphAddress.at().isPresent()) {
             throw UsageErrors.of(
-                    "A database is copied into a new graph: choose a name that is free, without a branch");
+                    "A database can be imported only into a new graph: choose an unused name, without a branch");
         }
         return Connectors.isPostgres(sources.getFirst())
                 ? new PostgresImport(session, sources.getFirst(), database)

@@ -153,7 +153,7 @@ record ImportContext(
                 "import " + String.join(", ", files.stream().map(InputFile::name).toList()), 200);
     }
 
-    /** Begins an import on the node, whose progress the bar shows. */
+    /** Begins an import on the server, whose progress the bar shows. */
     GraphImport begin(List<GraphImport.Upload> uploads) {
         Load.Listener load = listener(progressBar);
         var shown =

@@ -144,7 +144,7 @@ final class MemoryFiles {
         }
         if (facts.size() > before + 1) {
             notes.add(
-                    "%s is longer than a fact may be, so it is split into %d."
+                    "%s exceeds the maximum fact length, so it is split into %d facts."
                             .formatted(place, facts.size() - before));
         }
     }

@@ -41,7 +41,7 @@ record MemoryImport(ImportContext context, Optional<String> scope) {
         boolean takes = files.stream().map(InputFile::path).allMatch(MemoryFiles::canRead);
         if (!takes && scopes.isGiven()) {
             throw UsageErrors.of(
-                    "A scope is for Markdown and the file of the MCP memory server: leave it out, or the other files");
+                    "A scope applies only to Markdown files and MCP memory server files: omit the scope or the other files");
         }
         return takes;
     }
@@ -52,7 +52,7 @@ record MemoryImport(ImportContext context, Optional<String> scope) {
                 || context.files().stream()
                         .anyMatch(file -> !file.targets().isEmpty() || !file.leftOut().isEmpty())) {
             throw UsageErrors.of(
-                    "The files are added to a memory as they are: leave out the branch, mappings and the options for tables");
+                    "Cannot use a branch, mappings or table options when importing into a memory");
         }
         Session session = context.session();
         String graph = context.address().graph();
@@ -61,7 +61,8 @@ record MemoryImport(ImportContext context, Optional<String> scope) {
             files.read(file.path());
         }
         if (files.facts().isEmpty() && files.links().isEmpty()) {
-            throw UsageErrors.of("The files have no facts: a list item or a paragraph is one");
+            throw UsageErrors.of(
+                    "The files contain no facts: expected at least one list item or paragraph");
         }
         boolean exists = exists(graph);
         String what =

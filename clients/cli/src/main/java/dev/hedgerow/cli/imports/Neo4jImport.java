@@ -73,14 +73,14 @@ final class Neo4jImport {
         } catch (URISyntaxException _) {
             // the text can contain a password
             throw UsageErrors.of(
-                    "The address is not valid: expected bolt://[USER@]HOST[:PORT][/DATABASE]");
+                    "Invalid Neo4j URL: expected bolt://[USER@]HOST[:PORT][/DATABASE]");
         }
         if (source.getHost() == null
                 || source.getQuery() != null
                 || source.getFragment() != null
                 || String.valueOf(source.getUserInfo()).contains(":")) {
             throw UsageErrors.of(
-                    "Expected bolt://[USER@]HOST[:PORT][/DATABASE], with the password in the variable NEO4J_PASSWORD");
+                    "Invalid Neo4j URL: expected bolt://[USER@]HOST[:PORT][/DATABASE], with the password in the variable NEO4J_PASSWORD");
         }
     }
 
@@ -160,12 +160,12 @@ final class Neo4jImport {
         } catch (AuthenticationException e) {
             throw ClientException.local(
                     Failure.UNAUTHENTICATED,
-                    "%s refused the user %s: set NEO4J_PASSWORD".formatted(server, user),
+                    "%s rejected the user %s: set NEO4J_PASSWORD".formatted(server, user),
                     e);
         } catch (Neo4jException e) {
             throw ClientException.local(
                     Failure.INPUT_OUTPUT,
-                    "%s could not be read, and nothing was written: %s"
+                    "Cannot read from %s, so nothing was written: %s"
                             .formatted(server, e.getMessage()),
                     e);
         }
@@ -276,7 +276,7 @@ final class Neo4jImport {
             default ->
                     throw ClientException.local(
                             Failure.ROWS_INVALID,
-                            "A property is a %s, which an open graph cannot store; nothing was written"
+                            "Cannot store a property of type %s in an open graph; nothing was written"
                                     .formatted(value.getClass().getSimpleName()));
         };
     }

@@ -22,8 +22,8 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Copies one snapshot of a PostgreSQL database into a new graph. This process connects, so the node
- * needs no allowance.
+ * Copies one snapshot of a PostgreSQL database into a new graph. This process connects, so the
+ * server needs no allowance.
  */
 record PostgresImport(Session session, String address, DatabaseOptions options) {
     private static final int STRIDE = 1_000;

@@ -37,7 +37,7 @@ final class ProposalText {
         offers(proposal);
         if (proposal.tables().size() == 1 && canBeTriples(proposal.tables().getFirst())) {
             session.paragraph(
-                    "If each line is a triple, and none a header, --columns source,relation,target makes edges of them.");
+                    "If each line is a triple, and there is no header, --columns source,relation,target imports them as relationships.");
         }
     }
 
@@ -61,7 +61,7 @@ final class ProposalText {
                     "The proposal has no relationship."
                             + (offers.isEmpty()
                                     ? ""
-                                    : " These options make nodes of the values of columns:"));
+                                    : " These options turn column values into nodes:"));
             offers.forEach(each -> session.print("  " + option(each, each.type())));
         }
         if (!proposal.tables().stream().allMatch(ProposedTable::declared)) {
@@ -120,7 +120,7 @@ final class ProposalText {
         }
         if (!tables.isEmpty() && !others.isEmpty()) {
             session.print(
-                    "Nodes that the files lack are deleted with their edges, also those of "
+                    "Nodes missing from the files are deleted with their relationships, including those of "
                             + String.join(", ", others.keySet()));
         }
     }
@@ -143,7 +143,7 @@ final class ProposalText {
      * @param implied the node types without a file, in which no reference can find a match
      */
     private void references(List<ProposedTable> tables, Set<String> implied) {
-        Table table = Table.of("COLUMN", "REFERS TO", "EDGE", ">MATCHES");
+        Table table = Table.of("COLUMN", "REFERS TO", "RELATIONSHIP", ">MATCHES");
         for (ProposedTable each : tables) {
             for (Reference reference : each.references()) {
                 table.row(
@@ -231,7 +231,7 @@ final class ProposalText {
                             "%s with the %s of another row, such as %s; the last row counts, or the first with --repeated first"
                                     .formatted(rows, column, examples);
                     case CREATED_NODE ->
-                            "%s with a %s that is no known %s, such as %s; the import creates %s with only a key (--missing skip leaves these references out)"
+                            "%s with a %s that matches no %s, such as %s; the import creates %s with only a key (--missing skip leaves these references out)"
                                     .formatted(
                                             rows,
                                             column,
@@ -239,7 +239,7 @@ final class ProposalText {
                                             examples,
                                             TextFormat.plural(problem.created(), type + " node"));
                     case NO_NODE ->
-                            "%s with a %s that is no known %s, such as %s; these references are left out"
+                            "%s with a %s that matches no %s, such as %s; these references are left out"
                                     .formatted(rows, column, type, examples);
                     case NO_END, NO_KEY ->
                             "%s without a usable value in %s, such as %s; they are left out"
@@ -252,8 +252,10 @@ final class ProposalText {
                                     .formatted(rows, column, examples);
                     case POSSIBLE_REFERENCE, POSSIBLE_NODES -> possibleReference(problem);
                     case DROPPED_EDGE ->
-                            "the other reference deletes all %s, also those of rows that these files lack"
-                                    .formatted(TextFormat.plural(problem.rows(), type + " edge"));
+                            "changing the reference deletes all %s, including those of rows missing from these files"
+                                    .formatted(
+                                            TextFormat.plural(
+                                                    problem.rows(), type + " relationship"));
                     case SHORT_ROW ->
                             "%s with too few fields, such as %s; the missing ones are null"
                                     .formatted(rows, examples);
@@ -275,14 +277,16 @@ final class ProposalText {
             case NO_HEADER ->
                     "the first line is read as a row; name the columns with --columns, or use --header";
             case UNCLEAR_HEADER ->
-                    "the first line is read as the header, but can be a row; then use --no-header";
+                    "the first line is read as the header, but may be data; if so, use --no-header";
             case BAD_ROW -> "skipped %s that cannot be read, such as %s".formatted(rows, examples);
             case SEVERAL_LABELS ->
-                    rows + " with several labels; the first is the type, and a property has all";
+                    rows
+                            + " with several labels; the first is the type, and a property lists them all";
             case UNDIRECTED ->
-                    rows + " without a direction; each edge is stored once, so match it with -[]-";
+                    rows
+                            + " without a direction; each relationship is stored once, so match it with -[]-";
             case MARKUP -> rows + " with nested XML, such as a drawing, which is left out";
-            default -> throw new IllegalArgumentException("Not of a reader: " + kind);
+            default -> throw new IllegalArgumentException("Not a reader problem: " + kind);
         };
     }
 

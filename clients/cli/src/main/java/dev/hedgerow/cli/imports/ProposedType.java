@@ -76,7 +76,7 @@ final class ProposedType {
     private static String kind(Object value) {
         return switch (value) {
             case Double number when !Double.isFinite(number) || number.equals(-0.0) ->
-                    "F64 that JSON lacks";
+                    "F64 that JSON cannot represent";
             case ZonedDateTime time
                     when !time.getZone().normalized().equals(ZoneOffset.UTC)
                             || time.getNano() % 1_000 != 0 ->

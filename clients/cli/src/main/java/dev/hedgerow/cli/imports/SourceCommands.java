@@ -46,7 +46,8 @@ public final class SourceCommands implements PlainCommand.Group {
 
         Source.Upstream of(Session session, String address) throws IOException {
             if (tenant.filter(each -> !each.contains("=")).isPresent()) {
-                throw UsageErrors.of("--where takes COLUMN=VALUE");
+                throw UsageErrors.of(
+                        "--where must be COLUMN=VALUE, got '%s'".formatted(tenant.orElseThrow()));
             }
             return new Source.Upstream(
                     address,
@@ -96,7 +97,7 @@ public final class SourceCommands implements PlainCommand.Group {
         if (!plan.problems().isEmpty()) {
             throw HedgerowException.refused(
                     Failure.SCHEMA_INVALID,
-                    "The tables cannot be mapped as they are; " + advice,
+                    "Cannot map the tables to a graph; " + advice,
                     plan.problems());
         }
     }

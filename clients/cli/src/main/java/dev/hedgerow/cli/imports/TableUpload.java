@@ -25,7 +25,7 @@ import java.util.Set;
 import java.util.stream.Stream;
 
 /**
- * The tables of an import on the node. They are sent as they are, with the options of the command
+ * The tables of an import on the server. They are sent as they are, with the options of the command
  * as choices.
  */
 final class TableUpload implements AutoCloseable {

@@ -199,12 +199,12 @@ final class Launcher {
         }
         if (!isSize) {
             throw new IllegalArgumentException(
-                    "HEDGEROW_HEAP is a size such as 96m or 4g, not '" + heap + "'");
+                    "HEDGEROW_HEAP must be a size such as 96m or 4g, got '" + heap + "'");
         }
         int unit = Character.toLowerCase(heap.charAt(digits)) == 'g' ? 1024 : 1;
         int megabytes = unit * Integer.parseInt(heap.substring(0, digits));
         if (megabytes < 64) {
-            throw new IllegalArgumentException("HEDGEROW_HEAP is at least 64m, not " + heap);
+            throw new IllegalArgumentException("HEDGEROW_HEAP must be at least 64m, got " + heap);
         }
         return megabytes;
     }

@@ -20,7 +20,8 @@ public final class Arguments {
         for (String pair : pairs == null ? List.<String>of() : pairs) {
             int equals = pair.indexOf('=');
             if (equals < 1) {
-                throw UsageErrors.of("'%s' has no value: expected NAME=VALUE".formatted(pair));
+                throw UsageErrors.of(
+                        "Parameter '%s' has no value: expected NAME=VALUE".formatted(pair));
             }
             texts.put(pair.substring(0, equals), pair.substring(equals + 1));
         }

@@ -64,7 +64,7 @@ public final class CypherShell {
             if (each.isCommand()) {
                 throw HedgerowException.of(
                         Failure.INVALID_REQUEST,
-                        "The shell has no command '%.40s' (line %d), only :exit. Each statement is a transaction: remove that line"
+                        "Unknown shell command '%.40s' (line %d): remove that line. Only :exit is supported, and each statement is its own transaction"
                                 .formatted(each.text(), each.line()));
             }
         }
@@ -73,7 +73,7 @@ public final class CypherShell {
                 query.accept(each.text());
             } catch (ClientException e) {
                 stopped.accept(
-                        "The script stops at the statement in line %d; those before it are committed."
+                        "The script stopped at the statement on line %d; those before it are committed."
                                 .formatted(each.line()));
                 throw e;
             }

@@ -24,7 +24,9 @@ public final class GqOption {
         }
         // Cypher can end in .gq too: RETURN n.gq
         if (argument.endsWith(".gq") && new File(argument).isFile()) {
-            throw UsageErrors.of("%s needs its edition: add --edition 2".formatted(argument));
+            throw UsageErrors.of(
+                    "The language edition of %s must be specified: add --edition 2"
+                            .formatted(argument));
         }
         return Optional.empty();
     }

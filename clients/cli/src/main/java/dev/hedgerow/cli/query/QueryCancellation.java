@@ -6,7 +6,7 @@ import dev.hedgerow.client.ClientException;
 import dev.hedgerow.client.HedgerowClient;
 import java.util.function.Supplier;
 
-/** Cancels a query on the node when the command is interrupted, for example with Ctrl-C. */
+/** Cancels a query on the server when the command is interrupted, for example with Ctrl-C. */
 public final class QueryCancellation {
     private QueryCancellation() {}
 
@@ -29,7 +29,7 @@ public final class QueryCancellation {
         try {
             var _ = server.call(QueryEndpoints.CANCEL_RUNNING_QUERY, new OfQuery(id));
         } catch (ClientException _) {
-            // it has ended, or the node cannot be reached
+            // it has ended, or the server cannot be reached
         }
     }
 

@@ -47,7 +47,7 @@ public final class QueryOptions {
     /** The request for a Cypher query. */
     public Query cypher(String text, GraphAddress address, QueryRunner runner) {
         if (waitForVectors) {
-            throw UsageErrors.of("--wait is for the queries of a .gq file: leave it out");
+            throw UsageErrors.of("--wait applies only to queries in a .gq file");
         }
         Query.Builder builder = Query.builder(text).parameters(Arguments.values(parameters));
         address.at().ifPresent(builder::at);
@@ -66,7 +66,7 @@ public final class QueryOptions {
             GraphAddress address,
             QueryRunner runner) {
         if (merge.isPresent()) {
-            throw UsageErrors.of("--merge is for Cypher: leave it out");
+            throw UsageErrors.of("--merge applies only to Cypher queries");
         }
         return new StoredQuery.RunGq(
                 file,

@@ -34,7 +34,7 @@ public final class QueryRunner {
 
     /**
      * The limit of the request. Without a given one, only a table on a terminal has one; elsewhere
-     * the node's applies.
+     * the server's applies.
      */
     public Optional<Integer> maxRows(Optional<Integer> given) {
         boolean isRead = !isStreamed() && session.terminal().live() && !session.json();

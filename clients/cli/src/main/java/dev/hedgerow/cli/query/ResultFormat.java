@@ -13,7 +13,7 @@ public enum ResultFormat {
     /** A Markdown table. */
     MARKDOWN;
 
-    /** Whether the rows are printed while the node computes them. */
+    /** Whether the rows are printed while the server computes them. */
     public boolean isStreamed() {
         return this == CSV || this == JSONL;
     }

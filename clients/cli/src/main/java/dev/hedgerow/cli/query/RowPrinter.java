@@ -30,7 +30,7 @@ public final class RowPrinter {
     }
 
     /**
-     * Prints all rows while the node computes them.
+     * Prints all rows while the server computes them.
      *
      * @throws IOException when the output cannot be written
      */
@@ -43,7 +43,7 @@ public final class RowPrinter {
                 .orElse(List.of())
                 .forEach(each -> terminal.err().println("warning: " + each));
         if (rows.summary().filter(QueryResult.Summary::truncated).isPresent()) {
-            terminal.err().printf("hedgerow: there are more than these %,d rows%n", count);
+            terminal.err().printf("hedgerow: the result was truncated to %,d rows%n", count);
         }
     }
 
@@ -86,8 +86,8 @@ public final class RowPrinter {
     }
 
     /**
-     * Lists, maps, nodes and edges are JSON. CSV has no escapes, so a file or a program gets the
-     * characters of a string, and only a terminal does not.
+     * Lists, maps, nodes and relationships are JSON. CSV has no escapes, so a file or a program
+     * gets the characters of a string, and only a terminal does not.
      */
     private @Nullable String field(@Nullable Object value) {
         return switch (value) {

@@ -51,13 +51,15 @@ public final class StoredCommands {
                     || parameters != null
                     || mutation
                     || description.isPresent()) {
-                throw UsageErrors.of("A .gq file declares its queries itself: give only --edition");
+                throw UsageErrors.of(
+                        "Only --edition can be used with a .gq file, which declares its own queries");
             }
             return add(address, file.get());
         }
         String text =
-                cypher.orElseThrow(
-                        () -> UsageErrors.of("Give the Cypher of the query after its name"));
+                cypher.orElseThrow(() ->
+                        UsageErrors.of(
+                                "Missing query text: specify the Cypher after the query name"));
         var query =
                 new StoredQuery.SaveStoredQuery(
                         text.equals("-") ? InputFiles.standard() : text,

@@ -33,7 +33,7 @@ public final class Conflicts {
                                                             : "")));
             if (refusal.conflicts().stream().anyMatch(each -> each.kind().equals(DUPLICATE))) {
                 session.print(
-                        "Make one node of each duplicate with 'hedgerow branch unify', then merge again");
+                        "Combine the duplicate nodes with 'hedgerow branch unify', then merge again");
             }
             refusal.conflicts().stream()
                     .filter(each -> each.kind().equals(COLLISION))
@@ -69,7 +69,7 @@ public final class Conflicts {
             int equals = text.lastIndexOf('=');
             if (equals < 1) {
                 throw UsageErrors.of(
-                        "'%s' is not a resolution: expected ENTITY.PROPERTY=ours".formatted(text));
+                        "Invalid resolution '%s': expected ENTITY.PROPERTY=ours".formatted(text));
             }
             String what = text.substring(0, equals);
             // a key can contain dots, and ends with a bracket

@@ -13,8 +13,8 @@ import java.util.function.Supplier;
 
 /**
  * The graph that {@code .} stands for: {@code HEDGEROW_GRAPH}, or the graph that {@code hedgerow
- * use} has set for the node. The file {@code ~/.hedgerow/graph} has a line {@code URL
- * GRAPH[@BRANCH]} for each node.
+ * use} has set for the server. The file {@code ~/.hedgerow/graph} has a line {@code URL
+ * GRAPH[@BRANCH]} for each server.
  */
 public final class CurrentGraph {
     /** The argument that stands for the current graph. */
@@ -24,7 +24,7 @@ public final class CurrentGraph {
     private final Supplier<String> server;
 
     /**
-     * @param server the URL of the node
+     * @param server the URL of the server
      */
     CurrentGraph(Map<String, String> environment, Supplier<String> server) {
         this.environment = environment;
@@ -44,7 +44,7 @@ public final class CurrentGraph {
                 .findFirst();
     }
 
-    /** Sets the current graph of the node, or none. */
+    /** Sets the current graph of the server, or none. */
     public void use(Optional<GraphAddress> view) {
         String prefix = server.get() + " ";
         var lines = new ArrayList<String>(lines());

@@ -139,7 +139,7 @@ public final class Failures {
                                 .toList()
                         : command.getSubcommands().keySet().stream().sorted().toList();
         if (!option && known.isEmpty()) {
-            return "'%s' is one argument too many".formatted(word);
+            return "Unexpected argument '%s'".formatted(word);
         }
         String meant =
                 SpellingSuggester.word(word, known)
@@ -181,16 +181,16 @@ public final class Failures {
                             e.violations(),
                             e.context());
             case NoSuchFileException e ->
-                    of(Failure.NOT_FOUND, "There is no file %s".formatted(e.getFile()));
+                    of(Failure.NOT_FOUND, "No such file or directory: %s".formatted(e.getFile()));
             case AccessDeniedException e ->
-                    of(Failure.INPUT_OUTPUT, "%s may not be read".formatted(e.getFile()));
+                    of(Failure.INPUT_OUTPUT, "Permission denied: %s".formatted(e.getFile()));
             case IOException e -> of(Failure.INPUT_OUTPUT, String.valueOf(e.getMessage()));
             default ->
                     of(
                             Failure.INTERNAL,
-                            "An unexpected error, which is a bug in hedgerow: %s (--verbose"
+                            "Unexpected error, which is a bug in hedgerow: %s (--verbose"
                                             .formatted(exception)
-                                    + " says where)");
+                                    + " prints the stack trace)");
         };
     }
 

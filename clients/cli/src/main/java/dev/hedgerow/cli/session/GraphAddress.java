@@ -10,7 +10,7 @@ public record GraphAddress(String graph, Optional<String> at) {
         int mark = text.indexOf('@');
         if (mark == 0 || mark == text.length() - 1 || text.isBlank()) {
             throw new IllegalArgumentException(
-                    "'" + text + "' names no graph: expected GRAPH or GRAPH@BRANCH");
+                    "Invalid graph address '" + text + "': expected GRAPH or GRAPH@BRANCH");
         }
         return mark < 0
                 ? new GraphAddress(text, Optional.empty())

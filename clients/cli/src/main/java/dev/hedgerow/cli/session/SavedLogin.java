@@ -26,7 +26,7 @@ import tools.jackson.core.JacksonException;
  * What {@code hedgerow auth login} leaves in a file that only its user can read. The Python client
  * reads and renews it too.
  *
- * @param url of the node
+ * @param url of the server
  * @param expires of the token, in seconds since 1970
  * @param refresh absent for the session of a password
  */
@@ -121,7 +121,7 @@ public record SavedLogin(String url, String token, long expires, Optional<Refres
             throw HedgerowException.causedBy(
                     e,
                     Failure.UNAVAILABLE,
-                    "The identity provider does not answer at " + provider.endpoint());
+                    "Cannot reach the identity provider at " + provider.endpoint());
         }
     }
 
@@ -135,7 +135,7 @@ public record SavedLogin(String url, String token, long expires, Optional<Refres
     static HedgerowException ended(String url) {
         return HedgerowException.of(
                 Failure.UNAUTHENTICATED,
-                "Your sign-in has ended: use 'hedgerow auth login %s' again, or 'hedgerow auth logout'"
+                "Your sign-in has expired or was revoked: use 'hedgerow auth login %s' again, or 'hedgerow auth logout'"
                         .formatted(url));
     }
 

@@ -23,10 +23,11 @@ public final class ScopeOptions {
     /** One global entry of an agent also starts outside of repositories, so that is no error. */
     public Optional<String> scope(Session session) throws IOException {
         if (isFromGit && name.isPresent()) {
-            throw UsageErrors.of("Give either --scope or --scope-from-git");
+            throw UsageErrors.of("Specify either --scope or --scope-from-git");
         }
         if (name.filter(String::isBlank).isPresent()) {
-            throw UsageErrors.of("--scope is empty: name a project, or leave it out");
+            throw UsageErrors.of(
+                    "--scope must not be empty: specify a project, or omit the option");
         }
         if (!isFromGit) {
             return name;
@@ -37,7 +38,7 @@ public final class ScopeOptions {
             session.terminal()
                     .err()
                     .println(
-                            "hedgerow: %s is in no Git repository, so only the facts without a scope are used"
+                            "hedgerow: %s is not in a Git repository, so only the facts without a scope are used"
                                     .formatted(directory));
         }
         return found;

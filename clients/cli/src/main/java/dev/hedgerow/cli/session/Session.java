@@ -25,7 +25,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** One run of the command: its options, the node it talks to, and where it prints. */
+/** One run of the command: its options, the server it talks to, and where it prints. */
 public final class Session {
     private static final Duration RETRY_TIMEOUT = Duration.ofSeconds(10);
 
@@ -64,7 +64,7 @@ public final class Session {
         return Optional.ofNullable(environment.get(name));
     }
 
-    /** The client for the node. The first call finds the node. */
+    /** The client for the server. The first call finds the server. */
     public HedgerowClient server() {
         HedgerowClient found = server;
         if (found == null) {
@@ -92,12 +92,12 @@ public final class Session {
         return options.open.isEmpty() && login().isPresent();
     }
 
-    /** A further client for the same node, which asks for its token at each request. */
+    /** A further client for the same server, which asks for its token at each request. */
     public HedgerowClient server(Supplier<String> tokens) {
         return HedgerowClient.connect(address(), world, RETRY_TIMEOUT).withTokens(tokens);
     }
 
-    /** A node cannot tell an ended session from an unknown token, but this command can. */
+    /** A server cannot tell an ended session from an unknown token, but this command can. */
     public Exception explained(Exception failure) {
         return signedIn.isPresent()
                         && failure instanceof ClientException e
@@ -108,7 +108,8 @@ public final class Session {
     }
 
     /**
-     * The node of {@code hedgerow auth login}, unless the command names a token or another node.
+     * The server of {@code hedgerow auth login}, unless the command names a token or another
+     * server.
      */
     private Optional<String> login() {
         Address.AddressOptions wish = options.wish();
@@ -136,7 +137,7 @@ public final class Session {
                 .map(url -> SavedLogin.token(file, url, world.clock().instant()));
     }
 
-    /** A client for a node that sends this token, or none. */
+    /** A client for a server that sends this token, or none. */
     public HedgerowClient connect(String url, Optional<String> token) {
         return HedgerowClient.connect(
                 Address.find(
@@ -218,13 +219,13 @@ public final class Session {
         }
     }
 
-    /** Says on standard error which nodes have not confirmed a revocation. */
+    /** Says on standard error which servers have not confirmed a revocation. */
     public void warnOfUnconfirmed(Optional<List<String>> servers) {
         servers.ifPresent(names ->
                 terminal()
                         .err()
                         .printf(
-                                "Not confirmed by %s. It holds there after token-cache-grace at the latest.%n",
+                                "Not confirmed by %s. The change takes effect there after token-cache-grace at the latest.%n",
                                 String.join(", ", names)));
     }
 
@@ -239,9 +240,9 @@ public final class Session {
     }
 
     /**
-     * The node of {@code --open}, which is held until {@link #release}.
+     * The server of {@code --open}, which is held until {@link #release}.
      *
-     * @param settings of the node; they count at the first call
+     * @param settings of the server; they count at the first call
      */
     public Optional<ManagedServer> managed(Map<String, String> settings) {
         if (managed == null && options.open.isPresent()) {
@@ -251,7 +252,7 @@ public final class Session {
                         "--open cannot be combined with --url, --token or --data");
             }
             var fixed = new HashMap<>(settings);
-            // another process may restart the node
+            // another process may restart the server
             fixed.replaceAll((key, value) ->
                     key.matches(".*-(folders|locations?|drivers)") && !value.equals("none")
                             ? Stream.of(value.split(",", -1))

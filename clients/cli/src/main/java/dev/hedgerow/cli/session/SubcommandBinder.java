@@ -85,7 +85,7 @@ public final class SubcommandBinder {
             case GraphAddress address
                     when address.at().isPresent() && argument.paramLabel().equals("GRAPH") ->
                     throw UsageErrors.of(
-                            "This command takes a graph without '@%s'; its --help shows how it names branches"
+                            "This command does not accept '@%s' after the graph name; see its --help for how to specify a branch"
                                     .formatted(address.branch()));
             case GraphAddress graphAddress -> currentGraph.resolved(graphAddress);
             case Optional<?> some when some.orElse(null) instanceof GraphAddress graphAddress ->

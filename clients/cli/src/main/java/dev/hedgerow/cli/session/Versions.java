@@ -33,7 +33,7 @@ public final class Versions implements IVersionProvider {
         if (path.isEmpty()) {
             throw HedgerowException.of(
                     Failure.INVALID_REQUEST,
-                    "This command starts a node and must be run by bin/hedgerow");
+                    "This command starts a server and must be run by bin/hedgerow");
         }
         return Path.of(path);
     }

@@ -1,6 +1,6 @@
 /**
- * What all commands share: global options, the connection to the node, the current graph, and error
- * reporting.
+ * What all commands share: global options, the connection to the server, the current graph, and
+ * error reporting.
  */
 @NullMarked
 package dev.hedgerow.cli.session;

@@ -16,7 +16,8 @@ public final class CellFormat {
     private CellFormat() {}
 
     /**
-     * Formats a value. Nodes, edges and paths look as in Cypher, a vector is {@code vector(384)}.
+     * Formats a value. Nodes, relationships and paths look as in Cypher, a vector is {@code
+     * vector(384)}.
      */
     public static String text(@Nullable Object value) {
         return switch (value) {

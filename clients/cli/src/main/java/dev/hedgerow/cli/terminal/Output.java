@@ -82,7 +82,7 @@ public final class Output extends PrintStream {
         if (Platform.isBrokenPipe(reason)) {
             throw new OutputClosed();
         }
-        throw new IOException("The output could not be written: " + reason, sink.failure);
+        throw new IOException("Cannot write the output: " + reason, sink.failure);
     }
 
     private static final class Sink extends OutputStream {

@@ -7,6 +7,6 @@ public final class OutputClosed extends IOException {
     private static final long serialVersionUID = 1L;
 
     OutputClosed() {
-        super("The reader of the output has ended");
+        super("The output pipe was closed");
     }
 }

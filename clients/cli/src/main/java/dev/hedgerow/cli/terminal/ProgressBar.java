@@ -77,7 +77,7 @@ public final class ProgressBar implements AutoCloseable {
                 : " %s left".formatted(TextFormat.duration(Duration.ofSeconds(seconds)));
     }
 
-    /** Draws the progress that a node reports. Its unit names the step. */
+    /** Draws the progress that a server reports. Its unit names the step. */
     public void show(Operation.Progress progress) {
         show(
                 progress.unit(),

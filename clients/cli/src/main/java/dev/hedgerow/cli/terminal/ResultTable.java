@@ -25,7 +25,8 @@ public final class ResultTable {
     }
 
     /**
-     * The warnings, then how many rows, at which commit, what changed, and how long the node took.
+     * The warnings, then how many rows, at which commit, what changed, and how long the server
+     * took.
      */
     public static List<String> summary(QueryResult queryResult) {
         return Stream.concat(

@@ -24,7 +24,7 @@ def column(name):
 
 
 def text(rows, name):
-    """A column of keys as the node prints them."""
+    """A column of keys as the server prints them."""
     if dict(rows.dtypes)[name] != "timestamp":
         return column(name).cast("string")
     iso = F.date_format(column(name), "yyyy-MM-dd'T'HH:mm:ss.SSSSSS'Z'")

@@ -192,7 +192,7 @@ class RowCommandsTest {
         assertThat(run("graph", "create", "shop", file.toString())).isZero();
 
         assertThat(server.err() + server.out())
-                .contains("A has no @key: rows of R can name its nodes only by generated ids")
+                .contains("A has no @key: rows of R can refer to its nodes only by generated ids")
                 .doesNotContain("B has no", "C has no");
     }
 

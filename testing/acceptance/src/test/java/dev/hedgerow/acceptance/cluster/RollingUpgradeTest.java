@@ -89,7 +89,7 @@ final class RollingUpgradeTest {
                                                                 "rotate",
                                                                 each)
                                                         .toString())
-                                        .contains("of generation"));
+                                        .contains("key generation"));
                 assertThatThrownBy(() -> restart(servers.get(2), List.of()))
                         .hasMessageContaining("has format 2, and this release supports 1 to 1");
                 assertThatThrownBy(() -> client.call(ClusterEndpoints.UPGRADE_CLUSTER))

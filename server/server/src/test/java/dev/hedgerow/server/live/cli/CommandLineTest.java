@@ -251,7 +251,7 @@ final class CommandLineTest {
                 .contains("line 3", "Division by zero");
         assertThat(piped("CREATE (:Never);\n:begin\n", "shell", "piped"))
                 .startsWith("exit")
-                .contains("no command ':begin' (line 2)");
+                .contains("Unknown shell command ':begin' (line 2)");
         assertThat(
                         piped(
                                 "MATCH (n) WITH n ORDER BY labels(n) RETURN collect(coalesce(n.t, labels(n)[0]))",
@@ -482,11 +482,11 @@ final class CommandLineTest {
                 rule merge desk main --rows 1 => exit .*protect 'main' first
                 branch protect desk main
                 rule merge desk main --rows 1 --label Fact => 1 rows, 0 deletions; in an hour 100 and 0; only Fact
-                rule lifetime desk agent/ --ttl 7d --delete-on-merge => 7d after the last commit; deleted by its merge
+                rule lifetime desk agent/ --ttl 7d --delete-on-merge => 7d after the last commit; deleted when merged
                 rule caption desk Fact text => caption +Fact +text
                 rule caption desk Fact text --off => exit .*either
                 branch create desk agent/a --ttl 1h
-                branch list desk => agent/a .*, or with its merge
+                branch list desk => agent/a .*, or when merged
                 query desk@agent/a `CREATE (:Fact {text: 'bad', n: 1})-[:ABOUT]->(:Fact {text: 'good'})`
                 review open desk agent/a => review (?<rv>\\d+).*It waits for a person. Rows changed by it: 3
                 review show desk %rv => (?<bad>\\w+)  \\+ Fact "bad".*(?<good>\\w{12})  \\+ Fact "good".*--if-from (?<seen>\\w+)

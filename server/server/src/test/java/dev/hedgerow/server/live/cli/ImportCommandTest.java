@@ -97,7 +97,7 @@ class ImportCommandTest {
                 .contains("node Customer", "HasCustomer", "4 of 7")
                 .contains("customers.csv: NA means null in age", "customers.csv: left out note")
                 .contains("1 row with the customer_id of another row, such as C1 in line 2")
-                .contains("3 rows with a customer_id that is no known Customer, such as C9, C8")
+                .contains("3 rows with a customer_id that matches no Customer, such as C9, C8")
                 .contains("the import creates 2 Customer nodes with only a key");
         assertThat(server.get("/v1/graphs/proposed").code()).isEqualTo("graph_not_found");
         assertThat(server.data().resolve("uploads")).isEmptyDirectory();
@@ -116,7 +116,7 @@ class ImportCommandTest {
         Path file = Files.writeString(folder.resolve(name), lines.replace('|', '\n') + "\n");
 
         assertThat(run("import", "proposed", file.toString())).isEqualTo(2);
-        assertThat(output()).contains(note).doesNotContain("no known", "0 of 3");
+        assertThat(output()).contains(note).doesNotContain("matches no", "0 of 3");
     }
 
     @Test
@@ -287,7 +287,7 @@ class ImportCommandTest {
                 .contains(
                         "1 Customer deleted",
                         "1 HasCustomer deleted",
-                        "with their edges, also those of HasCustomer")
+                        "with their relationships, including those of HasCustomer")
                 .doesNotContain("C9");
 
         out.reset();

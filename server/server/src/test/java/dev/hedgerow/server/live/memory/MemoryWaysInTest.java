@@ -218,7 +218,7 @@ final class MemoryWaysInTest {
                         "Be brief.",
                         "Run pnpm test.",
                         "2 facts of yours, and 1 open review");
-        assertThat(run(robin.token(), "mcp --scope api")).contains("need --memory", "exit");
+        assertThat(run(robin.token(), "mcp --scope api")).contains("require --memory", "exit");
         assertThat(run(robin.token(), mcp + "api --scope-from-git")).contains("either", "exit");
     }
 
@@ -372,7 +372,7 @@ final class MemoryWaysInTest {
 
         assertThat(run(robin.token(), line))
                 .contains(
-                        "notes.md:6 is longer than a fact may be, so it is split into 3.",
+                        "notes.md:6 exceeds the maximum fact length, so it is split into 3 facts.",
                         "Added 234 facts");
         assertThat(run(robin.token(), line)).contains("Added 0 facts");
         ok(memory.read(robin.propose()).merge());
@@ -415,6 +415,6 @@ final class MemoryWaysInTest {
         assertThat(fresh.main()).hasSize(3);
         Path table = Files.writeString(home.resolve("towns.csv"), "code,name\nOSL,Oslo\n");
         assertThat(run(server.token(), "import towns %s --yes --scope shop".formatted(table)))
-                .contains("A scope is for Markdown", "exit");
+                .contains("A scope applies only to Markdown", "exit");
     }
 }
