@@ -19,6 +19,9 @@ import org.jspecify.annotations.Nullable;
  * <p>The owner of a folder takes the lock before it reads, changes or deletes anything in it.
  */
 public final class FolderLock implements AutoCloseable {
+    /** Exit code of a managed server whose directory is locked: EX_TEMPFAIL of sysexits.h. */
+    public static final int EXIT_LOCKED = 75;
+
     private static final String FILE = "lock";
 
     /**

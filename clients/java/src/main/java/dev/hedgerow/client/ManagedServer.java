@@ -6,6 +6,7 @@ import dev.hedgerow.client.http.Transport;
 import dev.hedgerow.kernel.Deadline;
 import dev.hedgerow.kernel.Environment;
 import dev.hedgerow.kernel.Failure;
+import dev.hedgerow.kernel.FolderLock;
 import dev.hedgerow.kernel.Platform;
 import dev.hedgerow.kernel.PrivateFolders;
 import java.io.IOException;
@@ -199,9 +200,7 @@ public final class ManagedServer implements AutoCloseable {
                 continue;
             }
             if (started != null && started.exitValue() != 0) {
-                boolean isInUse =
-                        started.exitValue() == Failure.LOCKED.kind().exitCode()
-                                && printed().contains("in use");
+                boolean isInUse = started.exitValue() == FolderLock.EXIT_LOCKED;
                 if (!isInUse || Hold.isServer(directory) || locked.passed(environment.clock())) {
                     throw ended("did not start");
                 }

@@ -124,6 +124,13 @@ public enum CypherError {
                 List.of(new Violation(position.toString(), problem)));
     }
 
+    /** Appends a hint to the message. The context has the message without it as {@code summary}. */
+    public HedgerowException withHint(Position position, String sentence, String hint) {
+        Map<String, Object> context = context(type);
+        context.put("summary", position + ": " + sentence);
+        return at(position, sentence + " " + hint, context);
+    }
+
     /** An error that a value causes while the query runs. */
     public HedgerowException of(String sentence) {
         // a wrong type is a syntax error only if the analysis finds it

@@ -93,8 +93,16 @@ public sealed interface Row extends RowSource.Part {
         }
     }
 
-    /** An invalid line with its problem. The source continues after it if possible. */
-    record BadRow(SourceLocation place, Violation violation) implements Row {}
+    /**
+     * An invalid line with its problem. The source continues after it if possible.
+     *
+     * @param isMisencoded whether the problem is that the line is not valid UTF-8
+     */
+    record BadRow(SourceLocation place, Violation violation, boolean isMisencoded) implements Row {
+        public BadRow(SourceLocation place, Violation violation) {
+            this(place, violation, false);
+        }
+    }
 
     private static Map<String, @Nullable Object> ordered(Map<String, @Nullable Object> values) {
         return Collections.unmodifiableMap(new LinkedHashMap<>(values));

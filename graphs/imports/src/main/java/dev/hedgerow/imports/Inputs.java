@@ -1,5 +1,6 @@
 package dev.hedgerow.imports;
 
+import dev.hedgerow.files.Row;
 import dev.hedgerow.imports.format.BadRows;
 import dev.hedgerow.imports.format.FileFormat;
 import dev.hedgerow.imports.format.ForeignFormats;
@@ -116,9 +117,10 @@ final class Inputs {
         }
         if (!file.dialect().skipBadRows() || !bad.canSkip()) {
             invalid.add(file.path().toString());
-            for (Violation each : bad.violations()) {
+            for (Row.BadRow row : bad.summaries()) {
+                Violation each = row.violation();
                 String other =
-                        each.problem().contains("not UTF-8") && !file.isTyped()
+                        row.isMisencoded() && !file.isTyped()
                                 ? "name its encoding (--encoding windows-1252)"
                                 : bad.canSkip() ? "skip such rows (--skip-bad-rows)" : "";
                 violations.add(

@@ -9,6 +9,7 @@ import dev.hedgerow.http.HttpServer;
 import dev.hedgerow.http.Limits;
 import dev.hedgerow.kernel.Environment;
 import dev.hedgerow.kernel.Failure;
+import dev.hedgerow.kernel.FolderLock;
 import dev.hedgerow.kernel.HedgerowException;
 import dev.hedgerow.kernel.Platform;
 import dev.hedgerow.kernel.ShellWords;
@@ -84,7 +85,9 @@ public final class Main {
         } catch (HedgerowException e) {
             System.err.println("hedgerow: " + e.getMessage());
             e.violations().stream().skip(1).map(Violation::toString).forEach(System.err::println);
-            System.exit(e.failure().kind().exitCode());
+            boolean callerRetries =
+                    e.failure() == Failure.LOCKED && words.contains(ManagedStart.FLAG);
+            System.exit(callerRetries ? FolderLock.EXIT_LOCKED : e.failure().kind().exitCode());
         } catch (RuntimeException | Error e) {
             // Threads of libraries would keep a process alive that serves nothing.
             log().log(Level.ERROR, "hedgerow failed unexpectedly", e);

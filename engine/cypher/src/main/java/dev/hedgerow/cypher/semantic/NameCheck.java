@@ -97,17 +97,15 @@ final class NameCheck {
             String message = Warnings.absence(use) + (fix.isEmpty() ? "" : "; " + fix);
             boolean looksMisspelt = fix.endsWith("?");
             Supplier<String> command = commands.get(List.<Object>of(use.name(), use.isProperty()));
-            if (command != null) {
-                throw CypherError.UNKNOWN_NAME.at(
-                        use.position(),
-                        "%s%s To add it, use %s."
-                                .formatted(message, looksMisspelt ? "" : ".", command.get()));
+            if (command == null && looksMisspelt) {
+                throw CypherError.UNKNOWN_NAME.at(use.position(), message);
             }
-            throw CypherError.UNKNOWN_NAME.at(
+            throw CypherError.UNKNOWN_NAME.withHint(
                     use.position(),
-                    looksMisspelt
-                            ? message
-                            : message + ". To add it, use 'hedgerow schema apply'.");
+                    looksMisspelt ? message : message + ".",
+                    "To add it, use %s."
+                            .formatted(
+                                    command == null ? "'hedgerow schema apply'" : command.get()));
         }
     }
 }

@@ -37,8 +37,7 @@ public final class Breakage {
             return used == null
                     ? Optional.empty()
                     : Optional.of(
-                            String.valueOf(e.getMessage())
-                                    .replaceFirst("\\.? To add it, use .*", "."));
+                            String.valueOf(e.context().getOrDefault("summary", e.getMessage())));
         }
     }
 

@@ -58,13 +58,15 @@ public final class ColumnLinesSource extends BatchSource {
                     : Optional.of(batch(members(place)));
         } catch (IllegalArgumentException | CharacterCodingException e) {
             isBroken = true;
-            String problem = e instanceof IOException ? "it is not UTF-8" : e.getMessage();
+            boolean isMisencoded = e instanceof CharacterCodingException;
+            String problem = isMisencoded ? "it is not UTF-8" : e.getMessage();
             return Optional.of(
                     new Row.BadRow(
                             place,
                             new Violation(
                                     place.toString(),
-                                    "the batch that begins here cannot be read: " + problem)));
+                                    "the batch that begins here cannot be read: " + problem),
+                            isMisencoded));
         } catch (IOException e) {
             throw Input.failed(input.name(), e);
         }

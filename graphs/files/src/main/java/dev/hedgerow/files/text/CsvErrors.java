@@ -72,7 +72,8 @@ final class CsvErrors {
                 new Violation(
                         sourceLocation.toString(),
                         "the field of column '" + column + "' is not UTF-8",
-                        UTF_8));
+                        UTF_8),
+                true);
     }
 
     static Violation noColumn(

@@ -207,7 +207,8 @@ public final class CsvSource extends BatchSource {
         var place = new SourceLocation(name(), first.line());
         if (columns.isEmpty() && first.broken() >= 0) {
             String problem = "the name of column " + (first.broken() + 1) + " is not UTF-8";
-            end(first.line(), new Violation(place.toString(), problem, CsvErrors.UTF_8));
+            var violation = new Violation(place.toString(), problem, CsvErrors.UTF_8);
+            end(new Row.BadRow(place, violation, true));
             return;
         }
         List<String> header =

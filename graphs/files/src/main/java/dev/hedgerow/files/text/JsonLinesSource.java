@@ -81,7 +81,7 @@ public final class JsonLinesSource implements RowSource {
                             sourceLocation.toString(),
                             "the line is not UTF-8",
                             "save the file as UTF-8");
-            return Optional.of(new Row.BadRow(sourceLocation, violation));
+            return Optional.of(new Row.BadRow(sourceLocation, violation, true));
         }
     }
 

@@ -69,24 +69,28 @@ public final class BadRows {
      * The first kinds of problems and the last one, which can have ended the reading. Each has its
      * first place.
      */
-    public List<Violation> violations() {
-        var kinds = new LinkedHashMap<String, List<Violation>>();
+    public List<Row.BadRow> summaries() {
+        var kinds = new LinkedHashMap<String, List<Row.BadRow>>();
         entries.forEach(entry ->
                 kinds.computeIfAbsent(entry.row().violation().problem(), _ -> new ArrayList<>())
-                        .add(entry.row().violation()));
-        List<Violation> all = kinds.values().stream().map(BadRows::summary).toList();
+                        .add(entry.row()));
+        List<Row.BadRow> all = kinds.values().stream().map(BadRows::summary).toList();
         return all.size() <= KINDS_MAX
                 ? all
                 : Stream.concat(all.stream().limit(KINDS_MAX - 1), Stream.of(all.getLast()))
                         .toList();
     }
 
-    private static Violation summary(List<Violation> equal) {
-        Violation first = equal.getFirst();
-        return new Violation(
-                first.place(),
-                first.problem() + (equal.size() > 1 ? " (%,d rows)".formatted(equal.size()) : ""),
-                first.fix());
+    private static Row.BadRow summary(List<Row.BadRow> equal) {
+        Row.BadRow row = equal.getFirst();
+        Violation first = row.violation();
+        var counted =
+                new Violation(
+                        first.place(),
+                        first.problem()
+                                + (equal.size() > 1 ? " (%,d rows)".formatted(equal.size()) : ""),
+                        first.fix());
+        return new Row.BadRow(row.place(), counted, row.isMisencoded());
     }
 
     /** Writes a CSV record for each: file, line, problem and original text. */
