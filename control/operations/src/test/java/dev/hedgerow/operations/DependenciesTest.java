@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.hedgerow.kernel.Failure;
+import dev.hedgerow.kernel.HedgerowException;
 import dev.hedgerow.kernel.OperationId;
 import java.time.Duration;
 import java.util.List;
@@ -125,6 +126,14 @@ final class DependenciesTest {
                                     QUICK, TestRequest.on("a"), Origin.of("bob", "other"));
                     assertThatThrownBy(() -> after(fixture, List.of(foreign), List.of(), DAY))
                             .hasMessageContaining("Unknown operation");
+                    var missing = new OperationId("op_" + "0".repeat(26));
+                    for (OperationId id : List.of(foreign, missing)) {
+                        assertThatThrownBy(() -> after(fixture, List.of(id), List.of(), DAY))
+                                .hasMessage("Unknown operation " + id)
+                                .isInstanceOfSatisfying(
+                                        HedgerowException.class,
+                                        e -> assertThat(e.context()).isEmpty());
+                    }
                 });
     }
 }

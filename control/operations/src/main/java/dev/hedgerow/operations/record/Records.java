@@ -42,9 +42,7 @@ public final class Records {
         return find(reader, id)
                 .orElseThrow(() ->
                         HedgerowException.of(
-                                Failure.OPERATION_NOT_FOUND,
-                                "Unknown operation %s".formatted(id),
-                                Map.of("operation", id.value())));
+                                Failure.OPERATION_NOT_FOUND, "Unknown operation %s".formatted(id)));
     }
 
     /** Writes a new operation. */
