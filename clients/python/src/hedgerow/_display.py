@@ -48,7 +48,7 @@ class Verbatim(str):
 
 
 def _abridged(value: Any) -> Any:
-    """The value with ``vector(384)`` in place of each vector, and servers and edges as text."""
+    """The value with ``vector(384)`` in place of each vector, and entities as text."""
     if hasattr(value, "_cell"):
         return Verbatim(value._cell())
     if isinstance(value, dict):

@@ -64,7 +64,9 @@ record TableOptions(
         table.columns().forEach(column -> leftOut.remove(column.name()));
         table.references().forEach(reference -> leftOut.remove(reference.column()));
         var chosen = new ArrayList<String>();
-        first.choice().type().ifPresent(_ -> chosen.add("type"));
+        if (files.stream().anyMatch(file -> file.choice().type().isPresent())) {
+            chosen.add("type");
+        }
         if (!first.choice().key().isEmpty()
                 || earlier.filter(TableOptions::statesKey).isPresent()) {
             chosen.add("key");

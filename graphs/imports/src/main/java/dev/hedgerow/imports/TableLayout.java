@@ -429,6 +429,7 @@ final class TableLayout {
         if (choice.isDeclared()) {
             return;
         }
+        choice.type().ifPresent(this::requireType);
         choice.references()
                 .forEach((column, chosen) -> {
                     if (table.referring(column).isEmpty()) {
@@ -470,6 +471,15 @@ final class TableLayout {
                                 .collect(Collectors.toSet()))) {
             throw contradiction(
                     "the key " + type.key().stream().map(Property::name).toList(), stored);
+        }
+    }
+
+    private void requireType(String chosen) {
+        if (!chosen.equals(type.name()) && !chosen.equals(type.declaredName())) {
+            throw HedgerowException.of(
+                    Failure.INVALID_REQUEST,
+                    "Cannot import %s as %s: the schema maps it to %s. Use that type, add %2$s to the schema, or rename the file"
+                            .formatted(table.name(), chosen, type.name()));
         }
     }
 

@@ -62,6 +62,7 @@ final class TableProfile {
     private final String type;
     private final List<Spool> spools;
     private final List<InputFile> files;
+    private final TableChoice sharedChoice;
     private final Map<String, ColumnProfile> columns;
     private final Map<String, ColumnProfile> composites = new HashMap<>();
     private final long rows;
@@ -73,6 +74,12 @@ final class TableProfile {
         this.shortType = type;
         this.spools = List.copyOf(spools);
         this.files = spools.stream().map(Spool::file).toList();
+        this.sharedChoice =
+                files.stream()
+                        .map(InputFile::choice)
+                        .filter(each -> each.type().isPresent())
+                        .findFirst()
+                        .orElse(files.isEmpty() ? TableChoice.NONE : files.getFirst().choice());
         this.columns = columns;
         this.rows = rows;
     }
@@ -197,11 +204,28 @@ final class TableProfile {
 
     /** What is decided about the rows. The files of a table share it. */
     TableChoice choice() {
-        return files.isEmpty() ? TableChoice.NONE : files.getFirst().choice();
+        return sharedChoice;
     }
 
-    /** Fails unless the chosen key and ends are columns with values, or composite references. */
+    private void requireSame(String what, Stream<?> chosen) {
+        List<?> all = chosen.distinct().toList();
+        if (all.size() > 1 && !sharedChoice.isDeclared()) {
+            throw HedgerowException.of(
+                    Failure.INVALID_REQUEST,
+                    "Cannot import %s with different %s %s: files with the same columns and similar names form one table. Give the files unrelated names, or use 'hedgerow load'"
+                            .formatted(name(), what, all));
+        }
+    }
+
+    /**
+     * Fails unless the files agree, and the chosen key and ends are columns with values, or
+     * composite references.
+     */
     void checkChoice() {
+        requireSame("types", files.stream().flatMap(file -> file.choice().type().stream()));
+        requireSame(
+                "endpoints",
+                files.stream().map(file -> file.choice().ends()).filter(ends -> !ends.isEmpty()));
         TableChoice choice = choice();
         choice.references()
                 .forEach((name, target) -> {

@@ -1,6 +1,7 @@
 package dev.hedgerow.imports;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.hedgerow.imports.InputFile.TableChoice;
 import dev.hedgerow.schema.Schemas;
@@ -100,5 +101,50 @@ class TableChoiceTest {
         assertThat(later.tables().getFirst().columns())
                 .extracting(ProposedTable.Column::property)
                 .containsExactly("no", "email");
+    }
+
+    private static TableChoice nodes(String type) {
+        return new TableChoice(Optional.of(type), true, List.of(), Map.of(), Map.of());
+    }
+
+    private Proposal parts(TableChoice first, TableChoice second) throws IOException {
+        return Proposal.of(
+                List.of(
+                        file("part-1.csv", CLIENTS, Map.of(), first),
+                        file("part-2.csv", CLIENTS, Map.of(), second)),
+                ImportOptions.DEFAULT,
+                folder);
+    }
+
+    @Test
+    void typeOfAnyFileAppliesToItsTable() throws IOException {
+        assertThat(parts(TableChoice.NONE, nodes("Customer")).tables())
+                .extracting(ProposedTable::type)
+                .containsExactly("Customer");
+    }
+
+    @Test
+    void filesOfOneTableCannotHaveDifferentTypes() {
+        assertThatThrownBy(() -> parts(nodes("Customer"), nodes("Supplier")))
+                .hasMessageContaining(
+                        "part-1.csv, part-2.csv with different types [Customer, Supplier]");
+    }
+
+    @Test
+    void filesOfOneTableCannotHaveDifferentEndpoints() {
+        assertThatThrownBy(() ->
+                        parts(
+                                TableChoice.NONE.withEnds(List.of("no", "mail")),
+                                TableChoice.NONE.withEnds(List.of("mail", "no"))))
+                .hasMessageContaining("different endpoints [[no, mail], [mail, no]]");
+    }
+
+    @Test
+    void fileNameDoesNotOverrideTheChosenType() throws IOException {
+        var schema = proposal().schema();
+        var suppliers = List.of(file("clients.csv", CLIENTS, Map.of(), nodes("Supplier")));
+
+        assertThatThrownBy(() -> Proposal.of(suppliers, schema, ImportOptions.DEFAULT, folder))
+                .hasMessageContaining("clients.csv as Supplier: the schema maps it to Customer");
     }
 }
