@@ -2,7 +2,7 @@ package dev.hedgerow.access;
 
 import com.github.benmanes.caffeine.cache.Cache;
 import com.github.benmanes.caffeine.cache.Caffeine;
-import dev.hedgerow.core.Turns;
+import dev.hedgerow.core.KeyedLock;
 import dev.hedgerow.kernel.CacheBudget;
 import dev.hedgerow.kernel.Failure;
 import dev.hedgerow.kernel.HedgerowException;
@@ -24,8 +24,8 @@ final class Throttle {
     private static final Duration FORGOTTEN = Duration.ofHours(1);
 
     private final InstantSource clock;
-    private final Turns<String> addresses = new Turns<>();
-    private final Turns<String> users = new Turns<>();
+    private final KeyedLock<String> addresses = new KeyedLock<>();
+    private final KeyedLock<String> users = new KeyedLock<>();
     private final Cache<String, State> states =
             Caffeine.newBuilder().maximumSize(KEYS_MAX).executor(Runnable::run).build();
 
@@ -63,10 +63,10 @@ final class Throttle {
     boolean attempt(String user, String address, BooleanSupplier check) {
         // a guess that is too early does not wait for its turn
         requireDue(user, address);
-        return addresses.take(
+        return addresses.withLock(
                 address,
                 () ->
-                        users.take(
+                        users.withLock(
                                 user,
                                 () -> {
                                     requireDue(user, address);

@@ -1,7 +1,7 @@
 package dev.hedgerow.reviews;
 
 import dev.hedgerow.core.Core;
-import dev.hedgerow.core.Turns;
+import dev.hedgerow.core.KeyedLock;
 import dev.hedgerow.core.access.Principal;
 import dev.hedgerow.core.catalog.GraphViews;
 import dev.hedgerow.core.change.ChangedRow;
@@ -45,7 +45,7 @@ public final class AutomaticMerges {
     private final Core core;
     private final ReviewResource reviews;
     private final MergeResource merges;
-    private final Turns<List<Object>> turns = new Turns<>();
+    private final KeyedLock<List<Object>> locks = new KeyedLock<>();
     private final LongAdder merged = new LongAdder();
     private final LongAdder declined = new LongAdder();
 
@@ -132,7 +132,7 @@ public final class AutomaticMerges {
                 reviews.effects()
                         .of(author, graph, review.id(), review.merge(Map.of()))
                         .map(effect -> judged(author, graph, review, rule, effect));
-        return turns.take(
+        return locks.withLock(
                 List.of(graph.id(), review.into()), () -> merge(author, graph, review, rule));
     }
 

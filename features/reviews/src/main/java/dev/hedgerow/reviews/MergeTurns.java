@@ -1,7 +1,7 @@
 package dev.hedgerow.reviews;
 
 import dev.hedgerow.core.Core;
-import dev.hedgerow.core.Turns;
+import dev.hedgerow.core.KeyedLock;
 import dev.hedgerow.kernel.Clock;
 import dev.hedgerow.kernel.Deadline;
 import dev.hedgerow.kernel.Failure;
@@ -34,7 +34,7 @@ final class MergeTurns {
 
     private final Core core;
     private final Clock clock;
-    private final Turns<List<Object>> queues = new Turns<>();
+    private final KeyedLock<List<Object>> queues = new KeyedLock<>();
 
     MergeTurns(Core core) {
         this.core = core;
@@ -45,7 +45,7 @@ final class MergeTurns {
      * @throws HedgerowException OVERLOADED after a long wait
      */
     <T> T take(GraphId graph, String branch, Function<Turn, T> merge) {
-        return queues.take(
+        return queues.withLock(
                 List.of(graph, branch),
                 () -> {
                     var turn = new Turn(ReviewNotes.turn(graph, branch), branch);

@@ -8,7 +8,7 @@ import dev.hedgerow.api.ReviewEndpoints;
 import dev.hedgerow.api.ReviewEndpoints.ListReviewChangesRequest;
 import dev.hedgerow.api.ReviewEndpoints.ListReviewGroupsRequest;
 import dev.hedgerow.core.Core;
-import dev.hedgerow.core.Turns;
+import dev.hedgerow.core.KeyedLock;
 import dev.hedgerow.core.access.Authorizer;
 import dev.hedgerow.core.access.Principal;
 import dev.hedgerow.core.access.Privilege;
@@ -81,7 +81,7 @@ final class ReviewChanges {
                                             + index.preview().metadataBytes()))
                     .executor(Runnable::run)
                     .build();
-    private final Turns<Version> turns = new Turns<>();
+    private final KeyedLock<Version> locks = new KeyedLock<>();
 
     private record Version(
             GraphId graph,
@@ -210,7 +210,8 @@ final class ReviewChanges {
                                                                     core.store(), graph.id()))
                                                     .orElse(List.of()),
                                             CACHE_BYTES);
-            ReviewIndex index = turns.take(version, () -> cached(principal, graph, version, build));
+            ReviewIndex index =
+                    locks.withLock(version, () -> cached(principal, graph, version, build));
             return work.apply(new Opened(index, target, source), version);
         }
     }
@@ -292,7 +293,7 @@ final class ReviewChanges {
                                                 .orElse(List.of()),
                                         CACHE_BYTES);
         return new Opened(
-                turns.take(version, () -> cached(principal, graph, version, build)),
+                locks.withLock(version, () -> cached(principal, graph, version, build)),
                 old.source(),
                 now.source());
     }

@@ -22,9 +22,9 @@ public interface Admission {
          *
          * @throws dev.hedgerow.kernel.HedgerowException OVERLOADED; REQUEST_TOO_LARGE
          */
-        void take(long bytes);
+        void reserve(long bytes);
 
-        void give(long bytes);
+        void release(long bytes);
 
         /** Ends the request, and returns its memory. */
         @Override

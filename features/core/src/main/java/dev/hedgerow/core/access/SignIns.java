@@ -7,7 +7,7 @@ import dev.hedgerow.api.User;
 import dev.hedgerow.cells.Cell;
 import dev.hedgerow.cells.CellLink;
 import dev.hedgerow.cells.CellLink.Method;
-import dev.hedgerow.core.Turns;
+import dev.hedgerow.core.KeyedLock;
 import dev.hedgerow.cypher.SchemaRule;
 import dev.hedgerow.kernel.CacheBudget;
 import dev.hedgerow.kernel.Digests;
@@ -52,7 +52,7 @@ public final class SignIns {
     private final AccessTokens tokens;
     private final String salt;
     private final Semaphore checks = new Semaphore(CHECKS_MAX);
-    private final Turns<String> turns = new Turns<>();
+    private final KeyedLock<String> locks = new KeyedLock<>();
 
     private record Logon(byte[] digest, String secret) {}
 
@@ -128,7 +128,7 @@ public final class SignIns {
         String key =
                 attempt.address() + " " + HexFormat.of().formatHex(Digests.sha256(attempt.user()));
         byte[] digest = Digests.sha256(salt + attempt.password());
-        return turns.take(
+        return locks.withLock(
                 key,
                 () -> {
                     Logon known = logons.getIfPresent(key);

@@ -6,7 +6,7 @@ import dev.hedgerow.cells.Requirements;
 import dev.hedgerow.core.Chore;
 import dev.hedgerow.core.Core;
 import dev.hedgerow.core.Feature;
-import dev.hedgerow.core.Turns;
+import dev.hedgerow.core.KeyedLock;
 import dev.hedgerow.core.access.Authorizer;
 import dev.hedgerow.core.access.Principal;
 import dev.hedgerow.core.access.Privilege;
@@ -43,7 +43,7 @@ public final class Clones implements Feature {
 
     private final Core core;
     private final Puller puller;
-    private final Turns<GraphId> pushes = new Turns<>();
+    private final KeyedLock<GraphId> pushes = new KeyedLock<>();
     private final Set<String> followed = ConcurrentHashMap.newKeySet();
     private volatile Optional<Chore> chore = Optional.empty();
     private volatile boolean isClosed;
@@ -303,7 +303,7 @@ public final class Clones implements Feature {
                 call,
                 "written",
                 progress ->
-                        pushes.take(
+                        pushes.withLock(
                                 graph.id(),
                                 () ->
                                         RequestOperation.run(

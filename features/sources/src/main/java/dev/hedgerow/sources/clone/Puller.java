@@ -2,7 +2,7 @@ package dev.hedgerow.sources.clone;
 
 import dev.hedgerow.api.Source;
 import dev.hedgerow.core.Core;
-import dev.hedgerow.core.Turns;
+import dev.hedgerow.core.KeyedLock;
 import dev.hedgerow.core.access.AccessTokens;
 import dev.hedgerow.core.access.Principal;
 import dev.hedgerow.core.route.Call;
@@ -46,7 +46,7 @@ final class Puller {
 
     private final Core core;
     private final boolean isManaged;
-    private final Turns<GraphId> turns = new Turns<>();
+    private final KeyedLock<GraphId> locks = new KeyedLock<>();
 
     /**
      * @param isManaged whether a program has opened this server's directory, whose administrator is
@@ -198,7 +198,7 @@ final class Puller {
      */
     Source.Pulled pull(Request request, Progress progress, Consumer<Transaction> succeeded) {
         Graph graph = request.graph();
-        return turns.take(
+        return locks.withLock(
                 graph.id(),
                 () -> {
                     Pull.cleanUp(core, graph);

@@ -51,16 +51,16 @@ final class Account {
 
     void endTransaction() {
         isInTransaction = false;
-        give(0);
+        release(0);
     }
 
     /**
      * @throws dev.hedgerow.kernel.HedgerowException OVERLOADED; REQUEST_TOO_LARGE
      */
-    void take(long bytes) {
+    void reserve(long bytes) {
         long missing = held + bytes - FREE_BYTES - taken;
         if (missing > 0) {
-            ticket().take(missing + FREE_BYTES);
+            ticket().reserve(missing + FREE_BYTES);
             taken += missing + FREE_BYTES;
         }
         held += bytes;
@@ -70,7 +70,7 @@ final class Account {
         return held;
     }
 
-    void give(long bytes) {
+    void release(long bytes) {
         held -= bytes;
         if (ticket == null) {
             return;
@@ -81,7 +81,7 @@ final class Account {
             ticket = null;
             taken = 0;
         } else if (taken > needed + FREE_BYTES) {
-            ticket.give(taken - needed);
+            ticket.release(taken - needed);
             taken = needed;
         }
     }

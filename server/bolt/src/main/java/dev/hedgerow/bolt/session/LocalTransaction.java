@@ -307,7 +307,7 @@ final class LocalTransaction implements OpenTransaction {
             // the other statements need the memory, and this result cannot be complete
             result.failure = e;
             result.buffer.clear();
-            account.give(result.bytes);
+            account.release(result.bytes);
             result.bytes = 0;
         }
         if (result.buffer == null) {
@@ -328,7 +328,7 @@ final class LocalTransaction implements OpenTransaction {
         QueryStream stream = result.statement.stream();
         if (result.buffer != null) {
             long bytes = ValueSizes.of(row);
-            account.take(bytes);
+            account.reserve(bytes);
             result.bytes += bytes;
             result.buffer.add(row);
         } else if (discards
@@ -413,7 +413,7 @@ final class LocalTransaction implements OpenTransaction {
 
     private void remove(Result result) {
         results.remove(result.id);
-        account.give(result.bytes);
+        account.release(result.bytes);
     }
 
     @Override

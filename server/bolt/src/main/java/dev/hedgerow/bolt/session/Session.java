@@ -125,7 +125,7 @@ public final class Session implements Runnable {
         } finally {
             try {
                 endTransaction();
-                account.give(account.held());
+                account.release(account.held());
             } finally {
                 link.close();
             }

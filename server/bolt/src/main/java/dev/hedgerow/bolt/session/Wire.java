@@ -60,7 +60,7 @@ final class Wire {
             returned = null;
             return again;
         }
-        account.give(bytes);
+        account.release(bytes);
         bytes = 0;
         if (inbox.isEmpty()) {
             link.enter(state);
@@ -80,7 +80,7 @@ final class Wire {
         long before = account.held();
         try {
             byte[] encoded = message(first, state == Link.State.ANONYMOUS ? deadline : null);
-            Structure message = PackStreamReader.read(encoded, account::take);
+            Structure message = PackStreamReader.read(encoded, account::reserve);
             var request =
                     new Request(
                             Request.Kind.of(message),
@@ -124,7 +124,7 @@ final class Wire {
             try {
                 if (refused == null) {
                     // a buffer that has doubled, and its copy
-                    account.take((logon == null ? 3L : 1L) * chunk.length);
+                    account.reserve((logon == null ? 3L : 1L) * chunk.length);
                     message.writeBytes(chunk);
                 }
             } catch (HedgerowException e) {

@@ -85,12 +85,12 @@ public final class BoltEndpoint {
         }
         return new Admission.Ticket() {
             @Override
-            public void take(long bytes) {
+            public void reserve(long bytes) {
                 reservation.take(bytes);
             }
 
             @Override
-            public void give(long bytes) {
+            public void release(long bytes) {
                 reservation.give(bytes);
             }
 

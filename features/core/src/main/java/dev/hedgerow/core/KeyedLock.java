@@ -11,7 +11,7 @@ import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Supplier;
 
 /** Lets one caller at a time work on a key, in the order of their arrival. */
-public final class Turns<K> {
+public final class KeyedLock<K> {
     private static final Duration WAIT_MAX = Duration.ofMinutes(1);
 
     private final LoadingCache<K, ReentrantLock> locks =
@@ -23,7 +23,7 @@ public final class Turns<K> {
     /**
      * @throws HedgerowException OVERLOADED after a long wait
      */
-    public <T> T take(K key, Supplier<T> work) {
+    public <T> T withLock(K key, Supplier<T> work) {
         ReentrantLock lock = locks.get(key);
         ResourceAccount.current().pause();
         try {
