@@ -1,5 +1,6 @@
 package dev.hedgerow.columns;
 
+import com.google.errorprone.annotations.concurrent.GuardedBy;
 import dev.hedgerow.columns.VersionReader.Disk;
 import dev.hedgerow.columns.VersionTarget.Base;
 import dev.hedgerow.graph.Branch;
@@ -32,7 +33,6 @@ import java.util.concurrent.locks.Condition;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.BooleanSupplier;
 import java.util.function.Predicate;
-import java.util.function.Supplier;
 
 /**
  * Provides the version of any view of a graph, within a memory budget. The {@linkplain
@@ -60,9 +60,11 @@ public final class GraphVersions {
     private final Condition taskEnded = lock.newCondition();
     private final MergedVersions merged;
 
+    @GuardedBy("lock")
     private final VersionCache cache;
 
     /** With the epoch of the view that each was started for. */
+    @GuardedBy("lock")
     private final Map<VersionTask, Long> runningTasks = new HashMap<>();
 
     private final ErasureEpochs epochs;
@@ -102,7 +104,7 @@ public final class GraphVersions {
         this.clock = clock;
         this.search = search;
         this.epochs = new ErasureEpochs(search);
-        this.buildMemory = new BuildMemory(budget, () -> underLock(this::enforceBudget));
+        this.buildMemory = new BuildMemory(budget, this::enforceBudget);
         this.merged = new MergedVersions(budget / MERGED_SHARE);
         this.cache =
                 new VersionCache(
@@ -150,10 +152,10 @@ public final class GraphVersions {
             if (cached.isPresent()) {
                 return cached.get();
             }
-            if (locked(() -> tryStartTask(task, target))) {
+            if (tryStartTask(task, target)) {
                 return buildAndEndTask(target, task, deadline, account);
             }
-            var _ = account.offCpu(() -> await(() -> !runningTasks.containsKey(task), deadline));
+            var _ = account.offCpu(() -> await(() -> !isRunning(task), deadline));
         }
     }
 
@@ -164,10 +166,13 @@ public final class GraphVersions {
         try {
             GraphVersion known = cached(target).orElse(found);
             GraphVersion filled = vectors.filled(target.graph(), at, known, target.view());
-            underLock(() -> {
+            lock.lock();
+            try {
                 cache.replace(known, filled);
                 enforceBudget();
-            });
+            } finally {
+                lock.unlock();
+            }
             return filled;
         } finally {
             endTask(task);
@@ -175,13 +180,25 @@ public final class GraphVersions {
     }
 
     private boolean tryStartTask(VersionTask task, VersionTarget target) {
-        assert lock.isHeldByCurrentThread() : "a task starts without the lock";
-        return runningTasks.putIfAbsent(task, target.view().lineage().epoch()) == null;
+        lock.lock();
+        try {
+            return runningTasks.putIfAbsent(task, target.view().lineage().epoch()) == null;
+        } finally {
+            lock.unlock();
+        }
     }
 
-    /**
-     * Evicts the versions of older epochs. Returns whether this one is the newest. Needs the lock.
-     */
+    private boolean isRunning(VersionTask task) {
+        lock.lock();
+        try {
+            return runningTasks.containsKey(task);
+        } finally {
+            lock.unlock();
+        }
+    }
+
+    /** Evicts the versions of older epochs. Returns whether this one is the newest. */
+    @GuardedBy("lock")
     private boolean enterEpoch(GraphId graph, long epoch) {
         if (epochs.advance(graph, epoch)) {
             evict(graph, _ -> true);
@@ -192,7 +209,8 @@ public final class GraphVersions {
     private Optional<GraphVersion> cached(VersionTarget target) {
         GraphId graph = target.graph().id();
         Commit.Lineage lineage = target.view().lineage();
-        return locked(() -> {
+        lock.lock();
+        try {
             var _ = enterEpoch(graph, lineage.epoch());
             GraphVersion version = cache.find(graph, lineage, target.asHead());
             if (version != null && version.isDamaged()) {
@@ -200,7 +218,9 @@ public final class GraphVersions {
                 return Optional.empty();
             }
             return Optional.ofNullable(version);
-        });
+        } finally {
+            lock.unlock();
+        }
     }
 
     /**
@@ -240,7 +260,12 @@ public final class GraphVersions {
         var _ = await(() -> tryStartTask(task, target), deadline);
         try {
             // a damaged file must not be found again
-            underLock(() -> cache.evict(target.graph().id(), reader::dropIfDamaged));
+            lock.lock();
+            try {
+                cache.evict(target.graph().id(), reader::dropIfDamaged);
+            } finally {
+                lock.unlock();
+            }
             long max = reader.costMax(target.view());
             return cached(target)
                     .or(() -> fromCache(target, max, Optional.of(deadline)))
@@ -253,10 +278,13 @@ public final class GraphVersions {
     }
 
     private void endTask(VersionTask task) {
-        underLock(() -> {
+        lock.lock();
+        try {
             runningTasks.remove(task);
             taskEnded.signalAll();
-        });
+        } finally {
+            lock.unlock();
+        }
     }
 
     /**
@@ -273,9 +301,14 @@ public final class GraphVersions {
 
     private Optional<Base> nearest(VersionTarget target, long costMax, boolean isThorough) {
         GraphId graph = target.graph().id();
-        return target.nearest(
-                locked(() -> cache.neighbours(graph, target.view().lineage(), isThorough)),
-                costMax);
+        List<GraphVersion> neighbours;
+        lock.lock();
+        try {
+            neighbours = cache.neighbours(graph, target.view().lineage(), isThorough);
+        } finally {
+            lock.unlock();
+        }
+        return target.nearest(neighbours, costMax);
     }
 
     /**
@@ -390,22 +423,28 @@ public final class GraphVersions {
      * that an erasure has overtaken is not cached.
      */
     private GraphVersion add(GraphId graph, GraphVersion version, long cost, boolean asHead) {
-        return locked(() -> {
+        lock.lock();
+        try {
             if (!enterEpoch(graph, version.lineage().epoch())) {
                 return version;
             }
             GraphVersion cached = cache.add(graph, version, cost, asHead);
             enforceBudget();
             return cached;
-        });
+        } finally {
+            lock.unlock();
+        }
     }
 
-    /**
-     * Evicts what exceeds the budget, and gives the rest to the chunks of files. Needs the lock.
-     */
+    /** Evicts what exceeds the budget, and gives the rest to the chunks of files. */
     private void enforceBudget() {
-        reader.resizeChunkCache(cache.trim());
-        merged.retain(cache::contains);
+        lock.lock();
+        try {
+            reader.resizeChunkCache(cache.trim());
+            dropMergesOfEvictedVersions();
+        } finally {
+            lock.unlock();
+        }
     }
 
     /**
@@ -426,7 +465,13 @@ public final class GraphVersions {
     public void adopt(Graph graph, String branch, MergeOutcome.Merged merge) {
         merge.fastForward()
                 .ifPresent(fastForward -> {
-                    GraphVersion merged = locked(() -> cache.peek(graph.id(), fastForward.to()));
+                    GraphVersion merged;
+                    lock.lock();
+                    try {
+                        merged = cache.peek(graph.id(), fastForward.to());
+                    } finally {
+                        lock.unlock();
+                    }
                     if (merged != null) {
                         adopt(
                                 graph,
@@ -484,8 +529,20 @@ public final class GraphVersions {
      * versions exhaust the budget, {@link VersionCache} ends some of their holders.
      */
     public Runnable hold(GraphId graph, GraphVersion version, Holder holder) {
-        underLock(() -> cache.hold(graph, version, holder));
-        return () -> underLock(() -> cache.release(version, holder));
+        lock.lock();
+        try {
+            cache.hold(graph, version, holder);
+        } finally {
+            lock.unlock();
+        }
+        return () -> {
+            lock.lock();
+            try {
+                cache.release(version, holder);
+            } finally {
+                lock.unlock();
+            }
+        };
     }
 
     /**
@@ -493,6 +550,7 @@ public final class GraphVersions {
      *
      * @throws HedgerowException OVERLOADED
      */
+    @SuppressWarnings("GuardedBy") // isEnding is the one thread-safe method of the cache
     public void requireRoom(String account) {
         if (cache.isEnding(FairShare.tenant(account))) {
             throw HedgerowException.of(
@@ -522,29 +580,12 @@ public final class GraphVersions {
         return result;
     }
 
-    private <T> T locked(Supplier<T> work) {
-        lock.lock();
-        try {
-            return work.get();
-        } finally {
-            lock.unlock();
-        }
-    }
-
-    private void underLock(Runnable work) {
-        lock.lock();
-        try {
-            work.run();
-        } finally {
-            lock.unlock();
-        }
-    }
-
     /**
      * @param condition is tested under the lock
      */
     private boolean await(BooleanSupplier condition, Deadline deadline) {
-        return locked(() -> {
+        lock.lock();
+        try {
             while (!condition.getAsBoolean()) {
                 if (deadline.passed(clock)) {
                     throw HedgerowException.of(
@@ -554,7 +595,9 @@ public final class GraphVersions {
                 var _ = clock.await(lock, taskEnded, deadline.left(clock));
             }
             return true;
-        });
+        } finally {
+            lock.unlock();
+        }
     }
 
     /**
@@ -562,11 +605,21 @@ public final class GraphVersions {
      * count once.
      */
     public long bytes() {
-        return locked(cache::bytes) + search.bytes();
+        lock.lock();
+        try {
+            return cache.bytes() + search.bytes();
+        } finally {
+            lock.unlock();
+        }
     }
 
     public VersionStatistics statistics() {
-        return new VersionStatistics(locked(cache::size), scans.sum(), derivations.sum());
+        lock.lock();
+        try {
+            return new VersionStatistics(cache.size(), scans.sum(), derivations.sum());
+        } finally {
+            lock.unlock();
+        }
     }
 
     /** Deletes the files of graphs that were deleted while the process did not run. */
@@ -595,13 +648,18 @@ public final class GraphVersions {
      */
     public boolean purge(GraphId graph, long epoch) {
         epochs.readmit(graph, epoch);
-        boolean isIdle =
-                locked(() ->
-                        enterEpoch(graph, epoch)
-                                && runningTasks.entrySet().stream()
-                                        .noneMatch(task ->
-                                                task.getKey().graph().equals(graph)
-                                                        && task.getValue() < epoch));
+        boolean isIdle;
+        lock.lock();
+        try {
+            isIdle =
+                    enterEpoch(graph, epoch)
+                            && runningTasks.entrySet().stream()
+                                    .noneMatch(task ->
+                                            task.getKey().graph().equals(graph)
+                                                    && task.getValue() < epoch);
+        } finally {
+            lock.unlock();
+        }
         boolean isPurged = search.purge(graph.value(), epoch);
         return reader.delete(graph) && isIdle && isPurged;
     }
@@ -612,9 +670,18 @@ public final class GraphVersions {
     }
 
     private void evict(GraphId graph, Predicate<GraphVersion> condition) {
-        underLock(() -> {
+        lock.lock();
+        try {
             cache.evict(graph, condition);
-            merged.retain(cache::contains);
-        });
+            dropMergesOfEvictedVersions();
+        } finally {
+            lock.unlock();
+        }
+    }
+
+    @GuardedBy("lock")
+    @SuppressWarnings("GuardedBy") // retain tests the predicate before it returns
+    private void dropMergesOfEvictedVersions() {
+        merged.retain(cache::contains);
     }
 }

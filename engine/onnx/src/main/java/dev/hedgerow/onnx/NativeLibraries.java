@@ -1,5 +1,6 @@
 package dev.hedgerow.onnx;
 
+import com.google.errorprone.annotations.concurrent.GuardedBy;
 import dev.hedgerow.embeddings.ProviderFailure;
 import dev.hedgerow.kernel.Failure;
 import java.io.IOException;
@@ -16,6 +17,8 @@ import java.util.concurrent.locks.ReentrantLock;
  */
 final class NativeLibraries {
     private static final ReentrantLock LOCK = new ReentrantLock();
+
+    @GuardedBy("LOCK")
     private static boolean isLoaded;
 
     private NativeLibraries() {}
@@ -33,6 +36,7 @@ final class NativeLibraries {
     }
 
     @SuppressWarnings("restricted")
+    @GuardedBy("LOCK")
     private static void extractAndLoad(Path directory) throws IOException {
         String system = System.getProperty("os.name").startsWith("Mac") ? "osx" : "linux";
         String processor = System.getProperty("os.arch");

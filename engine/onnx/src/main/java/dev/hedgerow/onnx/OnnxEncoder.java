@@ -6,6 +6,7 @@ import ai.onnxruntime.OrtEnvironment;
 import ai.onnxruntime.OrtException;
 import ai.onnxruntime.OrtLoggingLevel;
 import ai.onnxruntime.OrtSession;
+import com.google.errorprone.annotations.concurrent.GuardedBy;
 import dev.hedgerow.embeddings.Model;
 import dev.hedgerow.embeddings.ModelSettings;
 import dev.hedgerow.embeddings.ProviderFailure;
@@ -45,6 +46,7 @@ final class OnnxEncoder {
     /** Native memory is freed only while no text is encoded. */
     private final ReentrantReadWriteLock use = new ReentrantReadWriteLock();
 
+    @GuardedBy("use")
     private boolean isClosed;
 
     OnnxEncoder(EncoderFiles files, ModelSettings settings) {

@@ -1,5 +1,6 @@
 package dev.hedgerow.query;
 
+import com.google.errorprone.annotations.concurrent.GuardedBy;
 import dev.hedgerow.kernel.Clock;
 import dev.hedgerow.kernel.Deadline;
 import dev.hedgerow.kernel.Environment;
@@ -22,8 +23,14 @@ public final class HeldLock implements AutoCloseable {
     private final Duration lease;
     private final ReentrantLock mutex = new ReentrantLock();
     private final Condition changed = mutex.newCondition();
+
+    @GuardedBy("mutex")
     private Deadline next;
+
+    @GuardedBy("mutex")
     private boolean closed;
+
+    @GuardedBy("mutex")
     private boolean lost;
 
     HeldLock(MaterializationLocks locks, Environment environment, LockClaim claim, Duration lease) {

@@ -1,5 +1,6 @@
 package dev.hedgerow.query;
 
+import com.google.errorprone.annotations.concurrent.GuardedBy;
 import dev.hedgerow.cypher.PreparedQuery;
 import dev.hedgerow.graph.Graph;
 import dev.hedgerow.kernel.Clock;
@@ -43,10 +44,13 @@ public final class SlowQueryLog {
     private final Tracer tracer;
     private final Duration threshold;
     private final ReentrantLock lock = new ReentrantLock();
+
+    @GuardedBy("lock")
     private final Map<Key, Totals> texts = new LinkedHashMap<>();
 
     private record Key(String tenant, GraphId graph, String text) {}
 
+    /** Guarded by {@link SlowQueryLog#lock}. */
     private static final class Totals {
         private final Durations durations = new Durations();
         private long failures;
@@ -247,6 +251,7 @@ public final class SlowQueryLog {
         }
     }
 
+    @GuardedBy("lock")
     private void removeFastest() {
         Optional<Key> fastest =
                 texts.entrySet().stream()

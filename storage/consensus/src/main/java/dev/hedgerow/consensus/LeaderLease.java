@@ -1,5 +1,6 @@
 package dev.hedgerow.consensus;
 
+import com.google.errorprone.annotations.concurrent.GuardedBy;
 import dev.hedgerow.kernel.Clock;
 import dev.hedgerow.kernel.Environment;
 import dev.hedgerow.kernel.HedgerowException;
@@ -7,9 +8,12 @@ import dev.hedgerow.kernel.InstanceId;
 import dev.hedgerow.kernel.Threads;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
@@ -209,9 +213,11 @@ public final class LeaderLease {
         private final long start = clock.nanos();
 
         /** When the newest ping was sent that a server has answered. */
+        @GuardedBy("lock")
         private final Map<InstanceId, Long> answered = new HashMap<>();
 
         /** The wall clock in that answer, extrapolated back to the start. */
+        @GuardedBy("lock")
         private final Map<InstanceId, ClockRange> readings = new HashMap<>();
 
         private final long ready;
@@ -283,17 +289,23 @@ public final class LeaderLease {
                 // the configuration in force after every ping that counts was sent
                 List<Set<InstanceId>> voters = membership.get().voters();
                 reportClocks(voters);
-                long base = voters.stream().mapToLong(this::base).min().orElse(NEVER);
+                long base = voters.isEmpty() ? NEVER : Long.MAX_VALUE;
+                for (Set<InstanceId> members : voters) {
+                    base = Math.min(base, base(members));
+                }
                 end = Math.max(end, base + DURATION.toNanos());
             } finally {
                 lock.unlock();
             }
         }
 
+        @GuardedBy("lock")
         private void reportClocks(List<Set<InstanceId>> voters) {
             long now = now();
-            List<ClockRange> ranges =
-                    voters.stream().flatMap(members -> clocksOf(members, now).stream()).toList();
+            var ranges = new ArrayList<ClockRange>();
+            for (Set<InstanceId> members : voters) {
+                clocksOf(members, now).ifPresent(ranges::add);
+            }
             if (current == this && ranges.size() == voters.size()) {
                 ranges.stream()
                         .reduce(ClockRange::span)
@@ -302,25 +314,27 @@ public final class LeaderLease {
             }
         }
 
+        @GuardedBy("lock")
         private Optional<ClockRange> clocksOf(Set<InstanceId> members, long now) {
             long oldest = now - READING_VALID.toNanos();
-            return ClockRange.ofMajority(
-                    members.stream()
-                            .filter(member ->
-                                    answered.getOrDefault(member, Long.MIN_VALUE) >= oldest)
-                            .map(readings::get)
-                            .toList(),
-                    members.size());
+            var recent = new ArrayList<ClockRange>();
+            for (InstanceId member : members) {
+                if (answered.getOrDefault(member, Long.MIN_VALUE) >= oldest) {
+                    recent.add(Objects.requireNonNull(readings.get(member)));
+                }
+            }
+            return ClockRange.ofMajority(recent, members.size());
         }
 
         /** When the newest ping was sent that a majority of these servers has answered. */
+        @GuardedBy("lock")
         private long base(Set<InstanceId> members) {
-            long[] sent =
-                    members.stream()
-                            .mapToLong(member -> answered.getOrDefault(member, NEVER))
-                            .sorted()
-                            .toArray();
-            return sent[(sent.length - 1) / 2];
+            var sent = new ArrayList<Long>();
+            for (InstanceId member : members) {
+                sent.add(answered.getOrDefault(member, NEVER));
+            }
+            Collections.sort(sent);
+            return sent.get((sent.size() - 1) / 2);
         }
     }
 }

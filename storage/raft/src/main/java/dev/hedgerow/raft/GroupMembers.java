@@ -1,5 +1,6 @@
 package dev.hedgerow.raft;
 
+import com.google.errorprone.annotations.concurrent.GuardedBy;
 import dev.hedgerow.kernel.Clock;
 import dev.hedgerow.kernel.Deadline;
 import dev.hedgerow.kernel.Failure;
@@ -351,6 +352,7 @@ public final class GroupMembers {
                                         TRANSFER_MAX.toMillis())));
     }
 
+    @GuardedBy("changing")
     private void change(List<RaftPeer> voters, List<RaftPeer> learners) {
         await(() ->
                 log.server()

@@ -1,5 +1,6 @@
 package dev.hedgerow.raft;
 
+import com.google.errorprone.annotations.concurrent.GuardedBy;
 import dev.hedgerow.consensus.LogPosition;
 import dev.hedgerow.consensus.Membership;
 import dev.hedgerow.consensus.PeerTransport;
@@ -80,12 +81,20 @@ public final class StoppedGroups implements RaftGroups {
 
     private final class Log implements ReplicatedLog {
         private final int group;
+
+        @GuardedBy("lock")
         private final EntryParts parts = new EntryParts();
+
         private final ReentrantLock lock = new ReentrantLock();
+
+        @GuardedBy("lock")
         private @Nullable StateMachine machine;
+
+        @GuardedBy("lock")
         private LogPosition last = LogPosition.START;
 
         /** Whether the store is a copy that has replaced entries of this log. */
+        @GuardedBy("lock")
         private boolean isReplaced;
 
         private volatile long leadsIn;
@@ -113,23 +122,28 @@ public final class StoppedGroups implements RaftGroups {
         }
 
         private void replay(LogEntryProto entry, StateMachine stateMachine) {
-            isReplaced |=
-                    entry.getIndex() == last.index()
-                            && last.index() > 0
-                            && entry.getTerm() != last.term();
-            if (isReplaced || entry.getIndex() <= last.index()) {
-                return;
-            }
-            last = new LogPosition(entry.getTerm(), entry.getIndex());
-            if (entry.hasStateMachineLogEntry()) {
-                byte[] complete =
-                        parts.add(
-                                entry.getStateMachineLogEntry()
-                                        .getLogData()
-                                        .asReadOnlyByteBuffer());
-                if (complete != null) {
-                    stateMachine.apply(last, complete);
+            lock.lock();
+            try {
+                isReplaced |=
+                        entry.getIndex() == last.index()
+                                && last.index() > 0
+                                && entry.getTerm() != last.term();
+                if (isReplaced || entry.getIndex() <= last.index()) {
+                    return;
                 }
+                last = new LogPosition(entry.getTerm(), entry.getIndex());
+                if (entry.hasStateMachineLogEntry()) {
+                    byte[] complete =
+                            parts.add(
+                                    entry.getStateMachineLogEntry()
+                                            .getLogData()
+                                            .asReadOnlyByteBuffer());
+                    if (complete != null) {
+                        stateMachine.apply(last, complete);
+                    }
+                }
+            } finally {
+                lock.unlock();
             }
         }
 

@@ -1,5 +1,6 @@
 package dev.hedgerow.columns.chunk;
 
+import com.google.errorprone.annotations.concurrent.GuardedBy;
 import java.lang.ref.WeakReference;
 import java.util.ArrayDeque;
 import java.util.Deque;
@@ -11,8 +12,14 @@ import java.util.concurrent.locks.ReentrantLock;
  */
 public final class ChunkCache {
     private final ReentrantLock lock = new ReentrantLock();
+
+    @GuardedBy("lock")
     private final Deque<Entry> entries = new ArrayDeque<>();
+
+    @GuardedBy("lock")
     private long max;
+
+    @GuardedBy("lock")
     private long bytes;
 
     /** A chunk in memory. Its version can disappear before it. */
@@ -47,6 +54,7 @@ public final class ChunkCache {
         }
     }
 
+    @GuardedBy("lock")
     private void makeRoom() {
         // two rounds: the first one can find all chunks in use
         for (int left = 2 * entries.size(); bytes > max && left > 0; left--) {

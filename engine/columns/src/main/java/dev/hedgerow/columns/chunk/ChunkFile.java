@@ -1,5 +1,6 @@
 package dev.hedgerow.columns.chunk;
 
+import com.google.errorprone.annotations.concurrent.GuardedBy;
 import dev.hedgerow.kernel.DiskBudget;
 import dev.hedgerow.kernel.DiskClaim;
 import dev.hedgerow.kernel.Failure;
@@ -39,7 +40,10 @@ public final class ChunkFile {
     private final FileChannel channel;
 
     private final ReentrantLock lock = new ReentrantLock();
+
+    @GuardedBy("lock")
     private ByteBuffer buffer = ByteBuffer.allocate(0);
+
     private volatile long written;
     private volatile boolean damaged;
     private volatile boolean isDiscarded;
@@ -242,6 +246,7 @@ public final class ChunkFile {
     }
 
     @SuppressWarnings("NonAtomicVolatileUpdate") // written under the lock, and read without it
+    @GuardedBy("lock")
     private void write(ByteBuffer bytes) {
         try (var claim = DiskClaim.shared(path)) {
             if (!isDiscarded) {
@@ -262,6 +267,7 @@ public final class ChunkFile {
         written += bytes.remaining();
     }
 
+    @GuardedBy("lock")
     private void transfer(ByteBuffer bytes) {
         use(
                 false,
@@ -274,6 +280,7 @@ public final class ChunkFile {
                 });
     }
 
+    @GuardedBy("lock")
     private void flush() {
         // after a full disk, the buffer is written again
         write(buffer.duplicate().flip());

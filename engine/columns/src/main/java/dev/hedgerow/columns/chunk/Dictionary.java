@@ -1,5 +1,6 @@
 package dev.hedgerow.columns.chunk;
 
+import com.google.errorprone.annotations.concurrent.GuardedBy;
 import dev.hedgerow.cypher.TextCodes;
 import dev.hedgerow.kernel.TableHash;
 import java.nio.ByteBuffer;
@@ -24,7 +25,9 @@ public final class Dictionary implements TextCodes {
     /** Versions of several branches can share a dictionary, and add texts at the same time. */
     private final ReentrantLock lock = new ReentrantLock();
 
+    @GuardedBy("lock")
     private int[] places = new int[64];
+
     private volatile int size;
     private volatile long bytes;
 
@@ -45,6 +48,7 @@ public final class Dictionary implements TextCodes {
         }
     }
 
+    @GuardedBy("lock")
     private int add(byte[] utf8, int from, int to) {
         int place = place(places, utf8, from, to);
         if (places[place] != 0) {
@@ -87,6 +91,7 @@ public final class Dictionary implements TextCodes {
         return place;
     }
 
+    @GuardedBy("lock")
     private void grow() {
         var larger = new int[2 * places.length];
         for (int code = 0; code < size; code++) {
@@ -113,6 +118,7 @@ public final class Dictionary implements TextCodes {
         return words.utf8[code];
     }
 
+    @SuppressWarnings("GuardedBy") // an estimate, for which a stale table length is good enough
     public long bytes() {
         return 2 * bytes - (long) WORD * size + 4L * places.length;
     }

@@ -2,6 +2,7 @@ package dev.hedgerow.columns.snapshot;
 
 import com.github.benmanes.caffeine.cache.Cache;
 import com.github.benmanes.caffeine.cache.Caffeine;
+import com.google.errorprone.annotations.concurrent.GuardedBy;
 import dev.hedgerow.columns.chunk.ChunkCache;
 import dev.hedgerow.columns.chunk.ChunkFile;
 import dev.hedgerow.columns.chunk.Hashes;
@@ -70,6 +71,7 @@ public final class SnapshotFolder {
      * The deleted files that versions may still read, so that they keep their space. Needs {@link
      * #names}.
      */
+    @GuardedBy("names")
     private final Set<ChunkFile> unlinked = Collections.newSetFromMap(new WeakHashMap<>());
 
     /** Held while a path is created, opened or deleted, because names are used again. */

@@ -1,5 +1,6 @@
 package dev.hedgerow.cypher.parallel;
 
+import com.google.errorprone.annotations.concurrent.GuardedBy;
 import dev.hedgerow.cypher.execution.Batch;
 import dev.hedgerow.kernel.Clock;
 import java.time.Duration;
@@ -8,7 +9,6 @@ import java.util.Deque;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.locks.Condition;
 import java.util.concurrent.locks.ReentrantLock;
-import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -26,6 +26,8 @@ final class MorselQueue {
     private final Clock clock;
     private final ReentrantLock lock = new ReentrantLock();
     private final Condition changed = lock.newCondition();
+
+    @GuardedBy("lock")
     private final Deque<Morsel> morsels = new ArrayDeque<>();
 
     /** Counts changes, so that a thread which looked without the lock misses none. */
@@ -51,24 +53,10 @@ final class MorselQueue {
         this.clock = clock;
     }
 
-    private <T extends @Nullable Object> T read(Supplier<T> action) {
-        lock.lock();
-        try {
-            return action.get();
-        } finally {
-            lock.unlock();
-        }
-    }
-
-    private void change(Runnable action) {
-        lock.lock();
-        try {
-            action.run();
-            version.incrementAndGet();
-            changed.signalAll();
-        } finally {
-            lock.unlock();
-        }
+    @GuardedBy("lock")
+    private void signalChange() {
+        version.incrementAndGet();
+        changed.signalAll();
     }
 
     long version() {
@@ -77,25 +65,47 @@ final class MorselQueue {
 
     /** Waits for a short time, unless something has changed since a version. */
     boolean await(long seen) {
-        return read(() -> version.get() != seen || clock.await(lock, changed, WAIT));
+        lock.lock();
+        try {
+            return version.get() != seen || clock.await(lock, changed, WAIT);
+        } finally {
+            lock.unlock();
+        }
     }
 
     /** Wakes the threads that wait. */
     void wake() {
-        change(() -> {});
+        lock.lock();
+        try {
+            signalChange();
+        } finally {
+            lock.unlock();
+        }
     }
 
     int size() {
-        return read(morsels::size);
+        lock.lock();
+        try {
+            return morsels.size();
+        } finally {
+            lock.unlock();
+        }
     }
 
     void add(long[] entities) {
-        change(() -> morsels.add(new Morsel(entities)));
+        lock.lock();
+        try {
+            morsels.add(new Morsel(entities));
+            signalChange();
+        } finally {
+            lock.unlock();
+        }
     }
 
     /** The first morsel that no thread works on, or null. */
     @Nullable Morsel claim() {
-        return this.<@Nullable Morsel>read(() -> {
+        lock.lock();
+        try {
             for (Morsel each : morsels) {
                 if (!each.isClaimed) {
                     each.isClaimed = true;
@@ -103,18 +113,29 @@ final class MorselQueue {
                 }
             }
             return null;
-        });
+        } finally {
+            lock.unlock();
+        }
     }
 
     boolean isFull(Morsel morsel) {
-        return read(() -> morsel.bytes >= BUFFERED_BYTES);
+        lock.lock();
+        try {
+            return morsel.bytes >= BUFFERED_BYTES;
+        } finally {
+            lock.unlock();
+        }
     }
 
     void put(Morsel morsel, Batch batch, long bytes) {
-        change(() -> {
+        lock.lock();
+        try {
             morsel.batches.add(new Buffered(batch, bytes));
             morsel.bytes += bytes;
-        });
+            signalChange();
+        } finally {
+            lock.unlock();
+        }
     }
 
     /**
@@ -122,15 +143,24 @@ final class MorselQueue {
      *     without threads
      */
     void complete(Morsel morsel, @Nullable RuntimeException failure) {
-        change(() -> {
+        lock.lock();
+        try {
             morsel.isComplete = true;
             morsel.failure = failure;
-        });
+            signalChange();
+        } finally {
+            lock.unlock();
+        }
     }
 
     /** Whether the consumer reads a morsel's batches next. */
     boolean isFirst(Morsel morsel) {
-        return read(() -> morsels.peek() == morsel && morsel.batches.isEmpty());
+        lock.lock();
+        try {
+            return morsels.peek() == morsel && morsel.batches.isEmpty();
+        } finally {
+            lock.unlock();
+        }
     }
 
     /** The next batch in the order of the scan, or null if it is not there yet. */

@@ -1,5 +1,6 @@
 package dev.hedgerow.database.host;
 
+import com.google.errorprone.annotations.concurrent.GuardedBy;
 import dev.hedgerow.cells.Cells;
 import dev.hedgerow.cells.Placements;
 import dev.hedgerow.cypher.CsvSource;
@@ -42,6 +43,8 @@ final class DataDirectory {
             List.of(Logger.getLogger("dev.hedgerow"), Logger.getLogger("org.apache.lucene"));
 
     private static final ReentrantLock PREPARATION = new ReentrantLock();
+
+    @GuardedBy("PREPARATION")
     private static boolean isPrepared;
 
     private DataDirectory() {}

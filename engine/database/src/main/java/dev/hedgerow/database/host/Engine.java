@@ -1,5 +1,6 @@
 package dev.hedgerow.database.host;
 
+import com.google.errorprone.annotations.concurrent.GuardedBy;
 import dev.hedgerow.cells.Cells;
 import dev.hedgerow.columns.CypherExpressions;
 import dev.hedgerow.graph.Branch;
@@ -64,7 +65,10 @@ public final class Engine {
     private final Watchdog watchdog;
     private final Projections projections;
     private final ReentrantLock closing = new ReentrantLock();
+
+    @GuardedBy("closing")
     private @Nullable Shield<Boolean> closer;
+
     private volatile Optional<OperationsRunner> runner = Optional.empty();
 
     /**

@@ -1,5 +1,6 @@
 package dev.hedgerow.database.host;
 
+import com.google.errorprone.annotations.concurrent.GuardedBy;
 import dev.hedgerow.cypher.Cancellation;
 import dev.hedgerow.kernel.AdmissionControl;
 import dev.hedgerow.kernel.CommitTimestamp;
@@ -48,10 +49,18 @@ public final class LeasedTransactions {
 
     private final Environment environment;
     private final ReentrantLock lock = new ReentrantLock();
+
+    @GuardedBy("lock")
     private final Map<String, Lease> open = new HashMap<>();
+
+    @GuardedBy("lock")
     private final SequencedMap<String, Outcome> ended = new LinkedHashMap<>();
+
     private final FairShare pool = new FairShare(OPEN_MAX, OF_ACCOUNT_MAX);
+
+    @GuardedBy("lock")
     private boolean isExpiring;
+
     private final AdmissionControl admission;
 
     public LeasedTransactions(Environment environment) {
@@ -114,14 +123,16 @@ public final class LeasedTransactions {
             lease.transaction.close();
             admission.checkOpen();
         }
-        var _ =
-                locked(() -> {
-                    if (!isExpiring) {
-                        var _ = environment.threads().start("transaction-leases", this::expire);
-                        isExpiring = true;
-                    }
-                    return Optional.ofNullable(open.put(key, lease));
-                });
+        lock.lock();
+        try {
+            if (!isExpiring) {
+                var _ = environment.threads().start("transaction-leases", this::expire);
+                isExpiring = true;
+            }
+            open.put(key, lease);
+        } finally {
+            lock.unlock();
+        }
     }
 
     /**
@@ -186,11 +197,21 @@ public final class LeasedTransactions {
     }
 
     private Optional<Lease> find(String key) {
-        return locked(() -> Optional.ofNullable(open.get(key)));
+        lock.lock();
+        try {
+            return Optional.ofNullable(open.get(key));
+        } finally {
+            lock.unlock();
+        }
     }
 
     private Optional<Outcome> outcome(String key) {
-        return locked(() -> Optional.ofNullable(ended.get(key)));
+        lock.lock();
+        try {
+            return Optional.ofNullable(ended.get(key));
+        } finally {
+            lock.unlock();
+        }
     }
 
     private Lease required(String key) {
@@ -208,25 +229,18 @@ public final class LeasedTransactions {
         };
     }
 
-    private <T> T locked(Supplier<T> work) {
-        lock.lock();
-        try {
-            return work.get();
-        } finally {
-            lock.unlock();
-        }
-    }
-
     /** Runs while there are leases. */
     private void expire() {
         List<Lease> all;
         do {
             environment.clock().sleep(INTERVAL);
-            all =
-                    locked(() -> {
-                        isExpiring = !open.isEmpty();
-                        return List.copyOf(open.values());
-                    });
+            lock.lock();
+            try {
+                isExpiring = !open.isEmpty();
+                all = List.copyOf(open.values());
+            } finally {
+                lock.unlock();
+            }
             all.forEach(Lease::expire);
         } while (!all.isEmpty());
     }
@@ -244,8 +258,14 @@ public final class LeasedTransactions {
         private final AtomicReference<Outcome.@Nullable Failed> stopped = new AtomicReference<>();
         private volatile Deadline deadline;
         private volatile boolean isCommitting;
+
+        @GuardedBy("turn")
         private CheckedTransaction.@Nullable Statement last;
+
+        @GuardedBy("turn")
         private int statements;
+
+        @GuardedBy("turn")
         private boolean hasEnded;
 
         Lease(
@@ -266,6 +286,7 @@ public final class LeasedTransactions {
             deadline = environment.clock().deadline(length);
         }
 
+        @SuppressWarnings("GuardedBy") // inTurn runs the lambda under the lock
         QueryAnswer run(int number, QueryRequest request) {
             return inTurn(
                             () -> {
@@ -288,6 +309,7 @@ public final class LeasedTransactions {
                     .orElseThrow(() -> refusal(key));
         }
 
+        @SuppressWarnings("GuardedBy") // inTurn runs the lambda under the lock
         void commit() {
             var _ =
                     inTurn(() -> {
@@ -376,6 +398,7 @@ public final class LeasedTransactions {
             }
         }
 
+        @GuardedBy("turn")
         private void endIfStopped() {
             Outcome.Failed reason = stopped.get();
             if (reason != null) {
@@ -383,6 +406,7 @@ public final class LeasedTransactions {
             }
         }
 
+        @GuardedBy("turn")
         private void end(Outcome outcome) {
             if (hasEnded) {
                 return;
@@ -393,16 +417,18 @@ public final class LeasedTransactions {
                     transaction.committed().isPresent()
                             ? new Outcome.Committed(transaction.committed())
                             : outcome;
-            var _ =
-                    locked(() -> {
-                        ended.put(key, known);
-                        if (ended.size() > ENDED_MAX) {
-                            var _ = ended.pollFirstEntry();
-                        }
-                        pool.give(owner, 1);
-                        admission.release();
-                        return open.remove(key, this);
-                    });
+            lock.lock();
+            try {
+                ended.put(key, known);
+                if (ended.size() > ENDED_MAX) {
+                    var _ = ended.pollFirstEntry();
+                }
+                pool.give(owner, 1);
+                admission.release();
+                open.remove(key, this);
+            } finally {
+                lock.unlock();
+            }
             transaction.close();
         }
     }

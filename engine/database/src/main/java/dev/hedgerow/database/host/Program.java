@@ -1,5 +1,6 @@
 package dev.hedgerow.database.host;
 
+import com.google.errorprone.annotations.concurrent.GuardedBy;
 import dev.hedgerow.cells.CatalogChanges;
 import dev.hedgerow.cells.Cell;
 import dev.hedgerow.cells.Intent;
@@ -50,7 +51,10 @@ public final class Program implements Access, Dbms.Catalog, AutoCloseable {
     private final DatabaseOptions options;
     private final ReentrantLock lock = new ReentrantLock();
     private final Condition idle = lock.newCondition();
+
+    @GuardedBy("lock")
     private int calls;
+
     private volatile boolean isClosed;
 
     private Program(DataDirectory.Opened directory, DatabaseOptions options) {

@@ -1,5 +1,6 @@
 package dev.hedgerow.database.host;
 
+import com.google.errorprone.annotations.concurrent.GuardedBy;
 import dev.hedgerow.cypher.Dbms;
 import dev.hedgerow.cypher.ProjectionCatalog;
 import dev.hedgerow.cypher.ProjectionCatalog.Entry;
@@ -26,7 +27,6 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Function;
-import java.util.function.Supplier;
 import java.util.function.ToLongFunction;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -48,8 +48,14 @@ final class Projections {
     private final long bytesMax;
     private final Environment environment;
     private final ReentrantLock lock = new ReentrantLock();
+
+    @GuardedBy("lock")
     private final Map<Scope, Map<String, Held>> scopes = new HashMap<>();
+
+    @GuardedBy("lock")
     private final List<ScopedJob> jobs = new ArrayList<>();
+
+    @GuardedBy("lock")
     private boolean isSweeping;
 
     /** Within which a name is unique. */
@@ -72,6 +78,8 @@ final class Projections {
         volatile Runnable check;
 
         volatile long usedNanos;
+
+        /** Guarded by {@link Projections#lock}. */
         int references = 1;
 
         Held(Scope scope, Entry entry, long bytes, Runnable free, Runnable check, long usedNanos) {
@@ -109,8 +117,12 @@ final class Projections {
     }
 
     private List<Held> all() {
-        return locked(
-                () -> scopes.values().stream().flatMap(each -> each.values().stream()).toList());
+        lock.lock();
+        try {
+            return scopes.values().stream().flatMap(each -> each.values().stream()).toList();
+        } finally {
+            lock.unlock();
+        }
     }
 
     /**
@@ -120,6 +132,7 @@ final class Projections {
      *
      * @throws HedgerowException LIMIT_EXCEEDED, which drivers do not repeat: waiting frees nothing
      */
+    @GuardedBy("lock")
     private void makeRoom(Scope scope, String name, long bytes) {
         List<Held> all = all();
         if (bytes(all.stream().filter(each -> each.scope.account().equals(scope.account()))) + bytes
@@ -174,7 +187,8 @@ final class Projections {
 
     /** Returns false if the name is taken. */
     private boolean put(Held held) {
-        return locked(() -> {
+        lock.lock();
+        try {
             if (scopes.computeIfAbsent(held.scope, _ -> new TreeMap<>())
                             .putIfAbsent(held.entry.name(), held)
                     != null) {
@@ -186,12 +200,15 @@ final class Projections {
                 isSweeping = true;
             }
             return true;
-        });
+        } finally {
+            lock.unlock();
+        }
     }
 
     /** Returns false if it was gone already. */
     private boolean remove(Held held) {
-        return locked(() -> {
+        lock.lock();
+        try {
             Map<String, Held> named = scopes.get(held.scope);
             if (named == null || !named.remove(held.entry.name(), held)) {
                 return false;
@@ -199,7 +216,9 @@ final class Projections {
             scopes.remove(held.scope, Map.of());
             held.release();
             return true;
-        });
+        } finally {
+            lock.unlock();
+        }
     }
 
     /**
@@ -234,25 +253,15 @@ final class Projections {
                 }
             }
         } finally {
-            var _ =
-                    locked(() -> {
-                        isSweeping = !scopes.isEmpty();
-                        return isSweeping
-                                ? Optional.of(
-                                        environment
-                                                .threads()
-                                                .start("projection-sweeper", this::sweep))
-                                : Optional.empty();
-                    });
-        }
-    }
-
-    private <T> T locked(Supplier<T> work) {
-        lock.lock();
-        try {
-            return work.get();
-        } finally {
-            lock.unlock();
+            lock.lock();
+            try {
+                isSweeping = !scopes.isEmpty();
+                if (isSweeping) {
+                    var _ = environment.threads().start("projection-sweeper", this::sweep);
+                }
+            } finally {
+                lock.unlock();
+            }
         }
     }
 
@@ -291,7 +300,8 @@ final class Projections {
             check.run();
             Scope scope = scope();
             long bytes = entry.content().bytes() + OVERHEAD_BYTES;
-            return locked(() -> {
+            lock.lock();
+            try {
                 makeRoom(scope, entry.name(), bytes);
                 var held =
                         new Held(
@@ -303,7 +313,9 @@ final class Projections {
                                 environment.clock().nanos());
                 Undo open = undo;
                 return put(held) && (open == null || open.added.add(held));
-            });
+            } finally {
+                lock.unlock();
+            }
         }
 
         /**
@@ -329,9 +341,14 @@ final class Projections {
         }
 
         private Optional<Held> held(String name) {
-            return locked(() ->
-                            Optional.ofNullable(scopes.getOrDefault(scope(), Map.of()).get(name)))
-                    .filter(Projections.this::isAlive);
+            Held held;
+            lock.lock();
+            try {
+                held = scopes.getOrDefault(scope(), Map.of()).get(name);
+            } finally {
+                lock.unlock();
+            }
+            return Optional.ofNullable(held).filter(Projections.this::isAlive);
         }
 
         @Override
@@ -341,8 +358,14 @@ final class Projections {
 
         @Override
         public List<Entry> list() {
-            return locked(() -> List.copyOf(scopes.getOrDefault(scope(), Map.of()).values()))
-                    .stream()
+            List<Held> inScope;
+            lock.lock();
+            try {
+                inScope = List.copyOf(scopes.getOrDefault(scope(), Map.of()).values());
+            } finally {
+                lock.unlock();
+            }
+            return inScope.stream()
                     .filter(Projections.this::isAlive)
                     .map(each -> each.entry)
                     .toList();
@@ -350,19 +373,24 @@ final class Projections {
 
         @Override
         public Optional<Entry> drop(String name) {
-            return held(name)
-                    .filter(held ->
-                            locked(() -> {
-                                Undo open = undo;
-                                if (open != null && !open.added.remove(held) && acquire(held)) {
-                                    open.dropped.add(held);
-                                }
-                                return remove(held);
-                            }))
-                    .map(each -> each.entry);
+            return held(name).filter(this::removeWithUndo).map(each -> each.entry);
+        }
+
+        private boolean removeWithUndo(Held held) {
+            lock.lock();
+            try {
+                Undo open = undo;
+                if (open != null && !open.added.remove(held) && acquire(held)) {
+                    open.dropped.add(held);
+                }
+                return remove(held);
+            } finally {
+                lock.unlock();
+            }
         }
 
         /** Takes a reference, unless another statement has dropped it. */
+        @GuardedBy("lock")
         private boolean acquire(Held held) {
             boolean isListed =
                     held.equals(scopes.getOrDefault(held.scope, Map.of()).get(held.entry.name()));
@@ -374,8 +402,17 @@ final class Projections {
         public <T> Optional<T> run(String name, Job job, Function<Entry, T> work) {
             var running = new ScopedJob(scope(), job);
             Held held = held(name).orElse(null);
-            if (held == null || !locked(() -> acquire(held) && jobs.add(running))) {
+            if (held == null) {
                 return Optional.empty();
+            }
+            lock.lock();
+            try {
+                if (!acquire(held)) {
+                    return Optional.empty();
+                }
+                jobs.add(running);
+            } finally {
+                lock.unlock();
             }
             try {
                 // The caller can have a newer JWT or session than the one that made the projection.
@@ -383,22 +420,28 @@ final class Projections {
                 held.usedNanos = environment.clock().nanos();
                 return Optional.of(work.apply(held.entry));
             } finally {
-                var _ =
-                        locked(() -> {
-                            held.release();
-                            return jobs.remove(running);
-                        });
+                lock.lock();
+                try {
+                    held.release();
+                    jobs.remove(running);
+                } finally {
+                    lock.unlock();
+                }
             }
         }
 
         @Override
         public List<Job> jobs() {
             Scope own = scope();
-            return locked(() ->
-                    jobs.stream()
-                            .filter(each -> each.scope().equals(own))
-                            .map(ScopedJob::job)
-                            .toList());
+            lock.lock();
+            try {
+                return jobs.stream()
+                        .filter(each -> each.scope().equals(own))
+                        .map(ScopedJob::job)
+                        .toList();
+            } finally {
+                lock.unlock();
+            }
         }
 
         Dbms.Savepoint savepoint() {
@@ -428,11 +471,12 @@ final class Projections {
             public void close() {
                 undo = null;
                 while (!dropped.isEmpty()) {
-                    var _ =
-                            locked(() -> {
-                                dropped.remove().release();
-                                return true;
-                            });
+                    lock.lock();
+                    try {
+                        dropped.remove().release();
+                    } finally {
+                        lock.unlock();
+                    }
                 }
             }
         }

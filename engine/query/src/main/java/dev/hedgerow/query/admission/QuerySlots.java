@@ -1,5 +1,6 @@
 package dev.hedgerow.query.admission;
 
+import com.google.errorprone.annotations.concurrent.GuardedBy;
 import dev.hedgerow.kernel.Clock;
 import dev.hedgerow.kernel.Deadline;
 import dev.hedgerow.kernel.Failure;
@@ -35,16 +36,22 @@ final class QuerySlots {
     private final Clock clock;
     private final ReentrantLock lock = new ReentrantLock();
 
+    @GuardedBy("lock")
     private final Level waiting = new Level();
 
     /** The oldest first. */
+    @GuardedBy("lock")
     private final SequencedSet<Loan> loans = new LinkedHashSet<>();
 
     /** Loans that were retaken, and that their holders have not given back yet. */
+    @GuardedBy("lock")
     private final Set<Loan> overdue = new LinkedHashSet<>();
 
     private final int slots;
+
+    @GuardedBy("lock")
     private int free;
+
     private volatile int waiters;
 
     /** When a waiter last got a slot, or began to wait as the only one. */
@@ -52,6 +59,8 @@ final class QuerySlots {
 
     private final class Waiter {
         private final Condition ready = lock.newCondition();
+
+        /** Guarded by {@link QuerySlots#lock}. */
         private boolean admitted;
     }
 
@@ -176,10 +185,12 @@ final class QuerySlots {
     }
 
     @SuppressWarnings("NonAtomicVolatileUpdate") // written under the lock, and read without it
+    @GuardedBy("lock")
     private void count(int delta) {
         waiters += delta;
     }
 
+    @GuardedBy("lock")
     private void await(Waiter waiter, Deadline deadline, boolean resumes) {
         while (!waiter.admitted) {
             if (deadline.passed(clock)) {
@@ -270,6 +281,7 @@ final class QuerySlots {
     }
 
     /** A waiter that was admitted at the last moment passes its slot on. */
+    @GuardedBy("lock")
     private void abandon(List<String> path, Waiter waiter) {
         if (waiter.admitted) {
             leave();

@@ -1,5 +1,6 @@
 package dev.hedgerow.query.admission;
 
+import com.google.errorprone.annotations.concurrent.GuardedBy;
 import dev.hedgerow.cypher.SpillSpace;
 import dev.hedgerow.kernel.Failure;
 import dev.hedgerow.kernel.GraphId;
@@ -28,6 +29,8 @@ public final class SpillFiles {
     private final Optional<Path> folder;
     private final ToLongFunction<GraphId> epochs;
     private final ReentrantLock lock = new ReentrantLock();
+
+    @GuardedBy("lock")
     private final Set<OpenFile> files = new HashSet<>();
 
     /**
@@ -65,7 +68,12 @@ public final class SpillFiles {
         } catch (IOException e) {
             throw HedgerowException.ofFile(e, "Cannot create a temporary file for the query");
         }
-        var _ = locked(() -> files.add(file));
+        lock.lock();
+        try {
+            files.add(file);
+        } finally {
+            lock.unlock();
+        }
         try {
             // an erasure either finds the file, or has advanced the epoch before
             if (epochs.applyAsLong(space.graph()) > space.epoch()) {
@@ -90,7 +98,14 @@ public final class SpillFiles {
      */
     public long purge(GraphId graph) {
         long epoch = epochs.applyAsLong(graph);
-        for (OpenFile file : locked(() -> List.copyOf(files))) {
+        List<OpenFile> open;
+        lock.lock();
+        try {
+            open = List.copyOf(files);
+        } finally {
+            lock.unlock();
+        }
+        for (OpenFile file : open) {
             if (file.space.graph().equals(graph) && file.space.epoch() < epoch) {
                 file.close();
             }
@@ -100,13 +115,9 @@ public final class SpillFiles {
 
     /** The bytes of all files, about. */
     public long bytes() {
-        return locked(() -> files.stream().mapToLong(file -> file.written.getOpaque()).sum());
-    }
-
-    private <T> T locked(Supplier<T> work) {
         lock.lock();
         try {
-            return work.get();
+            return files.stream().mapToLong(file -> file.written.getOpaque()).sum();
         } finally {
             lock.unlock();
         }
@@ -166,7 +177,12 @@ public final class SpillFiles {
         @Override
         public void close() {
             isClosed = true;
-            var _ = locked(() -> files.remove(this));
+            lock.lock();
+            try {
+                files.remove(this);
+            } finally {
+                lock.unlock();
+            }
             file.close();
         }
     }

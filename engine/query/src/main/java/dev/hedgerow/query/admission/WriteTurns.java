@@ -1,5 +1,6 @@
 package dev.hedgerow.query.admission;
 
+import com.google.errorprone.annotations.concurrent.GuardedBy;
 import dev.hedgerow.kernel.Clock;
 import dev.hedgerow.kernel.Deadline;
 import dev.hedgerow.kernel.Failure;
@@ -40,8 +41,10 @@ public final class WriteTurns {
     private final ReentrantLock lock = new ReentrantLock();
 
     /** Only of branches with a turn or a commit. */
+    @GuardedBy("lock")
     private final Map<Branch, Line> lines = new HashMap<>();
 
+    @GuardedBy("lock")
     private int turns;
 
     /** A branch of a graph. */
@@ -50,6 +53,7 @@ public final class WriteTurns {
     /** When a statement gives up waiting. */
     public record WaitLimit(Deadline deadline, BooleanSupplier cancelled) {}
 
+    /** Guarded by {@link WriteTurns#lock}. */
     private final class Line {
         private final Deque<Turn> turns = new ArrayDeque<>();
         private final Condition changed = lock.newCondition();
@@ -186,6 +190,7 @@ public final class WriteTurns {
         }
     }
 
+    @GuardedBy("lock")
     private void removeIfIdle(Branch branch, Line line) {
         if (line.turns.isEmpty() && line.commits == 0 && line.earlier == 0) {
             lines.remove(branch);

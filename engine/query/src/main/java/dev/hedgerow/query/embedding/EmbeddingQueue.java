@@ -1,5 +1,6 @@
 package dev.hedgerow.query.embedding;
 
+import com.google.errorprone.annotations.concurrent.GuardedBy;
 import dev.hedgerow.columns.GraphVersion;
 import dev.hedgerow.columns.VersionVectors;
 import dev.hedgerow.embeddings.Model;
@@ -57,7 +58,11 @@ public final class EmbeddingQueue {
     private final Threads threads;
     private final Clock clock;
     private final ReentrantLock lock = new ReentrantLock();
+
+    @GuardedBy("lock")
     private final Set<Request> hints = new LinkedHashSet<>();
+
+    @GuardedBy("lock")
     private boolean hasThread;
 
     public EmbeddingQueue(EmbedOperation.Context context, Threads threads) {

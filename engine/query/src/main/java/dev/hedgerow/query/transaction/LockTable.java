@@ -1,5 +1,6 @@
 package dev.hedgerow.query.transaction;
 
+import com.google.errorprone.annotations.concurrent.GuardedBy;
 import dev.hedgerow.kernel.Clock;
 import dev.hedgerow.kernel.CommitTimestamp;
 import dev.hedgerow.kernel.Deadline;
@@ -25,7 +26,6 @@ import java.util.Set;
 import java.util.concurrent.locks.Condition;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Predicate;
-import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
@@ -65,20 +65,32 @@ public final class LockTable {
 
     private final Clock clock;
     private final ReentrantLock mutex = new ReentrantLock();
+
+    @GuardedBy("mutex")
     private final Map<Name, Entry> entries = new HashMap<>();
 
     /** By the {@link Name#cacheKey} of a lock, the oldest first. */
+    @GuardedBy("mutex")
     private LinkedHashMap<Long, Commit> lastCommits = new LinkedHashMap<>();
 
     /** Not older than any commit that was evicted from {@code lastCommits}. */
+    @GuardedBy("mutex")
     private Commit lowWaterMark = Commit.NONE;
 
     /** A logical clock, which orders the beginnings of transactions and their commits. */
+    @GuardedBy("mutex")
     private long sequence;
 
+    @GuardedBy("mutex")
     private final Set<Owner> owners = new LinkedHashSet<>();
+
+    @GuardedBy("mutex")
     private int typeEntries;
+
+    @GuardedBy("mutex")
     private int waiters;
+
+    @GuardedBy("mutex")
     private long deadlocks;
 
     /**
@@ -122,6 +134,7 @@ public final class LockTable {
 
     private record Grant(Entry entry, boolean isShared) {}
 
+    /** Guarded by {@link LockTable#mutex}. */
     private static final class Entry {
         private final Name name;
         private final boolean isOfType;
@@ -158,11 +171,14 @@ public final class LockTable {
 
     /** Begins a transaction, before it reads its first snapshot. */
     Owner open(Branch branch, WorkScheduler.Job job) {
-        return locked(() -> {
+        mutex.lock();
+        try {
             var owner = new Owner(branch, job, ++sequence);
             owners.add(owner);
             return owner;
-        });
+        } finally {
+            mutex.unlock();
+        }
     }
 
     /**
@@ -174,39 +190,32 @@ public final class LockTable {
 
     /** Of each job that has a lock or waits for one. */
     public Map<WorkScheduler.Job, Holdings> holdings() {
-        return locked(() ->
-                owners.stream()
-                        .filter(each -> each.awaited != null || !each.grants.isEmpty())
-                        .collect(
-                                Collectors.toMap(
-                                        each -> each.job, Owner::holdings, (_, later) -> later)));
+        mutex.lock();
+        try {
+            return owners.stream()
+                    .filter(each -> each.awaited != null || !each.grants.isEmpty())
+                    .collect(
+                            Collectors.toMap(
+                                    each -> each.job, Owner::holdings, (_, later) -> later));
+        } finally {
+            mutex.unlock();
+        }
     }
 
     public Queries.Transactions statistics() {
-        return locked(() ->
-                new Queries.Transactions(
-                        owners.size(), entries.size() - typeEntries, waiters, deadlocks));
-    }
-
-    private <T> T locked(Supplier<T> work) {
         mutex.lock();
         try {
-            return work.get();
+            return new Queries.Transactions(
+                    owners.size(), entries.size() - typeEntries, waiters, deadlocks);
         } finally {
             mutex.unlock();
         }
     }
 
-    private void underLock(Runnable work) {
-        mutex.lock();
-        try {
-            work.run();
-        } finally {
-            mutex.unlock();
-        }
-    }
-
-    /** The locks of one transaction. One thread calls it. */
+    /**
+     * The locks of one transaction. One thread calls it. Its state is guarded by {@link
+     * LockTable#mutex}.
+     */
     final class Owner {
         private final Branch branch;
         private final long beginSequence;
@@ -222,6 +231,7 @@ public final class LockTable {
         private int typeGrants;
 
         /** The grants before this index are older than the snapshot. */
+        @GuardedBy("mutex")
         private int grantsAtSnapshot;
 
         /** The value of {@code sequence} just before the snapshot was read. */
@@ -245,10 +255,13 @@ public final class LockTable {
 
         /** Called before each snapshot is read. */
         void beforeSnapshot() {
-            underLock(() -> {
+            mutex.lock();
+            try {
                 snapshotSequence = sequence;
                 grantsAtSnapshot = grants.size();
-            });
+            } finally {
+                mutex.unlock();
+            }
         }
 
         /** Takes the locks that are free, up to the first one that is not. */
@@ -256,12 +269,15 @@ public final class LockTable {
             for (int first = 0; first < requests.size(); first += LOCKS_AT_ONCE) {
                 List<Request> some =
                         requests.subList(first, Math.min(requests.size(), first + LOCKS_AT_ONCE));
-                if (!locked(
-                        () ->
-                                some.stream()
-                                        .allMatch(
-                                                each -> tryGrant(entry(each), each.isShared())))) {
-                    return false;
+                mutex.lock();
+                try {
+                    for (Request each : some) {
+                        if (!tryGrant(entry(each), each.isShared())) {
+                            return false;
+                        }
+                    }
+                } finally {
+                    mutex.unlock();
                 }
             }
             return true;
@@ -285,17 +301,28 @@ public final class LockTable {
             Deadline end = clock.deadline(WAIT_MAX);
             do {
                 releaseStatementLocks();
-            } while (!requests.stream().allMatch(each -> locked(() -> await(each, limit, end))));
+            } while (!requests.stream().allMatch(each -> acquire(each, limit, end)));
         }
 
+        private boolean acquire(Request request, WaitLimit limit, Deadline end) {
+            mutex.lock();
+            try {
+                return await(request, limit, end);
+            } finally {
+                mutex.unlock();
+            }
+        }
+
+        @GuardedBy("mutex")
         private Entry entry(Request request) {
-            return entries.computeIfAbsent(
-                    new Name(branch, request.hash()),
-                    name -> {
-                        boolean isOfType = request.subject() instanceof WholeType;
-                        typeEntries += isOfType ? 1 : 0;
-                        return new Entry(name, isOfType);
-                    });
+            var name = new Name(branch, request.hash());
+            Entry entry = entries.get(name);
+            if (entry == null) {
+                entry = new Entry(name, request.subject() instanceof WholeType);
+                entries.put(name, entry);
+                typeEntries += entry.isOfType ? 1 : 0;
+            }
+            return entry;
         }
 
         private boolean tryGrant(Entry entry, boolean isShared) {
@@ -316,6 +343,7 @@ public final class LockTable {
         }
 
         /** Returns false if the statement has to give up its locks and begin again. */
+        @GuardedBy("mutex")
         private boolean await(Request request, WaitLimit limit, Deadline end) {
             assert awaited == null : "a transaction waits for one lock at a time";
             Entry entry = entry(request);
@@ -334,7 +362,7 @@ public final class LockTable {
                     var _ = clock.await(mutex, decided, left.compareTo(POLL) < 0 ? left : POLL);
                 }
             } finally {
-                endWait(verdict);
+                endWait(this, verdict);
             }
             if (verdict == Verdict.DEADLOCK) {
                 throw HedgerowException.of(
@@ -358,16 +386,6 @@ public final class LockTable {
             }
         }
 
-        private void endWait(Verdict reason) {
-            if (awaited != null) {
-                awaited.entry().queue.remove(this);
-                awaited = null;
-                verdict = reason;
-                waiters--;
-                decided.signal();
-            }
-        }
-
         /**
          * Whether all its locks are those of the running statement, whose client has seen nothing.
          */
@@ -375,6 +393,7 @@ public final class LockTable {
             return statementStart == 0;
         }
 
+        @GuardedBy("mutex")
         private void breakCycles() {
             var cycle = new ArrayList<Owner>();
             while (waitsTransitivelyFor(this, cycle, new HashSet<>())) {
@@ -384,7 +403,7 @@ public final class LockTable {
                                 Comparator.comparing(Owner::canRestart)
                                         .thenComparingLong(each -> each.beginSequence));
                 deadlocks += victim.canRestart() ? 0 : 1;
-                victim.endWait(victim.canRestart() ? Verdict.RESTART : Verdict.DEADLOCK);
+                endWait(victim, victim.canRestart() ? Verdict.RESTART : Verdict.DEADLOCK);
                 cycle.clear();
             }
         }
@@ -419,7 +438,8 @@ public final class LockTable {
                             commit != null
                                     && commit.sequence() > snapshotSequence
                                     && commit.timestamp().isAfter(base);
-            return locked(() -> {
+            mutex.lock();
+            try {
                 assert statementStart <= grantsAtSnapshot && grantsAtSnapshot <= grants.size()
                         : "the locks of earlier statements are older than the snapshot";
                 for (Grant grant : grants.subList(grantsAtSnapshot, grants.size())) {
@@ -435,33 +455,47 @@ public final class LockTable {
                     }
                 }
                 return false;
-            });
+            } finally {
+                mutex.unlock();
+            }
         }
 
         /** Keeps the locks of a statement until the transaction ends. */
         void endStatement() {
-            underLock(() -> {
+            mutex.lock();
+            try {
                 statementStart = grants.size();
                 grantsAtSnapshot = statementStart;
-            });
+            } finally {
+                mutex.unlock();
+            }
         }
 
         /** Returns the locks of the running statement. */
         void releaseStatementLocks() {
-            underLock(() -> release(statementStart));
+            mutex.lock();
+            try {
+                release(statementStart);
+            } finally {
+                mutex.unlock();
+            }
         }
 
         /** Returns all locks, after the commit has become visible if there is one. */
         void unlock(Optional<CommitTimestamp> commit) {
-            underLock(() -> {
+            mutex.lock();
+            try {
                 // A transaction that opens later reads a snapshot with this commit.
                 if (owners.size() > 1) {
                     commit.ifPresent(timestamp -> remember(new Commit(++sequence, timestamp)));
                 }
                 release(0);
-            });
+            } finally {
+                mutex.unlock();
+            }
         }
 
+        @GuardedBy("mutex")
         private void remember(Commit commit) {
             for (Grant grant : grants) {
                 lastCommits.putLast(grant.entry().name.cacheKey(grant.isShared()), commit);
@@ -471,6 +505,7 @@ public final class LockTable {
             }
         }
 
+        @GuardedBy("mutex")
         private void release(int from) {
             while (grants.size() > from) {
                 Grant grant = grants.removeLast();
@@ -489,22 +524,26 @@ public final class LockTable {
 
         /** Ends the transaction. */
         void close() {
-            underLock(() -> {
+            mutex.lock();
+            try {
                 release(0);
                 owners.remove(this);
                 if (owners.isEmpty() && !lastCommits.isEmpty()) {
                     lastCommits = new LinkedHashMap<>();
                 }
-            });
+            } finally {
+                mutex.unlock();
+            }
         }
     }
 
+    @GuardedBy("mutex")
     private void grantWaiters(Entry entry) {
         int next = 0;
         while (next < entry.queue.size() && entry.exclusive == null) {
             Owner waiter = entry.queue.get(next);
             if (waiter.tryGrant(entry, Objects.requireNonNull(waiter.awaited).isShared())) {
-                waiter.endWait(Verdict.GRANTED);
+                endWait(waiter, Verdict.GRANTED);
             } else {
                 next++;
             }
@@ -512,6 +551,17 @@ public final class LockTable {
         if (entry.holders().isEmpty()) {
             typeEntries -= entry.isOfType ? 1 : 0;
             entries.remove(entry.name);
+        }
+    }
+
+    @GuardedBy("mutex")
+    private void endWait(Owner owner, Verdict reason) {
+        if (owner.awaited != null) {
+            owner.awaited.entry().queue.remove(owner);
+            owner.awaited = null;
+            owner.verdict = reason;
+            waiters--;
+            owner.decided.signal();
         }
     }
 }

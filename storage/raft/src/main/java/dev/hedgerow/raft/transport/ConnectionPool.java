@@ -1,5 +1,6 @@
 package dev.hedgerow.raft.transport;
 
+import com.google.errorprone.annotations.concurrent.GuardedBy;
 import dev.hedgerow.kernel.Clock;
 import dev.hedgerow.kernel.Deadline;
 import dev.hedgerow.kernel.Environment;
@@ -45,11 +46,14 @@ final class ConnectionPool {
     private final Condition changed = lock.newCondition();
 
     /** Used in turn, so that keep-alives reach each of them. */
+    @GuardedBy("lock")
     private final Queue<Connection> idle = new ArrayDeque<>();
 
+    @GuardedBy("lock")
     private final Map<String, Integer> requests = new HashMap<>();
 
     /** The newest attempt to open a connection. */
+    @GuardedBy("lock")
     private Future<Boolean> attempt = CompletableFuture.completedFuture(true);
 
     ConnectionPool(
@@ -117,12 +121,17 @@ final class ConnectionPool {
     }
 
     private void release(String service, Connection connection) {
-        change(() -> {
+        lock.lock();
+        try {
             requests.merge(service, -1, Integer::sum);
             keep(connection);
-        });
+            changed.signalAll();
+        } finally {
+            lock.unlock();
+        }
     }
 
+    @GuardedBy("lock")
     private void keep(Connection connection) {
         if (connection.isOpen() && idle.size() < IDLE_MAX) {
             connection.closeAt(clock.deadline(Connections.IDLE_MAX));
@@ -133,13 +142,18 @@ final class ConnectionPool {
     }
 
     private void closeIdle() {
-        change(() -> {
+        lock.lock();
+        try {
             idle.forEach(Connection::close);
             idle.clear();
-        });
+            changed.signalAll();
+        } finally {
+            lock.unlock();
+        }
     }
 
-    /** Starts to open a connection, unless an attempt is in progress. The caller has the lock. */
+    /** Starts to open a connection, unless an attempt is in progress. */
+    @GuardedBy("lock")
     private Future<Boolean> connect() {
         if (attempt.isDone()) {
             var next = new CompletableFuture<Boolean>();
@@ -153,13 +167,23 @@ final class ConnectionPool {
         try {
             Connection connection = connections.connect(address);
             authenticate(connection);
-            change(() -> {
+            lock.lock();
+            try {
                 keep(connection);
                 outcome.complete(true);
                 fill();
-            });
+                changed.signalAll();
+            } finally {
+                lock.unlock();
+            }
         } catch (IOException | RuntimeException e) {
-            change(() -> outcome.completeExceptionally(e));
+            lock.lock();
+            try {
+                outcome.completeExceptionally(e);
+                changed.signalAll();
+            } finally {
+                lock.unlock();
+            }
         }
     }
 
@@ -175,6 +199,7 @@ final class ConnectionPool {
         }
     }
 
+    @GuardedBy("lock")
     private void fill() {
         int inUse = requests.values().stream().mapToInt(Integer::intValue).sum();
         if (idle.size() + inUse < OPEN_MIN) {
@@ -186,20 +211,16 @@ final class ConnectionPool {
     void keepAlive() {
         try {
             var _ = request(KEEP_ALIVE, new byte[0], clock.deadline(KEEP_ALIVE_MAX));
-            change(this::fill);
+            lock.lock();
+            try {
+                fill();
+                changed.signalAll();
+            } finally {
+                lock.unlock();
+            }
         } catch (IOException _) {
             // the other connections are as old, and each would cost a request its timeout
             closeIdle();
-        }
-    }
-
-    private void change(Runnable change) {
-        lock.lock();
-        try {
-            change.run();
-            changed.signalAll();
-        } finally {
-            lock.unlock();
         }
     }
 }

@@ -1,5 +1,6 @@
 package dev.hedgerow.search.index;
 
+import com.google.errorprone.annotations.concurrent.GuardedBy;
 import dev.hedgerow.kernel.ResourceAccount;
 import dev.hedgerow.search.Documents;
 import dev.hedgerow.search.segment.Fingerprint;
@@ -18,7 +19,6 @@ import java.util.SequencedSet;
 import java.util.Set;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.ObjLongConsumer;
-import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
@@ -38,6 +38,7 @@ final class Index {
     private final ReentrantLock lock = new ReentrantLock();
 
     /** The least recently used first. Each has a reference of this index. */
+    @GuardedBy("lock")
     private final SequencedSet<Segment> used = new LinkedHashSet<>();
 
     private volatile Set<Segment> shared = Set.of();
@@ -152,7 +153,8 @@ final class Index {
     /** Makes a state the most recent one, in place of others for its version. */
     State publish(State state) {
         Object source = state.source().get();
-        return locked(() -> {
+        lock.lock();
+        try {
             boolean isNew = !states.contains(state);
             var next = new ArrayList<>(List.of(state));
             states.stream()
@@ -167,9 +169,12 @@ final class Index {
             }
             bytes = isNew ? measure() : bytes;
             return state;
-        });
+        } finally {
+            lock.unlock();
+        }
     }
 
+    @GuardedBy("lock")
     private long measure() {
         Set<Object> seen = Collections.newSetFromMap(new IdentityHashMap<>());
         var sum = new long[] {INDEX_BYTES};
@@ -186,7 +191,8 @@ final class Index {
      *     closed
      */
     List<Segment> add(List<Segment> added) {
-        return locked(() -> {
+        lock.lock();
+        try {
             if (isClosed) {
                 return added;
             }
@@ -196,10 +202,13 @@ final class Index {
             shared = Collections.unmodifiableSet(new LinkedHashSet<>(used));
             bytes = measure();
             return garbage;
-        });
+        } finally {
+            lock.unlock();
+        }
     }
 
     /** Unused segments stay while they are few, and together smaller than the used ones. */
+    @GuardedBy("lock")
     private List<Segment> garbage() {
         Set<Segment> needed =
                 states.stream()
@@ -222,23 +231,16 @@ final class Index {
 
     /** Releases the segments. Searches that have references go on. */
     void close() {
-        locked(
-                        () -> {
-                            isClosed = true;
-                            List<Segment> all = List.copyOf(used);
-                            used.clear();
-                            shared = Set.of();
-                            return all;
-                        })
-                .forEach(Segment::release);
-    }
-
-    private <T> T locked(Supplier<T> work) {
+        List<Segment> all;
         lock.lock();
         try {
-            return work.get();
+            isClosed = true;
+            all = List.copyOf(used);
+            used.clear();
+            shared = Set.of();
         } finally {
             lock.unlock();
         }
+        all.forEach(Segment::release);
     }
 }

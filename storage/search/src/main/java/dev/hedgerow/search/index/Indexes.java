@@ -1,5 +1,6 @@
 package dev.hedgerow.search.index;
 
+import com.google.errorprone.annotations.concurrent.GuardedBy;
 import dev.hedgerow.kernel.Clock;
 import dev.hedgerow.kernel.Deadline;
 import dev.hedgerow.kernel.DiskBudget;
@@ -30,7 +31,6 @@ import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.BooleanSupplier;
 import java.util.function.Function;
 import java.util.function.Predicate;
-import java.util.function.Supplier;
 import java.util.stream.LongStream;
 import org.jspecify.annotations.Nullable;
 
@@ -52,12 +52,16 @@ public final class Indexes {
     private final ReentrantLock lock = new ReentrantLock();
 
     /** The least recently used first. */
+    @GuardedBy("lock")
     private final Map<Key, Entry> open = new LinkedHashMap<>(16, 0.75f, true);
 
     /** The current epoch of each graph that has had an erasure. */
+    @GuardedBy("lock")
     private final Map<String, Long> epochs = new HashMap<>();
 
     private volatile long bytes;
+
+    @GuardedBy("lock")
     private boolean isClosed;
 
     /** Names an index. */
@@ -70,7 +74,9 @@ public final class Indexes {
         /** Null if its segments are in memory. */
         private final @Nullable IndexFolders files;
 
+        /** Guarded by {@link Indexes#lock}. */
         private long counted;
+
         private volatile boolean isLoaded;
         private volatile boolean isTooLarge;
         private volatile Deadline backoff = clock.deadline(Duration.ZERO);
@@ -108,15 +114,16 @@ public final class Indexes {
                     key ->
                             folder.startsWith(files.root().resolve(key.graph()))
                                     && files.of(key).equals(folder);
-            var _ =
-                    locked(() -> {
-                        if (jobs.isRunning(isThis)
-                                || (!alsoUsed && open.keySet().stream().anyMatch(isThis))) {
-                            return false;
-                        }
-                        close(isThis);
-                        return IndexFolders.delete(folder);
-                    });
+            lock.lock();
+            try {
+                if (!jobs.isRunning(isThis)
+                        && (alsoUsed || open.keySet().stream().noneMatch(isThis))) {
+                    close(isThis);
+                    var _ = IndexFolders.delete(folder);
+                }
+            } finally {
+                lock.unlock();
+            }
         }
     }
 
@@ -174,7 +181,8 @@ public final class Indexes {
     }
 
     private Entry entry(Key key) {
-        return locked(() -> {
+        lock.lock();
+        try {
             if (isClosed) {
                 throw HedgerowException.of(Failure.CANCELLED, "The server is shutting down.");
             }
@@ -185,7 +193,9 @@ public final class Indexes {
                             new Entry(
                                     key,
                                     isOutdated || !key.definition().isDeclared() ? null : folders));
-        });
+        } finally {
+            lock.unlock();
+        }
     }
 
     /** Null after it has waited for a job, and must begin again. */
@@ -357,22 +367,22 @@ public final class Indexes {
             close(entry.index.key()::equals);
             throw tooLarge(entry);
         }
-        var _ =
-                locked(() -> {
-                    if (!entry.index.isClosed()) {
-                        bytes += own - entry.counted;
-                        entry.counted = own;
-                    }
-                    for (var all = open.values().iterator();
-                            bytes > settings.bytes() && all.hasNext(); ) {
-                        Entry other = all.next();
-                        if (!other.equals(entry) && !jobs.has(other.index)) {
-                            all.remove();
-                            close(other);
-                        }
-                    }
-                    return true;
-                });
+        lock.lock();
+        try {
+            if (!entry.index.isClosed()) {
+                bytes += own - entry.counted;
+                entry.counted = own;
+            }
+            for (var all = open.values().iterator(); bytes > settings.bytes() && all.hasNext(); ) {
+                Entry other = all.next();
+                if (!other.equals(entry) && !jobs.has(other.index)) {
+                    all.remove();
+                    close(other);
+                }
+            }
+        } finally {
+            lock.unlock();
+        }
     }
 
     private HedgerowException tooLarge(Entry entry) {
@@ -387,27 +397,36 @@ public final class Indexes {
                                         : "Declare it in the schema, or raise"));
     }
 
-    /** Needs the lock. */
     @SuppressWarnings("NonAtomicVolatileUpdate")
+    @GuardedBy("lock")
     private void close(Entry entry) {
         bytes -= entry.counted;
         entry.index.close();
     }
 
     private void close(Predicate<Key> condition) {
-        var _ =
-                locked(() -> {
-                    open.values().stream()
-                            .filter(entry -> condition.test(entry.index.key()))
-                            .forEach(this::close);
-                    return open.keySet().removeIf(condition);
-                });
+        lock.lock();
+        try {
+            for (Entry entry : open.values()) {
+                if (condition.test(entry.index.key())) {
+                    close(entry);
+                }
+            }
+            open.keySet().removeIf(condition);
+        } finally {
+            lock.unlock();
+        }
     }
 
     /** See {@link SearchIndexes#purge}. */
     public boolean drop(String graph, long epoch) {
         if (epoch > 0) {
-            var _ = locked(() -> epochs.merge(graph, epoch, Math::max));
+            lock.lock();
+            try {
+                epochs.merge(graph, epoch, Math::max);
+            } finally {
+                lock.unlock();
+            }
         }
         close(key -> key.graph().equals(graph));
         boolean isIdle = !jobs.isRunning(key -> key.graph().equals(graph) && key.epoch() < epoch);
@@ -416,7 +435,12 @@ public final class Indexes {
 
     /** See {@link SearchIndexes#readmit}. */
     public void readmit(String graph, long epoch) {
-        var _ = locked(() -> epochs.replace(graph, Long.MAX_VALUE, epoch));
+        lock.lock();
+        try {
+            epochs.replace(graph, Long.MAX_VALUE, epoch);
+        } finally {
+            lock.unlock();
+        }
     }
 
     public void sweep(Predicate<String> exists) {
@@ -430,21 +454,24 @@ public final class Indexes {
     }
 
     public SearchIndexes.Statistics statistics() {
-        return new SearchIndexes.Statistics(locked(open::size), jobs.size(), indexed.sum());
-    }
-
-    public void close() {
-        var _ = locked(() -> isClosed = true);
-        close(_ -> true);
-        jobs.drain(CLOSE_MAX);
-    }
-
-    private <T> T locked(Supplier<T> work) {
+        int size;
         lock.lock();
         try {
-            return work.get();
+            size = open.size();
         } finally {
             lock.unlock();
         }
+        return new SearchIndexes.Statistics(size, jobs.size(), indexed.sum());
+    }
+
+    public void close() {
+        lock.lock();
+        try {
+            isClosed = true;
+        } finally {
+            lock.unlock();
+        }
+        close(_ -> true);
+        jobs.drain(CLOSE_MAX);
     }
 }

@@ -1,5 +1,6 @@
 package dev.hedgerow.search.index;
 
+import com.google.errorprone.annotations.concurrent.GuardedBy;
 import dev.hedgerow.kernel.Clock;
 import dev.hedgerow.kernel.Deadline;
 import dev.hedgerow.kernel.Failure;
@@ -10,13 +11,11 @@ import java.lang.System.Logger.Level;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
-import java.util.List;
 import java.util.Map;
 import java.util.concurrent.locks.Condition;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
-import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -34,6 +33,8 @@ final class Jobs {
     private final SearchIndexes.Workers workers;
     private final ReentrantLock lock = new ReentrantLock();
     private final Condition ended = lock.newCondition();
+
+    @GuardedBy("lock")
     private final Map<Index, Job> jobs = new LinkedHashMap<>();
 
     /** With the number of its jobs that run at a time. */
@@ -48,7 +49,10 @@ final class Jobs {
         }
     }
 
-    /** A piece of work for one index. */
+    /**
+     * A piece of work for one index. {@link Jobs#lock} guards {@code isStarted} and {@code
+     * isEnded}.
+     */
     static final class Job {
         private final Index index;
         private final Lane lane;
@@ -81,35 +85,39 @@ final class Jobs {
      * @return the job of the index
      */
     Job submit(Job job) {
-        Job current =
-                locked(() -> {
-                    Job known = jobs.get(job.index);
-                    if (known != null && job.lane == Lane.URGENT && known.lane == Lane.IDLE) {
-                        known.isCancelled = true;
-                        if (!known.isStarted) {
-                            end(known);
-                        }
-                    }
-                    return jobs.computeIfAbsent(job.index, _ -> job);
-                });
+        Job current;
+        lock.lock();
+        try {
+            Job known = jobs.get(job.index);
+            if (known != null && job.lane == Lane.URGENT && known.lane == Lane.IDLE) {
+                known.isCancelled = true;
+                if (!known.isStarted) {
+                    end(known);
+                }
+            }
+            current = jobs.computeIfAbsent(job.index, _ -> job);
+        } finally {
+            lock.unlock();
+        }
         dispatch();
         return current;
     }
 
     private void dispatch() {
-        List<Job> started =
-                locked(() -> {
-                    var all = new ArrayList<Job>();
-                    for (Lane lane : Lane.values()) {
-                        jobs.values().stream()
-                                .filter(job -> job.lane == lane)
-                                .limit(lane.width)
-                                .filter(job -> !job.isStarted)
-                                .forEach(all::add);
-                    }
-                    all.forEach(job -> job.isStarted = true);
-                    return all;
-                });
+        var started = new ArrayList<Job>();
+        lock.lock();
+        try {
+            for (Lane lane : Lane.values()) {
+                jobs.values().stream()
+                        .filter(job -> job.lane == lane)
+                        .limit(lane.width)
+                        .filter(job -> !job.isStarted)
+                        .forEach(started::add);
+            }
+            started.forEach(job -> job.isStarted = true);
+        } finally {
+            lock.unlock();
+        }
         started.forEach(
                 job -> workers.start(job.index.key().graph(), account -> run(job, account)));
     }
@@ -133,7 +141,12 @@ final class Jobs {
                                 : HedgerowException.causedBy(e, Failure.INTERNAL, what);
             }
         } finally {
-            var _ = locked(() -> end(job));
+            lock.lock();
+            try {
+                end(job);
+            } finally {
+                lock.unlock();
+            }
             dispatch();
         }
         if (hasSucceeded) {
@@ -141,10 +154,21 @@ final class Jobs {
         }
     }
 
-    private boolean end(Job job) {
+    @GuardedBy("lock")
+    private void end(Job job) {
         job.isEnded = true;
         ended.signalAll();
-        return jobs.remove(job.index, job);
+        jobs.remove(job.index, job);
+    }
+
+    /** Waits for at most one poll interval, and returns whether the job has ended. */
+    private boolean awaitEnd(Job job) {
+        lock.lock();
+        try {
+            return job.isEnded || (clock.await(lock, ended, POLL) && job.isEnded);
+        } finally {
+            lock.unlock();
+        }
     }
 
     private static ResourceAccount cancellable(Job job, ResourceAccount account) {
@@ -179,8 +203,7 @@ final class Jobs {
     void await(Job job, ResourceAccount account, @Nullable Deadline until) {
         HedgerowException failure =
                 account.offCpu(() -> {
-                    while (!locked(
-                            () -> job.isEnded || (clock.await(lock, ended, POLL) && job.isEnded))) {
+                    while (!awaitEnd(job)) {
                         checkpoint(job, account, until);
                     }
                     return job.failure;
@@ -213,12 +236,24 @@ final class Jobs {
     void drain(Duration max) {
         Deadline deadline = clock.deadline(max);
         while (size() > 0 && !deadline.passed(clock)) {
-            var _ = locked(() -> jobs.isEmpty() || clock.await(lock, ended, POLL));
+            lock.lock();
+            try {
+                if (!jobs.isEmpty()) {
+                    var _ = clock.await(lock, ended, POLL);
+                }
+            } finally {
+                lock.unlock();
+            }
         }
     }
 
     boolean has(Index index) {
-        return locked(() -> jobs.containsKey(index));
+        lock.lock();
+        try {
+            return jobs.containsKey(index);
+        } finally {
+            lock.unlock();
+        }
     }
 
     /**
@@ -226,19 +261,19 @@ final class Jobs {
      * closed.
      */
     boolean isRunning(Predicate<Indexes.Key> condition) {
-        return locked(() ->
-                jobs.values().stream()
-                        .anyMatch(job -> job.isStarted && condition.test(job.index.key())));
+        lock.lock();
+        try {
+            return jobs.values().stream()
+                    .anyMatch(job -> job.isStarted && condition.test(job.index.key()));
+        } finally {
+            lock.unlock();
+        }
     }
 
     int size() {
-        return locked(jobs::size);
-    }
-
-    private <T> T locked(Supplier<T> work) {
         lock.lock();
         try {
-            return work.get();
+            return jobs.size();
         } finally {
             lock.unlock();
         }

@@ -1,5 +1,6 @@
 package dev.hedgerow.store.cluster;
 
+import com.google.errorprone.annotations.concurrent.GuardedBy;
 import dev.hedgerow.consensus.LeaderLease;
 import dev.hedgerow.consensus.RaftGroups;
 import dev.hedgerow.kernel.Clock;
@@ -60,6 +61,8 @@ final class Leadership implements Leader {
     private final Map<InstanceId, Long> heard = new ConcurrentHashMap<>();
 
     private final ReentrantLock lock = new ReentrantLock();
+
+    @GuardedBy("lock")
     private final Map<InstanceId, LeaderSession> sessions = new HashMap<>();
 
     Leadership(GroupContext group, long term, LeaderLease lease) {

@@ -1,5 +1,6 @@
 package dev.hedgerow.store.cluster;
 
+import com.google.errorprone.annotations.concurrent.GuardedBy;
 import dev.hedgerow.kernel.Environment;
 import dev.hedgerow.store.commit.Proposal.Verdict;
 import java.time.Duration;
@@ -35,10 +36,15 @@ final class ProposalQueue {
     private final Leader leader;
     private final Environment environment;
     private final ReentrantLock lock = new ReentrantLock();
+
+    @GuardedBy("lock")
     private final Queue<Entry> queue = new ArrayDeque<>();
+
+    @GuardedBy("lock")
     private int inFlight;
 
     /** Whether a thread is about to take the transactions in the queue. */
+    @GuardedBy("lock")
     private boolean isScheduled;
 
     private volatile boolean isBusy;
@@ -74,6 +80,7 @@ final class ProposalQueue {
         }
     }
 
+    @GuardedBy("lock")
     private void schedule() {
         if (!isScheduled && !queue.isEmpty() && inFlight < IN_FLIGHT_MAX) {
             isScheduled = true;

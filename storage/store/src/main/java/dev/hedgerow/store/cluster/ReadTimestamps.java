@@ -1,5 +1,6 @@
 package dev.hedgerow.store.cluster;
 
+import com.google.errorprone.annotations.concurrent.GuardedBy;
 import dev.hedgerow.kernel.Clock;
 import dev.hedgerow.kernel.Deadline;
 import java.time.Duration;
@@ -20,14 +21,19 @@ final class ReadTimestamps {
     private final Supplier<Optional<ReadTimestamp>> leader;
     private final ReentrantLock lock = new ReentrantLock();
     private final Condition answered = lock.newCondition();
+
+    @GuardedBy("lock")
     private boolean inFlight;
 
     /** The number of the newest request that was sent. */
+    @GuardedBy("lock")
     private long sent;
 
     /** The number of the newest request with an answer, and this answer. */
+    @GuardedBy("lock")
     private long known;
 
+    @GuardedBy("lock")
     private Optional<ReadTimestamp> newest = Optional.empty();
 
     /**
@@ -60,6 +66,7 @@ final class ReadTimestamps {
     }
 
     /** Sends a request without the lock. */
+    @GuardedBy("lock")
     private void ask() {
         long number = ++sent;
         inFlight = true;

@@ -1,5 +1,6 @@
 package dev.hedgerow.store.cluster;
 
+import com.google.errorprone.annotations.concurrent.GuardedBy;
 import dev.hedgerow.kernel.Clock;
 import dev.hedgerow.kernel.Deadline;
 import dev.hedgerow.kernel.Environment;
@@ -33,8 +34,10 @@ final class Sessions {
     private volatile @Nullable Session newest;
 
     /** Whether a thread begins a session. Only this thread uses the number. */
+    @GuardedBy("lock")
     private boolean inFlight;
 
+    /** Used without the lock, but only by the thread that set {@link #inFlight}. */
     private long number;
 
     /**
@@ -83,6 +86,7 @@ final class Sessions {
     }
 
     /** Asks without the lock, so that other transactions can end at their own deadlines. */
+    @GuardedBy("lock")
     private void ask() {
         inFlight = true;
         lock.unlock();

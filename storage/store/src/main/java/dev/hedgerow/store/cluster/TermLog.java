@@ -1,5 +1,6 @@
 package dev.hedgerow.store.cluster;
 
+import com.google.errorprone.annotations.concurrent.GuardedBy;
 import dev.hedgerow.consensus.ReplicatedLog;
 import dev.hedgerow.kernel.Clock;
 import dev.hedgerow.kernel.CommitTimestamp;
@@ -30,8 +31,10 @@ final class TermLog implements EntryLog {
     private final Condition changed = lock.newCondition();
 
     /** The lowest timestamp that the entry in flight can have; the maximum if there is none. */
+    @GuardedBy("lock")
     private CommitTimestamp inFlight = CommitTimestamp.MAX;
 
+    @GuardedBy("lock")
     private long releases;
 
     /**
@@ -51,24 +54,28 @@ final class TermLog implements EntryLog {
     @Override
     public CommitTimestamp reserve(int count) {
         // a reader can get a later timestamp before the answer of the oracle arrives here
-        change(() -> inFlight = CommitTimestamp.ZERO);
+        setInFlight(CommitTimestamp.ZERO);
         CommitTimestamp first = timestamps.apply(count);
-        change(() -> inFlight = first);
+        setInFlight(first);
         return first;
     }
 
     @Override
     public void release() {
-        change(() -> {
-            inFlight = CommitTimestamp.MAX;
-            releases++;
-        });
-    }
-
-    private void change(Runnable change) {
         lock.lock();
         try {
-            change.run();
+            inFlight = CommitTimestamp.MAX;
+            releases++;
+            changed.signalAll();
+        } finally {
+            lock.unlock();
+        }
+    }
+
+    private void setInFlight(CommitTimestamp first) {
+        lock.lock();
+        try {
+            inFlight = first;
             changed.signalAll();
         } finally {
             lock.unlock();

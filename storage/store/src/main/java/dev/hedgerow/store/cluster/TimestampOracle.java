@@ -1,5 +1,6 @@
 package dev.hedgerow.store.cluster;
 
+import com.google.errorprone.annotations.concurrent.GuardedBy;
 import dev.hedgerow.consensus.RaftGroups;
 import dev.hedgerow.kernel.Clock;
 import dev.hedgerow.kernel.CommitTimestamp;
@@ -35,13 +36,17 @@ final class TimestampOracle {
      */
     private static final Duration AHEAD = Duration.ofSeconds(1);
 
+    @GuardedBy("lock")
     private final TimestampCounter counter;
+
     private final ReentrantLock lock = new ReentrantLock();
 
     /** Held while the bound is written. The sequencer needs the other lock for this. */
     private final ReentrantLock boundLock = new ReentrantLock();
 
+    @GuardedBy("boundLock")
     private CommitTimestamp bound;
+
     private volatile CommitTimestamp shared;
 
     TimestampOracle(Replica replica, Clock clock) {
@@ -86,6 +91,7 @@ final class TimestampOracle {
         }
     }
 
+    @GuardedBy("boundLock")
     private boolean raiseBound(CommitTimestamp next, Sequencer sequencer) {
         byte[] row = Tuple.of(next).encode();
         var writes =

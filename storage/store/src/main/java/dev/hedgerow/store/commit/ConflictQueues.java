@@ -1,5 +1,6 @@
 package dev.hedgerow.store.commit;
 
+import com.google.errorprone.annotations.concurrent.GuardedBy;
 import dev.hedgerow.kernel.Clock;
 import dev.hedgerow.kernel.Deadline;
 import dev.hedgerow.store.Key;
@@ -36,11 +37,13 @@ final class ConflictQueues {
     private final ReentrantLock lock = new ReentrantLock();
 
     /** Tickets by their numbers. No queue is empty. */
+    @GuardedBy("lock")
     private final Map<Key, NavigableMap<Long, Ticket>> queues = new TreeMap<>();
 
     /** Lets transactions skip the lock while there is no contention. */
     private volatile boolean isEmpty = true;
 
+    @GuardedBy("lock")
     private long numbers;
 
     ConflictQueues(Clock clock) {
@@ -73,7 +76,10 @@ final class ConflictQueues {
         }
     }
 
-    /** The position of a transaction in the queues. Only the transaction's thread calls it. */
+    /**
+     * The position of a transaction in the queues. Only the transaction's thread calls it. {@link
+     * ConflictQueues#lock} guards {@code keys} and {@code turnEnd}.
+     */
     final class Ticket implements AutoCloseable {
         private final Deadline waitEnd;
         private final Condition isFirst = lock.newCondition();
@@ -131,9 +137,9 @@ final class ConflictQueues {
                     turnEnd = null;
                     Deadline end = first.turnEnd == null ? clock.deadline(TURN) : first.turnEnd;
                     if (end.passed(clock)) {
-                        first.leave();
+                        leave(first);
                     } else if (waitEnd.passed(clock)) {
-                        leave();
+                        leave(this);
                     } else {
                         clock.await(lock, isFirst, end.min(waitEnd).left(clock));
                     }
@@ -146,6 +152,7 @@ final class ConflictQueues {
             }
         }
 
+        @GuardedBy("lock")
         private @Nullable Ticket blocker() {
             for (Key key : keys) {
                 var first = queue(key).firstEntry();
@@ -156,25 +163,6 @@ final class ConflictQueues {
             return null;
         }
 
-        private NavigableMap<Long, Ticket> queue(Key key) {
-            return Objects.requireNonNull(queues.get(key));
-        }
-
-        private void leave() {
-            for (Key key : keys) {
-                var queue = queue(key);
-                queue.remove(number);
-                if (queue.isEmpty()) {
-                    queues.remove(key);
-                } else {
-                    queue.firstEntry().getValue().isFirst.signal();
-                }
-            }
-            keys.clear();
-            turnEnd = null;
-            isEmpty = queues.isEmpty();
-        }
-
         @Override
         public void close() {
             if (number == NO_NUMBER) {
@@ -182,10 +170,31 @@ final class ConflictQueues {
             }
             lock.lock();
             try {
-                leave();
+                leave(this);
             } finally {
                 lock.unlock();
             }
         }
+    }
+
+    @GuardedBy("lock")
+    private NavigableMap<Long, Ticket> queue(Key key) {
+        return Objects.requireNonNull(queues.get(key));
+    }
+
+    @GuardedBy("lock")
+    private void leave(Ticket ticket) {
+        for (Key key : ticket.keys) {
+            var queue = queue(key);
+            queue.remove(ticket.number);
+            if (queue.isEmpty()) {
+                queues.remove(key);
+            } else {
+                queue.firstEntry().getValue().isFirst.signal();
+            }
+        }
+        ticket.keys.clear();
+        ticket.turnEnd = null;
+        isEmpty = queues.isEmpty();
     }
 }

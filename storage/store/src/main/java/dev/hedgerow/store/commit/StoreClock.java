@@ -1,5 +1,6 @@
 package dev.hedgerow.store.commit;
 
+import com.google.errorprone.annotations.concurrent.GuardedBy;
 import dev.hedgerow.consensus.ClockRange;
 import dev.hedgerow.disk.Storage;
 import dev.hedgerow.kernel.Clock;
@@ -39,22 +40,33 @@ public final class StoreClock implements InstantSource {
     private final Clock clock;
     private final StartGap gap;
     private final ReentrantLock lock = new ReentrantLock();
+
+    @GuardedBy("lock")
     private Instant time;
+
+    @GuardedBy("lock")
     private long readAt;
 
     /** The monotonic time since which the wall clock is ahead by more than a step. */
+    @GuardedBy("lock")
     private long aheadSince = NOT_AHEAD;
 
     /** Null while this server uses its own wall clock. */
+    @GuardedBy("lock")
     private @Nullable Reference reference;
 
     /** Until then the time is provisional, and can go back once. */
+    @GuardedBy("lock")
     private boolean isSet;
 
     /** The expiry time does not pass this time until {@link #heldUntil}. */
+    @GuardedBy("lock")
     private Instant heldAt;
 
+    @GuardedBy("lock")
     private Deadline heldUntil;
+
+    @GuardedBy("lock")
     private boolean hasWarned;
 
     /** The clocks of other servers, as of a monotonic time of this one. */
@@ -99,6 +111,7 @@ public final class StoreClock implements InstantSource {
         }
     }
 
+    @GuardedBy("lock")
     private void set(Instant newest, Instant wall) {
         isSet = true;
         readAt = clock.nanos();
@@ -162,6 +175,7 @@ public final class StoreClock implements InstantSource {
         }
     }
 
+    @GuardedBy("lock")
     private void checkOwnClock(ClockRange cluster) {
         Instant wall = clock.instant();
         Instant now = instant();
@@ -223,6 +237,7 @@ public final class StoreClock implements InstantSource {
         }
     }
 
+    @GuardedBy("lock")
     private Instant next(Instant wall, long nanos, long elapsed) {
         Instant steady = time.plusNanos(elapsed);
         if (wall.isBefore(steady)) {

@@ -1,5 +1,6 @@
 package dev.hedgerow.store.gc;
 
+import com.google.errorprone.annotations.concurrent.GuardedBy;
 import dev.hedgerow.disk.Batch;
 import dev.hedgerow.disk.Storage;
 import dev.hedgerow.kernel.CommitTimestamp;
@@ -55,7 +56,10 @@ public final class GarbageCollector {
 
     private final ReentrantLock lock = new ReentrantLock();
     private final Condition closing = lock.newCondition();
+
+    @GuardedBy("lock")
     private boolean closed;
+
     private @Nullable Task<?> task;
 
     public GarbageCollector(
@@ -205,6 +209,7 @@ public final class GarbageCollector {
         }
     }
 
+    @GuardedBy("stepping")
     private Step sweep(ReadableHistory history, byte[] from, Optional<Key> end) {
         var garbage = new Batch();
         byte[] next;

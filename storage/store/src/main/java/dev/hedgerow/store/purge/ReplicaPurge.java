@@ -1,5 +1,6 @@
 package dev.hedgerow.store.purge;
 
+import com.google.errorprone.annotations.concurrent.GuardedBy;
 import dev.hedgerow.disk.Storage;
 import dev.hedgerow.kernel.Clock;
 import dev.hedgerow.kernel.Deadline;
@@ -45,7 +46,11 @@ final class ReplicaPurge {
     private final Environment environment;
     private final ReentrantLock lock = new ReentrantLock();
     private final Condition ended = lock.newCondition();
+
+    @GuardedBy("lock")
     private final SequencedMap<StepRequest, Supplier<Answer>> outcomes = new LinkedHashMap<>();
+
+    @GuardedBy("lock")
     private boolean isRunning;
 
     /** Only the running step uses it. */

@@ -1,5 +1,6 @@
 package dev.hedgerow.store.replica;
 
+import com.google.errorprone.annotations.concurrent.GuardedBy;
 import dev.hedgerow.kernel.CommitTimestamp;
 import dev.hedgerow.store.Key;
 import dev.hedgerow.store.KeyRange;
@@ -19,9 +20,16 @@ public final class ChangedKeys {
 
     private final NavigableMap<Key, KeyRange> ranges = new TreeMap<>();
     private final ReentrantLock lock = new ReentrantLock();
+
+    @GuardedBy("lock")
     private final Map<Key, CommitTimestamp> keys = new TreeMap<>();
+
+    @GuardedBy("lock")
     private CommitTimestamp unknownUpTo = CommitTimestamp.ZERO;
+
+    @GuardedBy("lock")
     private long bytes;
+
     private volatile boolean isEdited;
 
     public ChangedKeys(List<KeyRange> watched) {

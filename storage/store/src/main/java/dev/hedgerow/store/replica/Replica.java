@@ -1,5 +1,6 @@
 package dev.hedgerow.store.replica;
 
+import com.google.errorprone.annotations.concurrent.GuardedBy;
 import dev.hedgerow.consensus.LogPosition;
 import dev.hedgerow.consensus.RaftGroups;
 import dev.hedgerow.disk.Batch;
@@ -199,6 +200,7 @@ public final class Replica implements AutoCloseable {
         }
     }
 
+    @GuardedBy("lock")
     private void write(int group, Entry entry, LogPosition position, Runnable visible) {
         Position before = applied(group);
         if (entry.previous() != before.index()) {
@@ -241,6 +243,7 @@ public final class Replica implements AutoCloseable {
         rows.invalidateAll(upTo);
     }
 
+    @GuardedBy("lock")
     private void store(Batch batch, List<Versioned> changes) {
         List<Versioned> edits =
                 changes.stream().filter(each -> StorageFormat.isEdit(each.value())).toList();
@@ -266,6 +269,7 @@ public final class Replica implements AutoCloseable {
     }
 
     /** The first position of the group that the changes create, if they do. */
+    @GuardedBy("lock")
     private Optional<Position> addGroup(List<Versioned> changes, Batch batch) {
         for (Versioned change : changes) {
             if (SystemKeys.ALL_GROUPS.contains(change.key())) {
@@ -279,6 +283,7 @@ public final class Replica implements AutoCloseable {
     }
 
     /** Makes the entry visible in one step, together with a new group or catalog. */
+    @GuardedBy("lock")
     private void publish(int group, Entry entry, Optional<Position> added) {
         Optional<CommitTimestamp> global =
                 state().hasOneGroup()

@@ -1,5 +1,6 @@
 package dev.hedgerow.store.replica;
 
+import com.google.errorprone.annotations.concurrent.GuardedBy;
 import dev.hedgerow.kernel.Clock;
 import dev.hedgerow.kernel.CommitTimestamp;
 import dev.hedgerow.store.Key;
@@ -23,7 +24,9 @@ public final class WatchRegistry {
     /** Held while a new watch reads the newest commit. */
     private final ReentrantLock announcing = new ReentrantLock();
 
+    @GuardedBy("announcing")
     private CommitTimestamp announced = CommitTimestamp.ZERO;
+
     private final Clock clock;
 
     public WatchRegistry(Clock clock) {
@@ -150,6 +153,8 @@ public final class WatchRegistry {
         private final List<KeyRange> ranges;
         private final ReentrantLock lock = new ReentrantLock();
         private final Condition fired = lock.newCondition();
+
+        @GuardedBy("lock")
         private boolean changed;
 
         RangeWatch(List<KeyRange> ranges) {

@@ -1,5 +1,6 @@
 package dev.hedgerow.store.version;
 
+import com.google.errorprone.annotations.concurrent.GuardedBy;
 import dev.hedgerow.kernel.CommitTimestamp;
 import dev.hedgerow.store.Key;
 import dev.hedgerow.store.Reader;
@@ -89,11 +90,17 @@ public final class RowCache {
     /** A segment of the cache. It evicts the least recently used row. */
     private static final class Part {
         private final ReentrantLock lock = new ReentrantLock();
+
+        @GuardedBy("lock")
         private final Map<Key, Row> rows = new LinkedHashMap<>(16, 0.75f, true);
+
         private final long bytesMax;
+
+        @GuardedBy("lock")
         private long bytes;
 
         /** The newest commit in this segment. An earlier reader may have read an older value. */
+        @GuardedBy("lock")
         private CommitTimestamp newest;
 
         Part(CommitTimestamp newest, long bytesMax) {
@@ -144,6 +151,7 @@ public final class RowCache {
             }
         }
 
+        @GuardedBy("lock")
         private void put(Key key, Row row) {
             Row before = rows.remove(key);
             bytes -= before == null ? 0 : bytes(key, before);

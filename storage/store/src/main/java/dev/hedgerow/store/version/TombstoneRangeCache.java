@@ -1,5 +1,6 @@
 package dev.hedgerow.store.version;
 
+import com.google.errorprone.annotations.concurrent.GuardedBy;
 import dev.hedgerow.disk.Batch;
 import dev.hedgerow.disk.Storage;
 import dev.hedgerow.kernel.CommitTimestamp;
@@ -47,19 +48,33 @@ public final class TombstoneRangeCache {
 
     private final Storage storage;
     private final ReentrantLock lock = new ReentrantLock();
+
+    @GuardedBy("lock")
     private final NavigableMap<byte[], TombstoneRange> tombstoneRanges = new TreeMap<>(ORDER);
+
+    @GuardedBy("lock")
     private final List<Watch> watches = new ArrayList<>();
+
+    @GuardedBy("lock")
     private final RecentWrites puts;
+
+    @GuardedBy("lock")
     private CommitTimestamp newest;
+
+    @GuardedBy("lock")
     private long uses;
+
+    @GuardedBy("lock")
     private boolean changed;
 
     /** Held while the stored ranges change. It is locked before the other lock. */
     private final ReentrantLock storing = new ReentrantLock();
 
+    @GuardedBy("lock")
     private NavigableMap<byte[], TombstoneRange> stored;
 
     /** Whether the last attempt to store the ranges failed, so that the stored ones are unknown. */
+    @GuardedBy("lock")
     private boolean inDoubt;
 
     /**
@@ -73,6 +88,7 @@ public final class TombstoneRangeCache {
         stored = new TreeMap<>(tombstoneRanges);
     }
 
+    @GuardedBy("lock")
     private void load(Tuple row) {
         for (int i = 0; i < row.size(); i += 3) {
             add(new TombstoneRange(row.bytes(i), row.bytes(i + 1), row.stamp(i + 2)));
@@ -201,6 +217,7 @@ public final class TombstoneRangeCache {
                 : ORDER.compare(put, end) >= 0;
     }
 
+    @GuardedBy("lock")
     private void insert(byte[] first, byte[] last, CommitTimestamp since) {
         if (ORDER.compare(first, last) >= 0) {
             return;
@@ -224,6 +241,7 @@ public final class TombstoneRangeCache {
         }
     }
 
+    @GuardedBy("lock")
     private List<TombstoneRange> overlapping(byte[] from, byte[] to) {
         var found = new ArrayList<TombstoneRange>();
         var before = tombstoneRanges.lowerEntry(from);
@@ -235,6 +253,7 @@ public final class TombstoneRangeCache {
     }
 
     /** Adds a range unless it is empty. Evicts the least recently used one. */
+    @GuardedBy("lock")
     private void add(TombstoneRange tombstoneRange) {
         if (ORDER.compare(tombstoneRange.from, tombstoneRange.to) >= 0) {
             return;
@@ -250,6 +269,7 @@ public final class TombstoneRangeCache {
     }
 
     /** Joins the range with the following ones, if they are valid at the timestamp too. */
+    @GuardedBy("lock")
     private TombstoneRange joined(TombstoneRange tombstoneRange, CommitTimestamp moment) {
         TombstoneRange joined = tombstoneRange;
         for (TombstoneRange next = tombstoneRanges.get(tombstoneRange.to);
@@ -264,6 +284,7 @@ public final class TombstoneRangeCache {
         return joined;
     }
 
+    @GuardedBy("lock")
     private boolean isOfOneAge(CommitTimestamp one, CommitTimestamp other) {
         long a = Math.max(0, newest.value() - one.value());
         long b = Math.max(0, newest.value() - other.value());
@@ -298,6 +319,7 @@ public final class TombstoneRangeCache {
         }
     }
 
+    @GuardedBy("storing")
     private void deleteStored() {
         var batch = new Batch();
         batch.delete(StorageFormat.STRETCHES);
@@ -305,6 +327,7 @@ public final class TombstoneRangeCache {
         nothingIsStored();
     }
 
+    @GuardedBy("storing")
     private void nothingIsStored() {
         lock.lock();
         try {
@@ -340,6 +363,7 @@ public final class TombstoneRangeCache {
         }
     }
 
+    @GuardedBy("lock")
     private boolean cut(byte[] place, CommitTimestamp commitTimestamp) {
         puts.add(place, commitTimestamp);
         watches.forEach(watch -> watch.put(place));
@@ -382,6 +406,7 @@ public final class TombstoneRangeCache {
     }
 
     /** The ranges to store. Their state is unknown until they are stored. */
+    @GuardedBy("storing")
     private List<Object> take() {
         lock.lock();
         try {
@@ -402,6 +427,7 @@ public final class TombstoneRangeCache {
         }
     }
 
+    @GuardedBy("storing")
     private void wasStored() {
         lock.lock();
         try {

@@ -1,5 +1,6 @@
 package dev.hedgerow.store.version;
 
+import com.google.errorprone.annotations.concurrent.GuardedBy;
 import dev.hedgerow.kernel.CommitTimestamp;
 import dev.hedgerow.store.Key;
 import dev.hedgerow.store.KeyRange;
@@ -29,27 +30,44 @@ public final class WriteTail {
     private static final int BUCKET_BITS = 12;
 
     private final ReentrantLock lock = new ReentrantLock();
+
+    @GuardedBy("lock")
     private final @Nullable Versioned[] writes = new Versioned[WRITES_MAX];
 
     /** For each write, the highest timestamp up to it, at which a search backwards can end. */
+    @GuardedBy("lock")
     private final long[] highestUpTo = new long[WRITES_MAX];
 
     /** For each write, the number of the one before it in its bucket. */
+    @GuardedBy("lock")
     private final long[] earlier = new long[WRITES_MAX];
 
     /** The sizes and timestamps of the writes, so that forgetting one touches no cold object. */
+    @GuardedBy("lock")
     private final int[] sizes = new int[WRITES_MAX];
 
+    @GuardedBy("lock")
     private final long[] stamps = new long[WRITES_MAX];
 
     /** For each bucket, the number of its last write. */
+    @GuardedBy("lock")
     private final long[] buckets = new long[1 << BUCKET_BITS];
 
     private final long bytesMax;
+
+    @GuardedBy("lock")
     private long bytes;
+
+    @GuardedBy("lock")
     private long first = 1;
+
+    @GuardedBy("lock")
     private long next = 1;
+
+    @GuardedBy("lock")
     private long highest;
+
+    @GuardedBy("lock")
     private long forgotten;
 
     /**
@@ -78,6 +96,7 @@ public final class WriteTail {
         }
     }
 
+    @GuardedBy("lock")
     private void add(Versioned write) {
         if (next - first == WRITES_MAX) {
             forgetFirst();
@@ -109,6 +128,7 @@ public final class WriteTail {
         }
     }
 
+    @GuardedBy("lock")
     private void forgetAll() {
         while (first < next) {
             forgetFirst();
@@ -116,6 +136,7 @@ public final class WriteTail {
         forgotten = highest;
     }
 
+    @GuardedBy("lock")
     private void forgetFirst() {
         int slot = slot(first++);
         writes[slot] = null;
@@ -174,15 +195,18 @@ public final class WriteTail {
     }
 
     /** Whether a write up to this number can be after the timestamp. */
+    @GuardedBy("lock")
     private boolean hasAfter(long number, long stamp) {
         return number >= first && highestUpTo[slot(number)] > stamp;
     }
 
+    @GuardedBy("lock")
     private boolean isBetween(long number, long after, CommitTimestamp upTo) {
         long stamp = stamps[slot(number)];
         return stamp > after && stamp <= upTo.value();
     }
 
+    @GuardedBy("lock")
     private Versioned write(long number) {
         return Objects.requireNonNull(writes[slot(number)]);
     }
