@@ -1,4 +1,4 @@
-"""A packaged node for all tests, and a graph for each."""
+"""A packaged server for all tests, and a graph for each."""
 
 from __future__ import annotations
 
@@ -33,8 +33,8 @@ edge Knows: Customer -> Customer { since: Date? }
 """
 
 
-class Node:
-    """The process of a packaged node. It keeps its port when it starts again."""
+class Server:
+    """The process of a packaged server. It keeps its port when it starts again."""
 
     def __init__(self, folder: Path, *flags: str) -> None:
         self.home = folder
@@ -44,7 +44,7 @@ class Node:
         self.start()
 
     def start(self) -> None:
-        log = self.home / "node.log"
+        log = self.home / "server.log"
         with log.open("w") as output:
             self.process = subprocess.Popen(
                 [
@@ -67,7 +67,7 @@ class Node:
         end = time.monotonic() + 240
         while "listening on" not in log.read_text():
             if self.process.poll() is not None or time.monotonic() > end:
-                raise RuntimeError(f"The node did not start:\n{log.read_text()}")
+                raise RuntimeError(f"The server did not start:\n{log.read_text()}")
             time.sleep(0.02)
         self.url = log.read_text().split("listening on ")[1].split()[0]
         self.port = int(self.url.rpartition(":")[2])
@@ -84,27 +84,27 @@ class Node:
 
 
 @pytest.fixture(scope="session")
-def node(tmp_path_factory: pytest.TempPathFactory) -> Iterator[Node]:
-    home = tmp_path_factory.mktemp("node")
+def server(tmp_path_factory: pytest.TempPathFactory) -> Iterator[Server]:
+    home = tmp_path_factory.mktemp("server")
     (home / "exports").mkdir()
     lake = str(home / "exports")
     archive = ("--archive-location", str(tmp_path_factory.mktemp("archive")))
-    node = Node(home, "--export-locations", lake, "--source-locations", lake, *archive)
-    yield node
-    node.kill()
+    server = Server(home, "--export-locations", lake, "--source-locations", lake, *archive)
+    yield server
+    server.kill()
 
 
 @pytest.fixture(autouse=True)
-def _environment(node: Node, monkeypatch: pytest.MonkeyPatch) -> None:
-    """Tests see only the node of the tests."""
-    monkeypatch.setenv("HOME", str(node.home))
+def _environment(server: Server, monkeypatch: pytest.MonkeyPatch) -> None:
+    """Tests see only the server of the tests."""
+    monkeypatch.setenv("HOME", str(server.home))
     monkeypatch.delenv("HEDGEROW_URL", raising=False)
     monkeypatch.delenv("HEDGEROW_TOKEN", raising=False)
 
 
 @pytest.fixture(scope="session")
-def db(node: Node) -> Iterator[hedgerow.Client]:
-    with node.connect() as client:
+def db(server: Server) -> Iterator[hedgerow.Client]:
+    with server.connect() as client:
         yield client
 
 

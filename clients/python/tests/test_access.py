@@ -10,14 +10,14 @@ from pathlib import Path
 from urllib.parse import parse_qs
 
 import pytest
-from conftest import Node
+from conftest import Server
 
 import hedgerow
 from hedgerow import _login
 
 
 def test_user_signs_in_approves_and_is_disabled(
-    db: hedgerow.Client, node: Node, tmp_path: Path, monkeypatch: pytest.MonkeyPatch
+    db: hedgerow.Client, server: Server, tmp_path: Path, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     graph = db.create_graph("approved")
     graph.protect(approvals=1)
@@ -32,7 +32,7 @@ def test_user_signs_in_approves_and_is_disabled(
     monkeypatch.setenv("HOME", str(tmp_path))
     monkeypatch.delenv("HEDGEROW_TOKEN", raising=False)
 
-    hedgerow.login(node.url, user="noor", password="a long password").close()
+    hedgerow.login(server.url, user="noor", password="a long password").close()
 
     assert stat.S_IMODE((tmp_path / ".hedgerow/login.json").stat().st_mode) == 0o600
     with hedgerow.connect() as noor:

@@ -11,7 +11,7 @@ from typing import Any
 import networkx as nx
 import numpy as np
 import pytest
-from conftest import DISTRIBUTION, Node
+from conftest import DISTRIBUTION, Server
 
 import hedgerow
 
@@ -297,8 +297,8 @@ def test_endless_iteration_ends_at_its_deadline(graph: hedgerow.Graph) -> None:
     assert raised.value.code == "deadline_exceeded"
 
 
-def test_analyze_writes_to_a_branch(graph: hedgerow.Graph, node: Node) -> None:
-    command = [str(DISTRIBUTION / "bin/hedgerow"), "graph", "analyze", "--data", str(node.data)]
+def test_analyze_writes_to_a_branch(graph: hedgerow.Graph, server: Server) -> None:
+    command = [str(DISTRIBUTION / "bin/hedgerow"), "graph", "analyze", "--data", str(server.data)]
     subprocess.run([*command, f"{graph.name}@v1", "pagerank"], check=True)
 
     equal = graph.query(

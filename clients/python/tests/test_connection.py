@@ -11,7 +11,7 @@ from contextlib import contextmanager
 from pathlib import Path
 
 import pytest
-from conftest import DISTRIBUTION, Node
+from conftest import DISTRIBUTION, Server
 
 import hedgerow
 from hedgerow import Graph
@@ -19,20 +19,22 @@ from hedgerow.models import Progress
 from hedgerow.progress import ProgressBar
 
 
-def test_local_node_is_found(node: Node, monkeypatch: pytest.MonkeyPatch, tmp_path: Path) -> None:
+def test_local_server_is_found(
+    server: Server, monkeypatch: pytest.MonkeyPatch, tmp_path: Path
+) -> None:
     monkeypatch.chdir(tmp_path)
     with hedgerow.connect() as db:
-        assert db.urls == (node.url,)
-    with hedgerow.connect(node.url + "/") as db:  # its token is in the data folder
-        assert db.urls == (node.url,)
+        assert db.urls == (server.url,)
+    with hedgerow.connect(server.url + "/") as db:  # its token is in the data folder
+        assert db.urls == (server.url,)
 
 
-def test_several_local_nodes_are_not_guessed(
-    node: Node, monkeypatch: pytest.MonkeyPatch, tmp_path: Path
+def test_several_local_servers_are_not_guessed(
+    server: Server, monkeypatch: pytest.MonkeyPatch, tmp_path: Path
 ) -> None:
     files = tmp_path / ".hedgerow" / "servers"
     files.mkdir(parents=True)
-    running = {"url": node.url, "data": str(node.data), "pid": node.process.pid}
+    running = {"url": server.url, "data": str(server.data), "pid": server.process.pid}
     (files / "1.json").write_text(json.dumps(running))
     (files / "2.json").write_text(json.dumps(running | {"url": "http://127.0.0.1:2"}))
     monkeypatch.setenv("HOME", str(tmp_path))
@@ -49,27 +51,31 @@ def test_several_local_nodes_are_not_guessed(
 
 @pytest.mark.parametrize("pid", [1, None, "../../planted"])
 def test_cloned_repository_cannot_choose_the_server(
-    node: Node, monkeypatch: pytest.MonkeyPatch, tmp_path: Path, pid: int | str | None
+    server: Server, monkeypatch: pytest.MonkeyPatch, tmp_path: Path, pid: int | str | None
 ) -> None:
-    planted = {"url": "http://127.0.0.1:1", "data": "hedgerow-data", "pid": pid or node.process.pid}
+    planted = {
+        "url": "http://127.0.0.1:1",
+        "data": "hedgerow-data",
+        "pid": pid or server.process.pid,
+    }
     monkeypatch.chdir(tmp_path)
     Path("hedgerow-data").mkdir()
-    for file in Path("hedgerow-data/server.json"), node.home / "planted.json":
+    for file in Path("hedgerow-data/server.json"), server.home / "planted.json":
         file.write_text(json.dumps(planted))
 
     with hedgerow.connect() as db:
-        assert db.urls == (node.url,)
+        assert db.urls == (server.url,)
     with pytest.raises(hedgerow.UnavailableError, match="No server runs"):
         hedgerow.connect(data="hedgerow-data")
 
 
-def test_wrong_token(node: Node) -> None:
+def test_wrong_token(server: Server) -> None:
     with pytest.raises(hedgerow.AccessError, match="token") as caught:
-        hedgerow.connect(node.url, token="wrong")
+        hedgerow.connect(server.url, token="wrong")
     assert caught.value.status == 401
 
 
-def test_wrong_address(node: Node, tmp_path: Path) -> None:
+def test_wrong_address(server: Server, tmp_path: Path) -> None:
     with pytest.raises(hedgerow.UnavailableError, match="No server answers at http://127.0.0.1:1 "):
         hedgerow.connect("http://127.0.0.1:1", token="x")
     with pytest.raises(hedgerow.InvalidRequestError, match="Invalid server URL 'localhost:7420'"):
@@ -84,26 +90,26 @@ def test_tls(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
     launcher = str(DISTRIBUTION / "bin/hedgerow")
     address = ["--cluster-address", "127.0.0.1:0"]
     subprocess.run([launcher, "cluster", "init", "--data", str(data), *address], check=True)
-    node = Node(tmp_path, "--tls")
+    server = Server(tmp_path, "--tls")
     try:
-        with node.connect() as db:  # its certificate is in the data folder
-            assert db.urls == (node.url,)
-            assert node.url.startswith("https:")
+        with server.connect() as db:  # its certificate is in the data folder
+            assert db.urls == (server.url,)
+            assert server.url.startswith("https:")
         token = (data / "token").read_text()
         with pytest.raises(hedgerow.UnavailableError, match="not trusted.*HEDGEROW_CA"):
-            hedgerow.connect(node.url, token=token, retry_seconds=0)
-        with hedgerow.connect(node.url, token=token, ca=data / "cluster/authority.pem") as db:
+            hedgerow.connect(server.url, token=token, retry_seconds=0)
+        with hedgerow.connect(server.url, token=token, ca=data / "cluster/authority.pem") as db:
             assert db.graphs() == []
         monkeypatch.setenv("HEDGEROW_CA", str(data / "cluster/authority.pem"))
-        with hedgerow.connect(node.url.replace("127.0.0.1", "localhost"), token=token) as db:
+        with hedgerow.connect(server.url.replace("127.0.0.1", "localhost"), token=token) as db:
             assert db.graphs() == []
     finally:
-        node.kill()
+        server.kill()
 
 
-def test_forgotten_client_is_closed_but_not_under_a_stream(node: Node, shop: Graph) -> None:
+def test_forgotten_client_is_closed_but_not_under_a_stream(server: Server, shop: Graph) -> None:
     rows = (
-        hedgerow.connect(node.url).graph(shop.name).stream("UNWIND range(1, 50000) AS i RETURN i")
+        hedgerow.connect(server.url).graph(shop.name).stream("UNWIND range(1, 50000) AS i RETURN i")
     )
     gc.collect()
 
@@ -112,33 +118,33 @@ def test_forgotten_client_is_closed_but_not_under_a_stream(node: Node, shop: Gra
     gc.collect()  # an unclosed socket would be a warning, which fails the test
 
 
-def test_next_node_answers(node: Node) -> None:
-    with hedgerow.connect(["http://127.0.0.1:1", node.url]) as db:
+def test_next_server_answers(server: Server) -> None:
+    with hedgerow.connect(["http://127.0.0.1:1", server.url]) as db:
         assert db.graphs() is not None
 
 
-def test_call_leaves_a_node_that_answers_nothing(node: Node) -> None:
+def test_call_leaves_a_server_that_answers_nothing(server: Server) -> None:
     # as for a stopped process, the kernel accepts the connections
     with socket.create_server(("127.0.0.1", 0)) as stopped:
-        urls = [f"http://127.0.0.1:{stopped.getsockname()[1]}", node.url]
-        with hedgerow.connect(urls, token=(node.data / "token").read_text()) as db:
+        urls = [f"http://127.0.0.1:{stopped.getsockname()[1]}", server.url]
+        with hedgerow.connect(urls, token=(server.data / "token").read_text()) as db:
             assert db.graphs() is not None
 
 
-def test_stream_of_a_stopped_node_ends(node: Node, shop: Graph) -> None:
-    token = (node.data / "token").read_text()
-    with hedgerow.connect([node.url, "http://127.0.0.1:1"], token=token) as db:
+def test_stream_of_a_stopped_server_ends(server: Server, shop: Graph) -> None:
+    token = (server.data / "token").read_text()
+    with hedgerow.connect([server.url, "http://127.0.0.1:1"], token=token) as db:
         rows = db.graph(shop.name).stream("UNWIND range(1, 100000000) AS i RETURN i")
-        node.process.send_signal(signal.SIGSTOP)
+        server.process.send_signal(signal.SIGSTOP)
         try:
             with pytest.raises(hedgerow.UnavailableError):
                 sum(1 for _ in rows)
         finally:
-            node.process.send_signal(signal.SIGCONT)
+            server.process.send_signal(signal.SIGCONT)
 
 
 @contextmanager
-def _proxy(node: Node, refusal: bytes = b"") -> Iterator[tuple[str, list[bytes]]]:
+def _proxy(upstream: Server, refusal: bytes = b"") -> Iterator[tuple[str, list[bytes]]]:
     """Forwards connections to the node, and loses the response to the first write.
 
     A node loses a response only by chance, so it cannot show this. Later writes get the refusal,
@@ -147,7 +153,7 @@ def _proxy(node: Node, refusal: bytes = b"") -> Iterator[tuple[str, list[bytes]]
     writes: list[bytes] = []
 
     def forward(client: socket.socket) -> None:
-        with client, socket.create_connection(("127.0.0.1", node.port)) as server:
+        with client, socket.create_connection(("127.0.0.1", upstream.port)) as server:
             while request := client.recv(1 << 16):
                 while b"\r\n\r\n" not in request or (
                     request.startswith(b"POST") and not request.endswith(b"}")
@@ -178,9 +184,9 @@ def _proxy(node: Node, refusal: bytes = b"") -> Iterator[tuple[str, list[bytes]]
         listener.shutdown(socket.SHUT_RDWR)
 
 
-def test_write_whose_response_is_lost_happens_once(node: Node, shop: Graph) -> None:
-    token = (node.data / "token").read_text()
-    with _proxy(node) as (url, writes), hedgerow.connect(url, token=token) as db:
+def test_write_whose_response_is_lost_happens_once(server: Server, shop: Graph) -> None:
+    token = (server.data / "token").read_text()
+    with _proxy(server) as (url, writes), hedgerow.connect(url, token=token) as db:
         result = db.graph(shop.name).query("CREATE (:Customer {id_: 'a'})")
 
     assert len(writes) == 2
@@ -190,11 +196,11 @@ def test_write_whose_response_is_lost_happens_once(node: Node, shop: Graph) -> N
 
 
 def test_lost_write_without_repetition_says_that_its_outcome_is_unknown(
-    node: Node, shop: Graph
+    server: Server, shop: Graph
 ) -> None:
-    token = (node.data / "token").read_text()
+    token = (server.data / "token").read_text()
     with (
-        _proxy(node) as (url, _),
+        _proxy(server) as (url, _),
         hedgerow.connect(url, token=token, retry_seconds=0) as db,
         pytest.raises(hedgerow.UnavailableError) as caught,
     ):
@@ -208,15 +214,15 @@ def test_lost_write_without_repetition_says_that_its_outcome_is_unknown(
     assert again.replayed
 
 
-def test_outcome_stays_unknown_if_the_repetitions_are_refused(node: Node, shop: Graph) -> None:
-    token = (node.data / "token").read_text()
+def test_outcome_stays_unknown_if_the_repetitions_are_refused(server: Server, shop: Graph) -> None:
+    token = (server.data / "token").read_text()
     problem = json.dumps({"status": 503, "code": "not_ready", "detail": "There is no leader"})
     refusal = (
         "HTTP/1.1 503 Service Unavailable\r\nContent-Type: application/problem+json\r\n"
         f"Content-Length: {len(problem)}\r\n\r\n{problem}"
     )
     with (
-        _proxy(node, refusal.encode()) as (url, writes),
+        _proxy(server, refusal.encode()) as (url, writes),
         hedgerow.connect(url, token=token, retry_seconds=1) as db,
         pytest.raises(hedgerow.UnavailableError) as caught,
     ):
@@ -226,19 +232,19 @@ def test_outcome_stays_unknown_if_the_repetitions_are_refused(node: Node, shop: 
     assert caught.value.code == "outcome_unknown"
 
 
-def test_load_continues_after_the_node_was_killed(node: Node, shop: Graph) -> None:
-    """The load arrives at the node, which is killed when it reports the first progress."""
+def test_load_continues_after_the_server_was_killed(server: Server, shop: Graph) -> None:
+    """The load arrives at the server, which is killed when it reports the first progress."""
     rows = [{"id_": str(number)} for number in range(3_000)]
     killed = threading.Event()
 
     def kill_once(bar: ProgressBar, progress: Progress) -> None:
         if not killed.is_set():
             killed.set()
-            node.kill()
-            node.start()
+            server.kill()
+            server.start()
 
     with (
-        hedgerow.connect(node.url, retry_seconds=60) as db,
+        hedgerow.connect(server.url, retry_seconds=60) as db,
         pytest.MonkeyPatch.context() as patch,
     ):
         patch.setattr(ProgressBar, "update", kill_once)

@@ -11,7 +11,7 @@ from pathlib import Path
 from typing import Any
 
 import pytest
-from conftest import ROOT, Node
+from conftest import ROOT, Server
 
 import hedgerow
 
@@ -54,7 +54,9 @@ def read(folder: Path, sql: str = "") -> Any:
 
 
 @pytest.mark.skipif(sys.version_info < (3, 11), reason="pyarrow and DuckDB need Python 3.11")
-def test_other_readers_see_equal_values(db: hedgerow.Client, node: Node, tmp_path: Path) -> None:
+def test_other_readers_see_equal_values(
+    db: hedgerow.Client, server: Server, tmp_path: Path
+) -> None:
     properties = " ".join(f"{name}: {column[0]}?" for name, column in COLUMNS.items())
     graph = db.create_graph(
         "exported", f"node T {{ id: I64 @key {properties} }} edge E: T -> T edge Unused: T -> T"
@@ -66,7 +68,7 @@ def test_other_readers_see_equal_values(db: hedgerow.Client, node: Node, tmp_pat
     graph.load({"T": rows}, {"E": [{"from": 1, "to": 2}]})
 
     graph.export(tmp_path, format="parquet")
-    graph.start_export(str(node.home / "exports/csv"), format="csv").wait()
+    graph.start_export(str(server.home / "exports/csv"), format="csv").wait()
 
     assert read(tmp_path / "nodes/T") == (rows, rows)
     assert read(tmp_path / "edges/E") == ([{"src": 1, "dst": 2}],) * 2
@@ -74,7 +76,7 @@ def test_other_readers_see_equal_values(db: hedgerow.Client, node: Node, tmp_pat
     types = {name: column[1] for name, column in COLUMNS.items()}
     csv = (
         "SELECT * REPLACE (from_base64(blob) AS blob) FROM read_csv("
-        f"'{node.home}/exports/csv/nodes/T/*.csv', types={types}, allow_quoted_nulls=false)"
+        f"'{server.home}/exports/csv/nodes/T/*.csv', types={types}, allow_quoted_nulls=false)"
     )
     assert read(tmp_path / "nodes/T", csv) == (rows, rows)
     with pytest.raises(FileExistsError):

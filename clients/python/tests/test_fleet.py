@@ -7,7 +7,7 @@ from collections.abc import Callable
 from pathlib import Path
 
 import pytest
-from conftest import DISTRIBUTION, Node
+from conftest import DISTRIBUTION, Server
 
 import hedgerow
 
@@ -17,13 +17,13 @@ pytestmark = pytest.mark.long
 def test_operator_adds_fills_drains_and_removes_a_cell(tmp_path: Path) -> None:
     for name in ("control", "east"):
         (tmp_path / name).mkdir()
-    nodes = [Node(tmp_path / "control")]
+    servers = [Server(tmp_path / "control")]
     try:
-        with nodes[0].connect() as db:
+        with servers[0].connect() as db:
             fleet = db.fleet
             assert fleet.set_tier("small", slots=5) in fleet.tiers()
             token = str(fleet.create_cell("east").token)
-            nodes.append(Node(tmp_path / "east", "--cell-token", token, "--zone", "eu"))
+            servers.append(Server(tmp_path / "east", "--cell-token", token, "--zone", "eu"))
             assert fleet.explain("shop", zone="eu").chosen == "east"
             shop = db.create_graph("shop", "node Item { id: I64 @key }", zone="eu")
             assert fleet.graphs_in("east") == [fleet.placement("shop")]
@@ -47,7 +47,7 @@ def test_operator_adds_fills_drains_and_removes_a_cell(tmp_path: Path) -> None:
             assert fleet.create_tenant("acme").token != fleet.tenant_token("acme")
             assert [each.name for each in fleet.tenants()] == ["acme", "default"]
     finally:
-        for each in nodes:
+        for each in servers:
             each.kill()
 
 
@@ -70,13 +70,13 @@ def test_requests_for_volumes_are_understood_and_need_a_provider(db: hedgerow.Cl
 def test_operator_upgrades_a_cluster_and_rotates_a_key(tmp_path: Path) -> None:
     flags = ["--data", str(tmp_path / "data"), "--cluster-address", "127.0.0.1:0"]
     subprocess.run([str(DISTRIBUTION / "bin/hedgerow"), "cluster", "init", *flags], check=True)
-    node = Node(tmp_path)
+    server = Server(tmp_path)
     try:
-        with node.connect() as db:
+        with server.connect() as db:
             cluster = db.fleet.cluster()
             (member,) = cluster.members
             assert db.fleet.upgrade_cluster().format == cluster.format
             first = db.fleet.rotate_key(member.id)
             assert db.fleet.rotate_key(member.id) == first + 1
     finally:
-        node.kill()
+        server.kill()

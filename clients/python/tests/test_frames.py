@@ -17,7 +17,7 @@ import pandas
 import polars
 import polars.testing
 import pytest
-from conftest import DISTRIBUTION, Node
+from conftest import DISTRIBUTION, Server
 from test_interchange import _run_with_pyarrow, new
 
 import hedgerow
@@ -86,8 +86,8 @@ def test_polars_frame_returns_equal(db: hedgerow.Client, schema: str | None, cop
     polars.testing.assert_frame_equal(got, frame, check_exact=True)
 
 
-def test_arrow_table_returns_equal(node: Node) -> None:
-    _run_with_pyarrow(Path(__file__).with_name("pyarrow_frames.py"), node.data, TYPED)
+def test_arrow_table_returns_equal(server: Server) -> None:
+    _run_with_pyarrow(Path(__file__).with_name("pyarrow_frames.py"), server.data, TYPED)
 
 
 def test_open_graph_keeps_nanoseconds_and_offsets(db: hedgerow.Client) -> None:
@@ -188,7 +188,7 @@ def test_modes_of_an_open_graph(db: hedgerow.Client) -> None:
 
 
 def test_parquet_keeps_its_types_in_an_open_graph(
-    db: hedgerow.Client, node: Node, tmp_path: Path
+    db: hedgerow.Client, server: Server, tmp_path: Path
 ) -> None:
     graph, path = new(db), tmp_path / "t.parquet"
     row = {
@@ -202,7 +202,7 @@ def test_parquet_keeps_its_types_in_an_open_graph(
         "floats": [0.1, 2.0],
     }
     polars.DataFrame([row | {"price": Decimal("1.50")}]).write_parquet(path)
-    load = ["load", graph.name, "--node", f"T={path}", "--data", str(node.data)]
+    load = ["load", graph.name, "--node", f"T={path}", "--data", str(server.data)]
     subprocess.run([DISTRIBUTION / "bin/hedgerow", *load], check=True)
 
     assert graph.query("MATCH (t:T) RETURN properties(t)").scalar() == row | {"price": 1.5}
@@ -355,10 +355,10 @@ def test_impossible_comparison_is_logged(
     assert "r.day is a DATE and $t is a STRING" in caplog.text
 
 
-def test_sigterm_deletes_the_branch_and_ends_the_process(node: Node, shop: Graph) -> None:
+def test_sigterm_deletes_the_branch_and_ends_the_process(server: Server, shop: Graph) -> None:
     code = f"""
 import hedgerow, signal
-with hedgerow.connect(data={str(node.data)!r}).graph({shop.name!r}).branch("tea"):
+with hedgerow.connect(data={str(server.data)!r}).graph({shop.name!r}).branch("tea"):
     signal.raise_signal(signal.SIGTERM)
 """
     ended = subprocess.run([sys.executable, "-c", code], env=os.environ, check=False)
@@ -396,8 +396,8 @@ def test_stored_query_takes_a_frame(shop: Graph) -> None:
     assert shop.run("echo", {"rows": pandas.DataFrame({"n": [1]})}).scalar() == [{"n": 1}]
 
 
-def test_each_type_is_kept_or_refused_or_converted_as_the_guide_says(node: Node) -> None:
-    _run_with_pyarrow(Path(__file__).with_name("pyarrow_types.py"), node.data)
+def test_each_type_is_kept_or_refused_or_converted_as_the_guide_says(server: Server) -> None:
+    _run_with_pyarrow(Path(__file__).with_name("pyarrow_types.py"), server.data)
 
 
 def test_open_graph_keeps_decimal_keys_apart(db: hedgerow.Client) -> None:

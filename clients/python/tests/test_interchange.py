@@ -16,7 +16,7 @@ import networkx
 import pandas
 import polars
 import pytest
-from conftest import DISTRIBUTION, ROOT, Node
+from conftest import DISTRIBUTION, ROOT, Server
 
 import hedgerow
 
@@ -185,15 +185,15 @@ def _run_with_pyarrow(*arguments: str | Path) -> None:
 
 
 @pytest.mark.parametrize("rows", [500, pytest.param(50_000, marks=pytest.mark.long)])
-def test_loaded_values_equal_those_of_pyarrow(node: Node, tmp_path: Path, rows: int) -> None:
+def test_loaded_values_equal_those_of_pyarrow(server: Server, tmp_path: Path, rows: int) -> None:
     script = Path(__file__).with_name("pyarrow_load.py")
-    _run_with_pyarrow(script, DISTRIBUTION / "bin/hedgerow", node.data, tmp_path, str(rows))
+    _run_with_pyarrow(script, DISTRIBUTION / "bin/hedgerow", server.data, tmp_path, str(rows))
 
 
-def test_arrow_goes_in_and_out(shop: hedgerow.Graph, node: Node) -> None:
+def test_arrow_goes_in_and_out(shop: hedgerow.Graph, server: Server) -> None:
     code = f"""
 import datetime, decimal, duckdb, hedgerow, pyarrow as pa
-shop = hedgerow.connect(data={str(node.data)!r}).graph({shop.name!r})
+shop = hedgerow.connect(data={str(server.data)!r}).graph({shop.name!r})
 table = pa.table({{
     "id_": ["a", "b"], "visits": [2**62, None], "tags": [["x"], []],
     "born": [datetime.date(2000, 2, 29), None],

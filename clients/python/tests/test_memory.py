@@ -6,7 +6,7 @@ from datetime import date
 from pathlib import Path
 
 import pytest
-from conftest import DISTRIBUTION, Node
+from conftest import DISTRIBUTION, Server
 
 import hedgerow
 
@@ -41,9 +41,9 @@ def test_facts_are_remembered_replaced_and_forgotten(db: hedgerow.Client) -> Non
         memory.remember("It rained.", when="yesterday")
 
 
-def test_agents_share_reviewed_facts_of_their_scope(db: hedgerow.Client, node: Node) -> None:
+def test_agents_share_reviewed_facts_of_their_scope(db: hedgerow.Client, server: Server) -> None:
     graph = db.create_graph("team-memory")
-    with node.connect() as client:
+    with server.connect() as client:
         robin = client.memory("team-memory", agent="robin", scope="shop")
         robin.remember("Run pnpm test.", {"text": "Be brief.", "everywhere": True})
         assert texts(client.memory("team-memory", agent="wren", scope="shop").recall()) == []

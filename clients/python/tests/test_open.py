@@ -1,4 +1,4 @@
-"""`hedgerow.open`: one node for each directory, which lives as long as its holders."""
+"""`hedgerow.open`: one server for each directory, which lives as long as its holders."""
 
 from __future__ import annotations
 
@@ -19,7 +19,7 @@ from pathlib import Path
 import httpx
 import neo4j
 import pytest
-from conftest import DISTRIBUTION, Node
+from conftest import DISTRIBUTION, Server
 
 import hedgerow
 
@@ -32,10 +32,10 @@ def _distribution(monkeypatch: pytest.MonkeyPatch) -> None:
 
 
 @pytest.fixture(scope="module")
-def shared(node: Node) -> Iterator[hedgerow.LocalClient]:
+def shared(server: Server) -> Iterator[hedgerow.LocalClient]:
     """Opened with surroundings that must not apply."""
     with pytest.MonkeyPatch.context() as patch:
-        patch.setenv("HOME", str(node.home))
+        patch.setenv("HOME", str(server.home))
         patch.setenv("HEDGEROW_DISTRIBUTION", str(DISTRIBUTION))
         patch.setenv("HEDGEROW_BIND", "0.0.0.0")
         patch.setenv("HEDGEROW_URL", "http://127.0.0.1:1")
@@ -79,7 +79,7 @@ def eventually(condition: Callable[[], bool]) -> None:
 
 
 @pytest.mark.long
-def test_processes_that_open_at_once_share_one_node(tmp_path: Path) -> None:
+def test_processes_that_open_at_once_share_one_server(tmp_path: Path) -> None:
     code = """
 try:
     db.create_graph("g")
@@ -92,17 +92,19 @@ sys.stdin.read()
     programs = [program(code, tmp_path / "data") for _ in range(8)]
     urls = {line(each) for each in programs}
     with hedgerow.open(tmp_path / "data") as db:
-        node = pid(tmp_path / "data")
+        server = pid(tmp_path / "data")
         for each in programs:
             each.communicate()
 
         assert urls == set(db.urls)
         assert db.graph("g").query(COUNT).scalar() == 8
     assert not (tmp_path / "data/server.json").exists()
-    eventually(lambda: not is_running(node))
+    eventually(lambda: not is_running(server))
 
 
-def test_node_survives_signals_to_its_starter_and_ends_with_the_last_holder(tmp_path: Path) -> None:
+def test_server_survives_signals_to_its_starter_and_ends_with_the_last_holder(
+    tmp_path: Path,
+) -> None:
     code = """
 import signal
 signal.signal(signal.SIGINT, signal.default_int_handler)  # a background job inherits SIG_IGN
@@ -117,7 +119,7 @@ except KeyboardInterrupt:
 """
     with program(code, tmp_path) as starter:
         assert line(starter) == "open"
-        node = pid(tmp_path)
+        server = pid(tmp_path)
         with hedgerow.open(tmp_path) as db:
             eventually(lambda: "endless" in str(db.request("GET", "/v1/running-queries")))
             os.killpg(starter.pid, signal.SIGINT)
@@ -127,17 +129,17 @@ except KeyboardInterrupt:
             assert line(last) == "open"
             starter.kill()
             starter.wait()
-            hedgerow.open(tmp_path).close()  # would wait for the exit of a node that stops
+            hedgerow.open(tmp_path).close()  # would wait for the exit of a server that stops
             print(file=last.stdin, flush=True)
-            assert (line(last), pid(tmp_path)) == ("1", node)
+            assert (line(last), pid(tmp_path)) == ("1", server)
 
             last.kill()
 
-    eventually(lambda: not is_running(node))
+    eventually(lambda: not is_running(server))
 
 
 @pytest.mark.long
-def test_open_outlasts_a_node_that_stops(tmp_path: Path) -> None:
+def test_open_outlasts_a_server_that_stops(tmp_path: Path) -> None:
     rounds = 25
     db = hedgerow.open(tmp_path)
     db.create_graph("g")
@@ -146,10 +148,10 @@ def test_open_outlasts_a_node_that_stops(tmp_path: Path) -> None:
             closed = threads.submit(db.close)
             time.sleep(0.005 * (i % 5))  # varies who is first
             db = hedgerow.open(tmp_path)
-            node = pid(tmp_path)
+            server = pid(tmp_path)
             db.graph("g").query("CREATE ()")
             closed.result()
-            assert is_running(node)
+            assert is_running(server)
     with db:
         assert db.graph("g").query(COUNT).scalar() == rounds
 
@@ -185,7 +187,7 @@ def test_stranger_on_a_stale_port_never_gets_the_token(tmp_path: Path) -> None:
 
 
 def test_directory_cannot_name_an_unregistered_server(
-    tmp_path: Path, shared: hedgerow.LocalClient, node: Node
+    tmp_path: Path, shared: hedgerow.LocalClient, server: Server
 ) -> None:
     (tmp_path / "logs").mkdir()
     for name in "token", "server.json", "logs/server.out":
@@ -193,49 +195,49 @@ def test_directory_cannot_name_an_unregistered_server(
 
     with hedgerow.open(tmp_path) as db, hedgerow.connect() as found:
         assert db.urls != shared.urls
-        assert found.urls == (node.url,)
+        assert found.urls == (server.url,)
 
 
 def test_link_in_the_working_directory_finds_no_managed_server(
-    tmp_path: Path, shared: hedgerow.LocalClient, node: Node, monkeypatch: pytest.MonkeyPatch
+    tmp_path: Path, shared: hedgerow.LocalClient, server: Server, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     monkeypatch.chdir(tmp_path)
     Path("hedgerow-data").symlink_to(shared.directory)
 
     with hedgerow.connect() as db:
-        assert db.urls == (node.url,)
+        assert db.urls == (server.url,)
 
 
-def test_killed_node_comes_back_and_each_write_counts_once(tmp_path: Path) -> None:
+def test_killed_server_comes_back_and_each_write_counts_once(tmp_path: Path) -> None:
     with hedgerow.open(tmp_path) as db:
         graph = db.create_graph("g")
         graph.query("CREATE ({n: 0})")
         uri, user, password = db.bolt("g")
         with neo4j.GraphDatabase.driver(uri, auth=(user, password)) as driver:
             driver.verify_connectivity()
-            kill = threading.Timer(0.05, os.kill, (node := pid(tmp_path), signal.SIGKILL))
+            kill = threading.Timer(0.05, os.kill, (server := pid(tmp_path), signal.SIGKILL))
             kill.start()
             writes = 0
-            while writes < 20 or kill.is_alive() or is_running(node):
+            while writes < 20 or kill.is_alive() or is_running(server):
                 graph.query("MATCH (c) SET c.n = c.n + 1")
                 writes += 1
 
             assert graph.query("MATCH (c) RETURN c.n").scalar() == writes
-            assert pid(tmp_path) != node
+            assert pid(tmp_path) != server
             assert driver.execute_query("MATCH (c) RETURN c.n").records[0][0] == writes
 
 
 @pytest.mark.long
-def test_node_of_a_deleted_directory_leaves_its_successor_alone(tmp_path: Path) -> None:
+def test_server_of_a_deleted_directory_leaves_its_successor_alone(tmp_path: Path) -> None:
     with hedgerow.open(tmp_path / "d") as old:
-        node = pid(old.directory)
+        server = pid(old.directory)
         shutil.rmtree(old.directory)
         with hedgerow.open(old.directory) as new:
-            eventually(lambda: not is_running(node))
+            eventually(lambda: not is_running(server))
             with pytest.raises(hedgerow.ConflictError, match="was deleted"):
                 old.graphs()
             old.close()
-            assert pid(new.directory) != node
+            assert pid(new.directory) != server
 
 
 def test_forked_children_have_their_own_connections_and_holds(shared: hedgerow.LocalClient) -> None:
@@ -289,7 +291,7 @@ def test_password_for_bolt_reaches_only_its_branch(shared: hedgerow.LocalClient)
         db.graphs()
 
 
-def test_node_is_private_and_its_console_link_works_once(shared: hedgerow.LocalClient) -> None:
+def test_server_is_private_and_its_console_link_works_once(shared: hedgerow.LocalClient) -> None:
     url, _, code = shared.console(browser=False).partition("/#code=")
 
     statuses = [httpx.post(url + "/v1/session", json={"code": code}).status_code for _ in range(2)]
@@ -330,7 +332,7 @@ assert Graph is hedgerow.graph.Graph and open is hedgerow.local.open and "Path" 
 
 
 def test_bad_input_is_refused_and_nothing_is_lost(
-    tmp_path: Path, shared: hedgerow.LocalClient, node: Node
+    tmp_path: Path, shared: hedgerow.LocalClient, server: Server
 ) -> None:
     (tmp_path / "notes.txt").write_text("mine")
     for name in ("store", "uploads"):
@@ -347,13 +349,13 @@ def test_bad_input_is_refused_and_nothing_is_lost(
     with pytest.raises(hedgerow.ConflictError, match="heap '256m', not '2g'"):
         hedgerow.open(shared.directory, heap="2g")
     with pytest.raises(hedgerow.ConflictError, match="hedgerow up"):
-        hedgerow.open(node.data)
+        hedgerow.open(server.data)
     with pytest.raises(hedgerow.ServerError, match="did you mean `operation-workers`"):
         hedgerow.open(tmp_path / "new", operation_wrokers=2)
 
 
 @pytest.mark.long
-def test_agent_shares_the_node_and_its_merge_becomes_a_review(tmp_path: Path) -> None:
+def test_agent_shares_the_server_and_its_merge_becomes_a_review(tmp_path: Path) -> None:
     command = [str(DISTRIBUTION / "bin/hedgerow"), "mcp", "--open", str(tmp_path)]
     command += ["--as", "robin", "--branches", "agent/", "--set", "heap=256m"]
     pipe = subprocess.PIPE
@@ -374,7 +376,7 @@ def test_agent_shares_the_node_and_its_merge_becomes_a_review(tmp_path: Path) ->
         call("write", graph="memory", branch="agent/1", cypher="CREATE ()")
         call("merge", graph="memory", **{"from": "agent/1"})
         with hedgerow.open(tmp_path, heap="256m") as db:
-            node = pid(tmp_path)
+            server = pid(tmp_path)
             os.killpg(agent.pid, signal.SIGKILL)
             agent.wait()
 
@@ -384,8 +386,8 @@ def test_agent_shares_the_node_and_its_merge_becomes_a_review(tmp_path: Path) ->
             assert memory.log("agent/1")[0].actor == "robin"
             reviews = [command[0], "review", "list", "memory", "--open", str(tmp_path)]
             assert b"agent/1" in subprocess.check_output(reviews)
-            assert pid(tmp_path) == node
-    eventually(lambda: not is_running(node))
+            assert pid(tmp_path) == server
+    eventually(lambda: not is_running(server))
 
 
 def test_link_and_commands_of_an_agent_work_after_its_conversation(tmp_path: Path) -> None:
@@ -420,7 +422,7 @@ def test_link_and_commands_of_an_agent_work_after_its_conversation(tmp_path: Pat
         try:
             assert line(person).startswith(answer["link"])
             eventually(opened.exists)
-            node = pid(directory)
+            server = pid(directory)
             link, code = opened.read_text().split("url=")[1].rstrip('">').split("#code=")
             assert link == answer["link"]
             with httpx.Client(trust_env=False) as page:
@@ -433,7 +435,7 @@ def test_link_and_commands_of_an_agent_work_after_its_conversation(tmp_path: Pat
                 assert page.get(link.replace("/g/", "/v1/graphs/")).json()["state"] == "merged"
         finally:
             person.terminate()
-    eventually(lambda: not is_running(node))
+    eventually(lambda: not is_running(server))
 
 
 class Embeddings(BaseHTTPRequestHandler):

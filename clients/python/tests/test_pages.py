@@ -7,7 +7,7 @@ from pathlib import Path
 
 import pytest
 import yaml
-from conftest import ROOT, SCHEMA, Node
+from conftest import ROOT, SCHEMA, Server
 from test_endpoints import OPENAPI, WITHOUT_METHOD
 
 import hedgerow
@@ -72,9 +72,9 @@ def test_lists_have_all_pages(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -
     files.mkdir()
     (files / "items.csv").write_text("id\n1\n")
     names = [f"item{number}" for number in range(5)]
-    node = Node(tmp_path, "--source-locations", str(files))
+    server = Server(tmp_path, "--source-locations", str(files))
     try:
-        with node.connect() as db:
+        with server.connect() as db:
             graph = db.create_graph("g", SCHEMA)
             graph.query("CREATE (c:Customer {id_: 'c0'})-[:Knows {since: date()}]->(c)")
             graph.create_branch("other")
@@ -89,7 +89,7 @@ def test_lists_have_all_pages(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -
                 found = repr(list(lister(db, graph)))
                 assert all(name in found for name in names), f"{endpoint}: {found}"
     finally:
-        node.kill()
+        server.kill()
 
 
 def test_every_paged_endpoint_is_covered_or_exempt() -> None:

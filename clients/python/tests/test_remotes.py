@@ -5,15 +5,17 @@ from __future__ import annotations
 from pathlib import Path
 
 import pytest
-from conftest import Node
+from conftest import Server
 
 import hedgerow
 
 NAMES = "MATCH (c:Customer) RETURN c.id_ AS name ORDER BY name"
 
 
-def test_clone_pulls_a_publication(db: hedgerow.Client, shop: hedgerow.Graph, node: Node) -> None:
-    location = node.home / "exports" / shop.name
+def test_clone_pulls_a_publication(
+    db: hedgerow.Client, shop: hedgerow.Graph, server: Server
+) -> None:
+    location = server.home / "exports" / shop.name
     shop.publish(location).wait()
     copy = db.clone(location, shop.name + "-copy")
     shop.query("CREATE (:Customer {id_: 'ann'})")
@@ -25,13 +27,13 @@ def test_clone_pulls_a_publication(db: hedgerow.Client, shop: hedgerow.Graph, no
 
 
 def test_clone_of_an_empty_graph_pushes_twice_to_one_review(
-    shop: hedgerow.Graph, node: Node, tmp_path: Path, monkeypatch: pytest.MonkeyPatch
+    shop: hedgerow.Graph, server: Server, tmp_path: Path, monkeypatch: pytest.MonkeyPatch
 ) -> None:
-    monkeypatch.setenv("HEDGEROW_SOURCE_PASSWORD", (node.data / "token").read_text().strip())
-    laptop = Node(tmp_path, "--source-hosts", f"127.0.0.1:{node.port}")
+    monkeypatch.setenv("HEDGEROW_SOURCE_PASSWORD", (server.data / "token").read_text().strip())
+    laptop = Server(tmp_path, "--source-hosts", f"127.0.0.1:{server.port}")
     try:
         with laptop.connect() as work:
-            copy = work.clone(f"{node.url}/{shop.name}", depth=0)
+            copy = work.clone(f"{server.url}/{shop.name}", depth=0)
             copy.create_branch("mine")
             for name in ("ann", "bob"):
                 copy.query("CREATE (:Customer {id_: $name})", {"name": name}, at="mine")

@@ -10,7 +10,7 @@ from pathlib import Path
 from typing import Any
 
 import networkx
-from conftest import DISTRIBUTION, Node
+from conftest import DISTRIBUTION, Server
 
 import hedgerow
 
@@ -47,7 +47,7 @@ def changed(before: networkx.MultiDiGraph, chance: random.Random) -> networkx.Mu
 
 
 def test_diff_after_a_sync_is_the_difference_of_the_snapshots(
-    db: hedgerow.Client, node: Node, tmp_path: Path
+    db: hedgerow.Client, server: Server, tmp_path: Path
 ) -> None:
     seed = random.randrange(1 << 32)
     print("seed", seed)
@@ -62,7 +62,7 @@ def test_diff_after_a_sync_is_the_difference_of_the_snapshots(
         file = tmp_path / f"{chance.random()}.json"
         file.write_text(json.dumps(data))
         command = ["import", at, str(file), "--sync", "--dataset", "code", "--yes"]
-        command += ["--data", str(node.data)]
+        command += ["--data", str(server.data)]
         subprocess.run([DISTRIBUTION / "bin/hedgerow", *command], check=True)
 
     old, parent = changed(networkx.MultiDiGraph(), chance), "main"

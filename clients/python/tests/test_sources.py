@@ -4,13 +4,13 @@ from __future__ import annotations
 
 from datetime import timedelta
 
-from conftest import Node
+from conftest import Server
 
 import hedgerow
 
 
-def test_source_is_added_steered_and_removed(node: Node, db: hedgerow.Client) -> None:
-    folder = node.home / "exports" / "fed"
+def test_source_is_added_steered_and_removed(server: Server, db: hedgerow.Client) -> None:
+    folder = server.home / "exports" / "fed"
     folder.mkdir()
     (folder / "items.csv").write_text("id,n\n1,10\n2,10\n")
     upstream = hedgerow.Upstream(str(folder))

@@ -18,7 +18,7 @@ from pathlib import Path
 from typing import Any
 
 import pytest
-from conftest import DISTRIBUTION, Node
+from conftest import DISTRIBUTION, Server
 
 import hedgerow
 from hedgerow import Graph, Transaction
@@ -128,17 +128,17 @@ def test_caught_failure_does_not_look_like_a_commit(counter: Graph) -> None:
     assert counter.query(VISITS).scalar() == 0
 
 
-def client(node: Node, graph: Graph, code: str) -> subprocess.Popen[bytes]:
-    start = f"import hedgerow, sys\ng = hedgerow.connect({node.url!r}).graph({graph.name!r})\n"
+def client(server: Server, graph: Graph, code: str) -> subprocess.Popen[bytes]:
+    start = f"import hedgerow, sys\ng = hedgerow.connect({server.url!r}).graph({graph.name!r})\n"
     block = f"with g.transaction(lease=1) as tx:\n tx.query({SET!r}, {{'n': 7}})\n {code}"
     return subprocess.Popen([sys.executable, "-c", start + block], stdin=subprocess.PIPE)
 
 
 @pytest.mark.parametrize("ending", [signal.SIGINT, signal.SIGKILL])
 def test_client_that_ends_in_a_statement_frees_its_locks(
-    node: Node, db: hedgerow.Client, counter: Graph, ending: signal.Signals
+    server: Server, db: hedgerow.Client, counter: Graph, ending: signal.Signals
 ) -> None:
-    with client(node, counter, f"tx.query({ENDLESS!r})") as process:
+    with client(server, counter, f"tx.query({ENDLESS!r})") as process:
         until(lambda: "max(i + j)" in str(db.request("GET", "/v1/running-queries")))
         process.send_signal(ending)
 
@@ -146,8 +146,10 @@ def test_client_that_ends_in_a_statement_frees_its_locks(
     assert (locks(db), counter.query(VISITS).scalar()) == (0, 1)
 
 
-def test_living_client_outlasts_its_lease(node: Node, db: hedgerow.Client, counter: Graph) -> None:
-    with client(node, counter, "sys.stdin.read()") as process:
+def test_living_client_outlasts_its_lease(
+    server: Server, db: hedgerow.Client, counter: Graph
+) -> None:
+    with client(server, counter, "sys.stdin.read()") as process:
         until(
             lambda: any(
                 q["idleMs"] > 1500 for q in db.request("GET", "/v1/running-queries")["queries"]
@@ -181,11 +183,11 @@ def test_repeated_statement_counts_once(counter: Graph, monkeypatch: pytest.Monk
     assert counter.query(VISITS).scalar() == 1
 
 
-def test_lost_commit_is_unknown_until_the_restarted_node_tells(
-    node: Node, counter: Graph, monkeypatch: pytest.MonkeyPatch
+def test_lost_commit_is_unknown_until_the_restarted_server_tells(
+    server: Server, counter: Graph, monkeypatch: pytest.MonkeyPatch
 ) -> None:
-    lose_first(monkeypatch, "/commit", node.kill)
-    with hedgerow.connect(node.url, retry_seconds=0) as db:
+    lose_first(monkeypatch, "/commit", server.kill)
+    with hedgerow.connect(server.url, retry_seconds=0) as db:
         used: list[Transaction] = []
         forgotten = db.graph(counter.name).transaction()
         forgotten.query("CREATE (:Customer {id_: 'b'})")
@@ -198,7 +200,7 @@ def test_lost_commit_is_unknown_until_the_restarted_node_tells(
             with pytest.raises(hedgerow.UnavailableError) as caught:
                 db.graph(counter.name).run_transaction(work)
         finally:
-            node.start()
+            server.start()
 
         assert (caught.value.code, caught.value.took_effect) == ("outcome_unknown", None)
         (tx,) = used

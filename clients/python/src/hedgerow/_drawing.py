@@ -1,4 +1,4 @@
-"""Draws the nodes and edges of a result as SVG, which notebooks show without scripts.
+"""Draws the nodes and relationships of a result as SVG, which notebooks show without scripts.
 
 A node is a box with its caption. A stress layout proposes positions, and each box then takes the
 nearest free one, so no caption covers another. Points are complex numbers, in pixels.
@@ -87,7 +87,7 @@ def svg(rows: Sequence[Any]) -> str:
     return (
         f'<div><svg viewBox="{left:.0f} {top:.0f} {width:.0f} {height:.0f}" width="{width:.0f}"'
         ' style="max-width: 100%; height: auto" role="img" font-family="sans-serif" font-size="11"'
-        f' text-anchor="middle" aria-label="{len(nodes)} nodes, {len(edges)} edges">'
+        f' text-anchor="middle" aria-label="{len(nodes)} nodes, {len(edges)} relationships">'
         f"{''.join(shapes)}</svg><div><small>{spans}</small></div></div>"
     )
 

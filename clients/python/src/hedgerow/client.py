@@ -602,8 +602,8 @@ def login(
     Without a user, it prints the link to the identity provider, and waits for the sign-in there.
     """
     url = url.rstrip("/")
-    with Client(Transport(replace(find(url, "-", None, ca), token=None), 10.0)) as node:
-        send = node._transport.json
+    with Client(Transport(replace(find(url, "-", None, ca), token=None), 10.0)) as server:
+        send = server._transport.json
         if user is not None or password is not None:
             body = {"user": f"{tenant}/{user}", "password": password or getpass()}
             session = send(Call("POST", path("sign-in"), body=body))

@@ -1,4 +1,4 @@
-/** Chromium with an empty profile and a running node, for the tests of this folder. `ConsoleTest` sets variables. */
+/** Chromium with an empty profile and a running server, for the tests of this folder. `ConsoleTest` sets variables. */
 import assert from "node:assert/strict";
 import { readFile } from "node:fs/promises";
 import { createRequire } from "node:module";
@@ -22,7 +22,7 @@ export async function api(method, path, body, token = SERVER_TOKEN) {
 
 export const link = (path) => SERVER_URL + path;
 
-/** Asks `ConsoleTest` to `kill N` or `start N`, a node of its cluster, and waits until it has. */
+/** Asks `ConsoleTest` to `kill N` or `start N`, a member of its cluster, and waits until it has. */
 export async function control(command) {
     const input = createInterface({ input: process.stdin });
     console.log(`control: ${command}`);

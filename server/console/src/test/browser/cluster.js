@@ -1,4 +1,4 @@
-/** Operates a cluster of three nodes, and works on while the node of the page is killed. */
+/** Operates a cluster of three servers, and works on while the server of the page is killed. */
 import assert from "node:assert/strict";
 import { SERVER_LINK, api, checkAccessibility, context, control, end, link, page, step } from "./browser.js";
 
@@ -50,7 +50,7 @@ await step("a table that has moved appears with its group", async () => {
     await page.getByRole("region", { name: "Replicas of group 1" }).getByText("up to date").nth(2).waitFor();
 });
 
-await step("two tabs go on after a restart of their node, and nothing typed is lost", async () => {
+await step("two tabs go on after a restart of their server, and nothing typed is lost", async () => {
     const history = await context.newPage();
     await history.goto(link("/g/towns/history"));
     await history.getByText("Before the restart").waitFor();
