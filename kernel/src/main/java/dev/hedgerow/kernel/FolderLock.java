@@ -107,7 +107,7 @@ public final class FolderLock implements AutoCloseable {
             channel.close();
         } catch (IOException e) {
             throw HedgerowException.causedBy(
-                    e, Failure.INPUT_OUTPUT, "The lock of a directory cannot be released");
+                    e, Failure.INPUT_OUTPUT, "Cannot release the lock on the directory " + folder);
         } finally {
             HELD.remove(folder);
         }

@@ -58,6 +58,19 @@ public final class HedgerowException extends RuntimeException {
         return exception;
     }
 
+    /** CORRUPT for damaged data in the store. The remedy follows the problem, once if nested. */
+    public static HedgerowException corrupt(String problem) {
+        String remedy = "; check the disk, and restore the data from a backup";
+        return of(Failure.CORRUPT, problem.endsWith(remedy) ? problem : problem + remedy);
+    }
+
+    /** {@link #corrupt(String)} with a cause, which is kept for the log. */
+    public static HedgerowException corrupt(Throwable cause, String problem) {
+        HedgerowException exception = corrupt(problem);
+        exception.initCause(cause);
+        return exception;
+    }
+
     /** DISK_FULL or INPUT_OUTPUT, with the reason of the operating system after the sentence. */
     public static HedgerowException ofFile(IOException cause, String sentence) {
         String reason = cause.getMessage() == null ? cause.toString() : cause.getMessage();

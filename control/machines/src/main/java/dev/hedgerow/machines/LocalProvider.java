@@ -106,7 +106,11 @@ final class LocalProvider implements Provider {
                     ? Optional.of(JsonMapper.shared().readValue(file, type))
                     : Optional.empty();
         } catch (JacksonException e) {
-            throw HedgerowException.causedBy(e, Failure.CORRUPT, "%s is corrupt".formatted(file));
+            throw HedgerowException.causedBy(
+                    e,
+                    Failure.CORRUPT,
+                    "%s is corrupt: the local provider cannot parse this state file. Repair its JSON, or restore it from a copy"
+                            .formatted(file));
         }
     }
 

@@ -96,7 +96,8 @@ record MoveContext(
     static HedgerowException stale(String root, long epoch) {
         return HedgerowException.of(
                 Failure.STALE_EPOCH,
-                "Move %d of the graph %s is no longer running".formatted(epoch, root));
+                "Move %d of the graph %s is no longer running: it has finished, was aborted, or was superseded by a newer move"
+                        .formatted(epoch, root));
     }
 
     Custody put(

@@ -411,7 +411,8 @@ public final class Moves {
                                     instanceof MoveStatus.Aborted))) {
                 throw HedgerowException.of(
                         Failure.LOCKED,
-                        "Cell %d still owns the graph %s".formatted(context.cell(), graph));
+                        "Cell %d still owns the graph %s, so its copy cannot be discarded"
+                                .formatted(context.cell(), graph));
             }
             try {
                 takeNextStep(row);

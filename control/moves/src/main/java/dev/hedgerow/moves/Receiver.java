@@ -177,7 +177,8 @@ final class Receiver {
         if (all.stream().anyMatch(graph -> context.cargo().exists(tx, graph))) {
             throw HedgerowException.of(
                     Failure.ALREADY_EXISTS,
-                    "Cell %d already has the graph %s".formatted(context.cell(), root));
+                    "Cell %d already has the graph %s, so the graph cannot move there"
+                            .formatted(context.cell(), root));
         }
         var _ = accept(tx, graphs, begin.manifest());
         all.forEach(graph -> reassignToRoot(tx, graph, root));
@@ -264,7 +265,7 @@ final class Receiver {
         if (stored != sent) {
             throw HedgerowException.of(
                     Failure.CORRUPT,
-                    "The destination received only %d of %d pages of the graph %s"
+                    "The destination received only %d of %d pages of the graph %s; start the move again"
                             .formatted(stored, sent, row.root()));
         }
     }

@@ -199,7 +199,7 @@ final class ModelHub {
                     && !tag.equals(HexFormat.of().formatHex(content.getMessageDigest().digest()))) {
                 throw new ProviderFailure(
                         Failure.UNAVAILABLE,
-                        "the download of %s has a wrong checksum".formatted(name));
+                        "the download of %s has a wrong checksum. Try again.".formatted(name));
             }
             channel.force(true);
         } catch (NoSuchAlgorithmException e) {

@@ -66,7 +66,7 @@ public final class Releases {
                         QueryKeys::keptPrefix,
                         _ -> {
                             throw new IllegalArgumentException(
-                                    "unexpected row in the key range reserved for protection names");
+                                    "a dump must not contain rows of the kind 'kept'");
                         }));
     }
 
@@ -223,7 +223,7 @@ public final class Releases {
                 versions.drop(graph.id());
                 throw HedgerowException.of(
                         Failure.CORRUPT,
-                        "Cannot release the commit %s: it has %,d nodes and relationships in memory, but %,d in the store."
+                        "Cannot release the commit %s: it has %,d nodes and relationships in memory, but %,d in the store. The copy in memory was discarded; try again."
                                 .formatted(version.commit(), version.count(), stored));
             }
         }

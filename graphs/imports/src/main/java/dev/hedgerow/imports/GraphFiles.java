@@ -302,7 +302,8 @@ final class GraphFiles {
         values.put(TO, to.text());
         List<String> types = labels(file, row, "");
         if (types.size() > 1) {
-            throw new IllegalArgumentException("the relationship has several types");
+            throw new IllegalArgumentException(
+                    "the relationship has several types, but must have exactly one");
         }
         return List.of(types.getFirst(), labelOf(from), labelOf(to));
     }

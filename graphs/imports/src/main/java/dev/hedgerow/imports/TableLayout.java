@@ -450,7 +450,9 @@ final class TableLayout {
         List<String> own =
                 isEdge() ? ends.stream().map(end -> end.column().name()).toList() : List.of();
         if (choice.isNode() ? isEdge() : !(choice.ends().isEmpty() || choice.ends().equals(own))) {
-            throw contradiction(isEdge() ? "relationships between " + own : "nodes", stored);
+            throw contradiction(
+                    isEdge() ? "relationships between " + own : "nodes instead of relationships",
+                    stored);
         }
         List<String> parts =
                 ends.stream()
@@ -486,7 +488,7 @@ final class TableLayout {
     private HedgerowException contradiction(String decision, Optional<TargetGraph> stored) {
         return HedgerowException.of(
                 Failure.INVALID_REQUEST,
-                "The options for %s conflict with the schema: %s has %s. "
+                "The options for %s conflict with the schema, in which the type %s has %s. "
                                 .formatted(table.name(), type.name(), decision)
                         + stored.map(graph -> graph.remedy(type.name()))
                                 .orElse("Change the schema, or delete its file"));

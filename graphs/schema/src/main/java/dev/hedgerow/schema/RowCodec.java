@@ -1,6 +1,5 @@
 package dev.hedgerow.schema;
 
-import dev.hedgerow.kernel.Failure;
 import dev.hedgerow.kernel.HedgerowException;
 import dev.hedgerow.schema.value.PropertyValues;
 import dev.hedgerow.schema.value.TupleConverter;
@@ -93,8 +92,8 @@ public final class RowCodec {
     public Map<Integer, Object> decode(Tuple stored) {
         int pairs = stored.size() / 2;
         if (2 * pairs != stored.size()) {
-            throw HedgerowException.of(
-                    Failure.CORRUPT, "A stored row is corrupt: a property number has no value");
+            throw HedgerowException.corrupt(
+                    "A stored row is corrupt: a property number has no value");
         }
         var numbers = new int[pairs + filled.size()];
         var values = new Object[numbers.length];
@@ -105,8 +104,7 @@ public final class RowCodec {
         for (int i = 0; i < pairs; i++) {
             long number = stored.number(2 * i);
             if (number <= last) {
-                throw HedgerowException.of(
-                        Failure.CORRUPT,
+                throw HedgerowException.corrupt(
                         "A stored row is corrupt: its property numbers are out of order");
             }
             last = number;

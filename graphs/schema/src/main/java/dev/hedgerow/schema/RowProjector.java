@@ -1,7 +1,6 @@
 package dev.hedgerow.schema;
 
 import dev.hedgerow.files.ColumnSink;
-import dev.hedgerow.kernel.Failure;
 import dev.hedgerow.kernel.HedgerowException;
 import dev.hedgerow.schema.value.TupleConverter;
 import dev.hedgerow.store.EntryBatch;
@@ -140,8 +139,7 @@ public final class RowProjector {
         while (cursor.hasNext()) {
             long number = cursor.number();
             if (number <= last) {
-                throw HedgerowException.of(
-                        Failure.CORRUPT,
+                throw HedgerowException.corrupt(
                         "A stored row is corrupt: its property numbers are out of order");
             }
             last = number;

@@ -1,7 +1,6 @@
 package dev.hedgerow.schema;
 
 import dev.hedgerow.kernel.Digests;
-import dev.hedgerow.kernel.Failure;
 import dev.hedgerow.kernel.HeapSize;
 import dev.hedgerow.kernel.HedgerowException;
 import dev.hedgerow.kernel.ValueMap;
@@ -393,8 +392,7 @@ public final class Schema implements HeapSize {
     }
 
     private HedgerowException unknown(String kind, int number) {
-        return HedgerowException.of(
-                Failure.CORRUPT,
+        return HedgerowException.corrupt(
                 "A stored key names the %s type %d, which version %d of the schema does not have"
                         .formatted(kind, number, version));
     }

@@ -55,7 +55,11 @@ final class ClusterFolder {
         try {
             return Optional.of(Json.read(read(name), type));
         } catch (JacksonException e) {
-            throw HedgerowException.causedBy(e, Failure.CORRUPT, "%s is corrupt".formatted(file));
+            throw HedgerowException.causedBy(
+                    e,
+                    Failure.CORRUPT,
+                    "%s is corrupt; remove this member from the cluster, and let it join again with an empty data directory, or restore a backup"
+                            .formatted(file));
         }
     }
 

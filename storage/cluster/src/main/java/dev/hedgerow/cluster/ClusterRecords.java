@@ -113,7 +113,7 @@ final class ClusterRecords {
             throw HedgerowException.causedBy(
                     e,
                     Failure.CORRUPT,
-                    "Cannot decrypt the key of the cluster's certificate authority with this server's secret");
+                    "Cannot decrypt the key of the cluster's certificate authority with this server's secret; the file cluster/secret must be the same on all members");
         }
     }
 

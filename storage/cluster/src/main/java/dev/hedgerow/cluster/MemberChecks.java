@@ -68,7 +68,8 @@ final class MemberChecks extends ForwardingStore {
         try {
             return Files.getFileStore(data).getUsableSpace();
         } catch (IOException e) {
-            throw HedgerowException.ofFile(e, "The free space of %s is unknown".formatted(data));
+            throw HedgerowException.ofFile(
+                    e, "Cannot determine the free disk space of %s".formatted(data));
         }
     }
 

@@ -104,7 +104,7 @@ public record ServerCertificate(PrivateKey key, List<X509Certificate> chain) {
             throw HedgerowException.causedBy(
                     e,
                     Failure.INVALID_CONFIGURATION,
-                    "The TLS certificate for client connections cannot be used");
+                    "The TLS certificate for client connections cannot be used: check the certificate and its private key");
         }
     }
 

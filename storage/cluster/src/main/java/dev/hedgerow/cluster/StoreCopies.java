@@ -125,7 +125,8 @@ final class StoreCopies {
         if (copy == null) {
             throw HedgerowException.of(
                     Failure.NOT_FOUND,
-                    "This server has no copy of the store for %s".formatted(member));
+                    "This server has no copy of the store for %s; restart that member to request a new copy"
+                            .formatted(member));
         }
         copy.renew();
         return copy;
@@ -287,7 +288,9 @@ final class StoreCopies {
             Path file = target.resolve(name).normalize();
             if (!file.startsWith(target)) {
                 throw HedgerowException.of(
-                        Failure.CORRUPT, "%s sent a file outside of the copy".formatted(source));
+                        Failure.CORRUPT,
+                        "Cannot copy the store: %s sent a file path outside of the copy"
+                                .formatted(source));
             }
             DurableFiles.make(file.resolveSibling(""));
             try (var out = Files.newOutputStream(file)) {
@@ -296,7 +299,8 @@ final class StoreCopies {
                     if (part.length == 0) {
                         throw HedgerowException.of(
                                 Failure.CORRUPT,
-                                "%s of %s is shorter than expected".formatted(name, source));
+                                "Cannot copy the store: the file %s from %s is shorter than expected"
+                                        .formatted(name, source));
                     }
                     out.write(part);
                     offset += part.length;

@@ -178,7 +178,9 @@ public final class RatisLog implements ReplicatedLog {
             return started.getDivision(groupId);
         } catch (IOException e) {
             throw HedgerowException.causedBy(
-                    e, Failure.UNAVAILABLE, "This server is not a member of the cluster any more");
+                    e,
+                    Failure.UNAVAILABLE,
+                    "This server is not a member of the cluster any more; connect to another server");
         }
     }
 

@@ -156,7 +156,7 @@ final class RatisStateMachine extends BaseStateMachine {
             listener.failed(
                     HedgerowException.of(
                             Failure.WRONG_STATE,
-                            "The replicated log has stopped: this server was removed from the cluster, or an error before this message is the cause"));
+                            "The replicated log has stopped: this server was removed from the cluster, or failed; see the earlier errors in the server log"));
         }
     }
 

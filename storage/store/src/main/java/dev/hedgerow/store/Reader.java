@@ -1,7 +1,6 @@
 package dev.hedgerow.store;
 
 import dev.hedgerow.kernel.CommitTimestamp;
-import dev.hedgerow.kernel.Failure;
 import dev.hedgerow.kernel.HedgerowException;
 import java.util.Iterator;
 import java.util.List;
@@ -109,11 +108,8 @@ public interface Reader {
                     | IllegalStateException
                     | IndexOutOfBoundsException
                     | HedgerowException e) {
-                throw HedgerowException.causedBy(
-                        e,
-                        Failure.CORRUPT,
-                        "The row %s cannot be read: %s. Restore it from a backup."
-                                .formatted(key, e.getMessage()));
+                throw HedgerowException.corrupt(
+                        e, "The row %s cannot be read: %s".formatted(key, e.getMessage()));
             }
         }
     }

@@ -225,7 +225,8 @@ public final class SpillFile implements AutoCloseable {
 
         private static HedgerowException damaged() {
             return HedgerowException.of(
-                    Failure.CORRUPT, "A temporary file was damaged while rows were sorted");
+                    Failure.CORRUPT,
+                    "A temporary file was damaged while rows were sorted; check the disk, and try again");
         }
     }
 }

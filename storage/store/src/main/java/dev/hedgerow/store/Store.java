@@ -254,7 +254,7 @@ public interface Store extends AutoCloseable {
             if (protections > COPIED_PROTECTIONS_MAX) {
                 throw HedgerowException.of(
                         Failure.LIMIT_EXCEEDED,
-                        "The graph keeps %,d fork points, merge bases and releases, and at most %,d can be dumped, moved or hibernated: delete branches or tags first"
+                        "The graph keeps %,d fork points, merge bases and releases, but a dump, move or hibernation supports at most %,d: delete branches or tags first"
                                 .formatted(protections, COPIED_PROTECTIONS_MAX));
             }
         }

@@ -171,7 +171,7 @@ final class TupleDecoder {
     }
 
     private static HedgerowException early() {
-        return HedgerowException.of(Failure.CORRUPT, "A stored tuple is truncated");
+        return HedgerowException.corrupt("A stored tuple is truncated");
     }
 
     byte[] unescaped(int from, int to) {
@@ -199,8 +199,7 @@ final class TupleDecoder {
     private static int size(byte tag) {
         int bytes = Math.abs(tag - TupleEncoder.ZERO);
         if (bytes > 8) {
-            throw HedgerowException.of(
-                    Failure.CORRUPT, "A stored tuple has the unknown tag " + tag);
+            throw HedgerowException.corrupt("A stored tuple has the unknown tag " + tag);
         }
         return bytes;
     }
@@ -234,8 +233,7 @@ final class TupleDecoder {
     }
 
     static HedgerowException unexpected(byte tag, String requested) {
-        return HedgerowException.of(
-                Failure.CORRUPT,
+        return HedgerowException.corrupt(
                 "A stored tuple has the tag %d in place of %s".formatted(tag, requested));
     }
 

@@ -41,10 +41,8 @@ public final class Json {
         try {
             return (ObjectNode) MAPPER.readTree(json);
         } catch (JacksonException | ClassCastException e) {
-            throw HedgerowException.causedBy(
-                    e,
-                    Failure.CORRUPT,
-                    "A stored operation record is corrupt: expected a JSON object");
+            throw HedgerowException.corrupt(
+                    e, "A stored operation record is corrupt: expected a JSON object");
         }
     }
 

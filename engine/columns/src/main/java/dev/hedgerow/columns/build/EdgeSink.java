@@ -13,7 +13,6 @@ import dev.hedgerow.columns.table.KeyLookup;
 import dev.hedgerow.columns.table.NodeTable;
 import dev.hedgerow.columns.table.Rows;
 import dev.hedgerow.files.ColumnSink;
-import dev.hedgerow.kernel.Failure;
 import dev.hedgerow.kernel.HedgerowException;
 import dev.hedgerow.schema.EdgeType;
 import dev.hedgerow.schema.Property;
@@ -128,8 +127,7 @@ final class EdgeSink implements ColumnSink {
     @Override
     public void endRow() {
         if (source < 0 || target < 0) {
-            throw HedgerowException.of(
-                    Failure.CORRUPT,
+            throw HedgerowException.corrupt(
                     "A stored %s relationship refers to a node that does not exist"
                             .formatted(type.name()));
         }

@@ -5,7 +5,6 @@ import dev.hedgerow.columns.table.OpenValueMapper;
 import dev.hedgerow.graph.Change;
 import dev.hedgerow.graph.Edge;
 import dev.hedgerow.graph.EntityKey;
-import dev.hedgerow.kernel.Failure;
 import dev.hedgerow.kernel.HedgerowException;
 import dev.hedgerow.schema.OpenRow;
 import dev.hedgerow.schema.OpenValues;
@@ -135,8 +134,7 @@ final class OpenEditor {
         int source = nodes.find(id(edge.from()));
         int target = nodes.find(id(edge.to()));
         if (source < 0 || target < 0) {
-            throw HedgerowException.of(
-                    Failure.CORRUPT,
+            throw HedgerowException.corrupt(
                     "The stored %s refers to a node that does not exist".formatted(edge.entity()));
         }
         put(false, row, change, source, target);

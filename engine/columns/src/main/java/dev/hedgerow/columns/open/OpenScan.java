@@ -4,7 +4,6 @@ import dev.hedgerow.columns.chunk.ChunkTarget;
 import dev.hedgerow.columns.chunk.Footprint;
 import dev.hedgerow.columns.chunk.Paged;
 import dev.hedgerow.graph.GraphView;
-import dev.hedgerow.kernel.Failure;
 import dev.hedgerow.kernel.HedgerowException;
 import dev.hedgerow.schema.EntityType;
 import dev.hedgerow.schema.OpenRow;
@@ -86,8 +85,7 @@ public final class OpenScan {
         int only = nodes.index().onlyRow((int) nodes.hash(id));
         int row = only >= 0 ? only : nodes.find(id);
         if (row < 0) {
-            throw HedgerowException.of(
-                    Failure.CORRUPT,
+            throw HedgerowException.corrupt(
                     "A stored relationship refers to the node %s, which does not exist"
                             .formatted(id));
         }

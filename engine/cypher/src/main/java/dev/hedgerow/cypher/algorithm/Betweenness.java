@@ -148,7 +148,7 @@ public final class Betweenness {
         if (distance == distances[node] && graph.targets[at] != node) {
             // The count of paths would depend on the order of the nodes.
             throw CypherError.PROCEDURE_CALL_FAILED.of(
-                    "Betweenness needs weights that make a path longer, and %s adds nothing to %s. Give these relationships a larger weight, or leave them out."
+                    "Betweenness needs weights that make a path longer, but the weight %s adds nothing to the distance %s. Give these relationships a larger weight, or leave them out."
                             .formatted(weight, distances[node]));
         }
         return distance;

@@ -237,7 +237,7 @@ final class PatternBuilder {
                 && whole.quantifier() == null) {
             Pattern inner = parenthesized(whole, mode);
             if (path != null && inner.path() != null) {
-                throw SourcePositions.unsupported(whole, "Give the path one name.");
+                throw SourcePositions.unsupported(whole, "A path must have at most one variable.");
             }
             return path == null ? inner : inner.withPath(path);
         }

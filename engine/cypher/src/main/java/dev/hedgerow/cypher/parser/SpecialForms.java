@@ -180,7 +180,9 @@ final class SpecialForms {
     private Expression interpolated(ParserRuleContext context, Position at) {
         List<ParserRuleContext> parts = context.getRuleContexts(ParserRuleContext.class);
         if (parts.size() > ExpressionBuilder.OPERANDS_MAX) {
-            throw SourcePositions.unsupported(context, "The string has too many parts.");
+            throw SourcePositions.unsupported(
+                    context,
+                    "The string has too many parts. Split it into several interpolated strings.");
         }
         Expression text = new Literal("");
         for (ParserRuleContext part : parts) {

@@ -350,7 +350,9 @@ public final class QueryAnalyzer {
             StaticType type = expressions.type(entity, variables);
             if (!DELETABLE.contains(type)) {
                 throw CypherError.INVALID_ARGUMENT_TYPE.at(
-                        delete.position(), "A %s cannot be deleted.".formatted(type));
+                        delete.position(),
+                        "A %s cannot be deleted. DELETE accepts only nodes, relationships and paths."
+                                .formatted(type));
             }
         }
     }

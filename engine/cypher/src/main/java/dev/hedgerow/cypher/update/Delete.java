@@ -130,7 +130,8 @@ public record Delete(boolean detach, List<CompiledExpression> entities) implemen
             }
             default ->
                     throw CypherError.INVALID_ARGUMENT_TYPE.of(
-                            "%s cannot be deleted.".formatted(ValueFormat.described(entity)));
+                            "%s cannot be deleted. DELETE accepts only nodes, relationships and paths."
+                                    .formatted(ValueFormat.described(entity)));
         }
     }
 

@@ -239,7 +239,7 @@ public final class GraphReplacement {
         if (purging.stream().anyMatch(each -> link.call(each.cell(), IS_PURGING, each.graph()))) {
             throw HedgerowException.of(
                     Failure.LOCKED,
-                    "The graphs that this one has replaced are being purged; the erasure continues later");
+                    "Earlier copies of this graph, which a restore replaced, are being purged; the erasure continues later");
         }
         List<GraphId> ids = purging.stream().map(Begun::graph).toList();
         steps.commit(

@@ -5,7 +5,6 @@ import dev.hedgerow.fleet.InstanceState;
 import dev.hedgerow.kernel.DiskBudget;
 import dev.hedgerow.kernel.DurableFiles;
 import dev.hedgerow.kernel.Environment;
-import dev.hedgerow.kernel.Failure;
 import dev.hedgerow.kernel.HedgerowException;
 import dev.hedgerow.kernel.Ids;
 import dev.hedgerow.kernel.InstanceId;
@@ -153,8 +152,7 @@ public record Identity(InstanceId instance, VolumeId volume, long incarnation, l
                             Long.parseLong(words[2]),
                             Long.parseLong(words[3])));
         } catch (IOException | RuntimeException e) {
-            throw HedgerowException.causedBy(
-                    e, Failure.CORRUPT, "The file %s is corrupt".formatted(file));
+            throw HedgerowException.corrupt(e, "The file %s is corrupt".formatted(file));
         }
     }
 

@@ -336,7 +336,7 @@ public final class LeasedTransactions {
                         after(
                                 HedgerowException.of(
                                         isCommitting ? Failure.OUTCOME_UNKNOWN : Failure.INTERNAL,
-                                        "The transaction failed with an unexpected error")));
+                                        "The transaction failed with an unexpected error, which is a bug; the server log has the cause")));
                 throw e;
             } finally {
                 renew();

@@ -335,7 +335,8 @@ final class Projections {
                 if (!graph.tag(name).created().equals(created)) {
                     throw HedgerowException.of(
                             Failure.BRANCH_NOT_FOUND,
-                            "The tag '%s' was deleted and created again.".formatted(name));
+                            "The tag '%s' was deleted and created again, so the projection is stale. Project the graph again."
+                                    .formatted(name));
                 }
             };
         }

@@ -250,7 +250,7 @@ final class SearchPlan {
     private void requireUseful() {
         String reasons = warnings.stream().map(each -> " " + each).collect(Collectors.joining());
         if (spaces.isEmpty() && !request.meaning().vector().isEmpty()) {
-            throw invalid("No vector index can be searched with the vector." + reasons);
+            throw invalid("No vector index matches the query vector." + reasons);
         }
         if (request.meaning().model().isPresent() && !usesRequestedModel) {
             throw invalid(

@@ -210,7 +210,7 @@ public final class Workspace implements AutoCloseable {
         }
         boolean isSameSchema = own.schema().version() == head.schema().version();
         if (!isSameSchema && !writes.hasSameLayout(own.schema(), head.schema())) {
-            throw conflict("the schema of what it writes");
+            throw conflict("the schema of the written data");
         }
         try (GraphView view = graph.view(new ViewAddress.AtCommit(head.commit()))) {
             Optional<EntityKey> changed =
@@ -233,7 +233,7 @@ public final class Workspace implements AutoCloseable {
 
     private static void requireAncestor(GraphVersion own, Commit.Lineage head) {
         if (!PrivateVersions.descends(head, own)) {
-            throw conflict("the history of its branch");
+            throw conflict("the branch's history");
         }
     }
 
@@ -328,7 +328,7 @@ public final class Workspace implements AutoCloseable {
                 break;
             }
         }
-        throw conflict("what a statement writes");
+        throw conflict("data that a statement writes");
     }
 
     private List<LockTable.Request> reserveAndListLocks(Draft.Executed<?> draft) {
@@ -490,7 +490,7 @@ public final class Workspace implements AutoCloseable {
                 requireAncestor(current(), head.lineage());
             }
         } else if (isSerializable) {
-            throw conflict("what was read");
+            throw conflict("data that was read");
         } else {
             var _ = snapshot(deadline, ResourceAccount.UNLIMITED);
         }

@@ -92,7 +92,9 @@ final class ReplicationStream implements ChangeLog {
         if (extent().filter(each -> each.oldest() <= position).isEmpty()) {
             throw HedgerowException.of(
                     Failure.INPUT_OUTPUT,
-                    "Another reader has advanced the replication slot " + slot);
+                    "Another reader has advanced the replication slot "
+                            + slot
+                            + ", so changes may be missing; do not share the slot with other consumers");
         }
         decoder = new PgOutput(position);
         silence = clock.deadline(SILENCE_MAX);

@@ -105,7 +105,8 @@ final class ColumnPages implements PageReader {
                             case DATA_PAGE_V2 -> version2(header, stored);
                             case INDEX_PAGE -> null;
                             case DICTIONARY_PAGE ->
-                                    throw new IOException("it has a second dictionary");
+                                    throw new IOException(
+                                            "it has a second dictionary, so the file is damaged");
                         };
                 release(stored.length);
                 if (page != null && page.getValueCount() > 0) {
@@ -129,7 +130,8 @@ final class ColumnPages implements PageReader {
             var crc = new CRC32();
             crc.update(stored);
             if ((int) crc.getValue() != header.getCrc()) {
-                throw new IOException("a page has a wrong checksum");
+                throw new IOException(
+                        "a page has a wrong checksum, so the file is damaged; copy or export it again");
             }
         }
         return stored;
@@ -192,13 +194,13 @@ final class ColumnPages implements PageReader {
 
     private void checkStart(int repetitionLevel) throws IOException {
         if (values == 0 && repetitionLevel != 0) {
-            throw new IOException("it begins in the middle of a row");
+            throw new IOException("it begins in the middle of a row, so the file is damaged");
         }
     }
 
     private void reserve(long bytes) {
         if (bytes < 0) {
-            throw failed(new IOException("a page has a negative size"));
+            throw failed(new IOException("a page has a negative size, so the file is damaged"));
         }
         try {
             memory.reserve(bytes);

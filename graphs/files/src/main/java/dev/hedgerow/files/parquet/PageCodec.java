@@ -58,7 +58,7 @@ final class PageCodec {
                                             "LZO compression is not supported: write the file with Snappy or Zstandard");
                         };
         if (found != size) {
-            throw new IOException("a page does not have its declared size");
+            throw new IOException("a page does not have its declared size, so the file is damaged");
         }
         return plain;
     }

@@ -75,7 +75,7 @@ public final class GexfSource extends XmlSource {
                 Stream.of(domain, id, title, type, fallback).mapToInt(String::length).sum();
         if (declared.size() == Csv.MAX_COLUMNS || declaredCharacters > DECLARED_CHARACTERS_MAX) {
             throw new XMLStreamException(
-                    "expected at most %d attributes, with 1 MiB together"
+                    "expected at most %d attributes, whose declarations total at most 1 MiB"
                             .formatted(Csv.MAX_COLUMNS));
         }
         declared.put(

@@ -70,7 +70,8 @@ abstract class XmlSource extends DocumentSource {
             names.add(xml.getPITarget());
         }
         if (names.size() > NAMES_MAX) {
-            throw new XMLStreamException("it has too many different names");
+            throw new XMLStreamException(
+                    "the XML has too many different names of elements, attributes and namespaces");
         }
         return event;
     }

@@ -167,8 +167,7 @@ public final class Finder {
                 return branchOverlay
                         .get(space -> space.row(ref))
                         .orElseThrow(() ->
-                                HedgerowException.of(
-                                        Failure.CORRUPT,
+                                HedgerowException.corrupt(
                                         "An index of %s is corrupt: it refers to the missing row %s"
                                                 .formatted(type.name(), rowMapper.key(ref))));
             }

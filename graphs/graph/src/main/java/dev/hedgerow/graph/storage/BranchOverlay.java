@@ -4,7 +4,6 @@ import dev.hedgerow.graph.Commit;
 import dev.hedgerow.graph.Segment;
 import dev.hedgerow.graph.storage.KeySummary.Probe;
 import dev.hedgerow.kernel.CommitTimestamp;
-import dev.hedgerow.kernel.Failure;
 import dev.hedgerow.kernel.GraphId;
 import dev.hedgerow.kernel.HedgerowException;
 import dev.hedgerow.schema.EntityType;
@@ -279,8 +278,7 @@ public final class BranchOverlay {
         return get(BranchKeys::head)
                 .map(entry -> entry.tuple().stamp(0))
                 .orElseThrow(() ->
-                        HedgerowException.of(
-                                Failure.CORRUPT,
+                        HedgerowException.corrupt(
                                 "Stored data is corrupt: a branch has no head commit"));
     }
 

@@ -9,7 +9,6 @@ import dev.hedgerow.graph.branch.Ownership;
 import dev.hedgerow.graph.storage.Ref.EdgeRef;
 import dev.hedgerow.graph.storage.Ref.NodeRef;
 import dev.hedgerow.kernel.CommitTimestamp;
-import dev.hedgerow.kernel.Failure;
 import dev.hedgerow.kernel.HedgerowException;
 import dev.hedgerow.schema.EntityType;
 import dev.hedgerow.schema.NodeType;
@@ -276,8 +275,8 @@ public final class CommitCodec {
             case CommitTimestamp load -> storedChunks(reader, space, load, first);
             case null -> storedChunks(reader, space, stamp(entry.key()), first);
             default ->
-                    throw HedgerowException.of(
-                            Failure.CORRUPT, "The log entry %s is damaged".formatted(entry.key()));
+                    throw HedgerowException.corrupt(
+                            "The log entry %s is damaged".formatted(entry.key()));
         };
     }
 
@@ -364,8 +363,7 @@ public final class CommitCodec {
             case "u" -> Change.Kind.UPDATED;
             case "d" -> Change.Kind.DELETED;
             default ->
-                    throw HedgerowException.of(
-                            Failure.CORRUPT,
+                    throw HedgerowException.corrupt(
                             "Corrupt commit log entry: unknown change type " + letter);
         };
     }

@@ -204,7 +204,7 @@ public record ResolvedView(BranchRecord branch, CommitTimestamp at) {
         if (time.isAfter(present.plus(endsADay ? DAY : MINUTE))) {
             throw HedgerowException.of(
                     Failure.INVALID_REQUEST,
-                    "%s is in the future: it is %s now"
+                    "%s is in the future: the current time is %s"
                             .formatted(time, present.truncatedTo(ChronoUnit.SECONDS)));
         }
         return CommitTimestamp.endOf(time).min(now.stamp());

@@ -3,7 +3,6 @@ package dev.hedgerow.graph.storage;
 import com.github.benmanes.caffeine.cache.Cache;
 import com.github.benmanes.caffeine.cache.Caffeine;
 import dev.hedgerow.kernel.CacheBudget;
-import dev.hedgerow.kernel.Failure;
 import dev.hedgerow.kernel.GraphId;
 import dev.hedgerow.kernel.HedgerowException;
 import dev.hedgerow.schema.Schema;
@@ -183,8 +182,7 @@ public final class SchemaVersions {
         return reader.get(GraphKeys.schema(version.graph(), version.number()))
                 .map(Entry::tuple)
                 .orElseThrow(() ->
-                        HedgerowException.of(
-                                Failure.CORRUPT,
+                        HedgerowException.corrupt(
                                 "The graph %s has no schema version %d"
                                         .formatted(version.graph(), version.number())));
     }

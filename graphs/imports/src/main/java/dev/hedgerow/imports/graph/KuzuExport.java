@@ -142,7 +142,7 @@ public final class KuzuExport {
         if (tables.size() >= TABLES_MAX
                 || (key.isEmpty() ? ends.isEmpty() : !types.containsKey(key))) {
             throw new IllegalArgumentException(
-                    "expected at most %,d tables, each with a key or with ends"
+                    "expected at most %,d tables, each with a primary key or with FROM and TO"
                             .formatted(TABLES_MAX));
         }
         ImportResources.account().reserve(16L * line.length());

@@ -250,19 +250,19 @@ public final class SchemaCodec {
             if (stored.number(0) != FORMAT) {
                 throw HedgerowException.of(
                         Failure.WRONG_STATE,
-                        "A stored schema has format %d; this version reads format %d: use a newer"
+                        "A stored schema has format %d; this version reads format %d: use a newer version of Hedgerow"
                                 .formatted(stored.number(0), FORMAT));
             }
             return numbered(
                     stored, SchemaCompiler.compile("stored schema", stored.string(3), _ -> {}));
         } catch (IllegalStateException | IllegalArgumentException | IndexOutOfBoundsException e) {
-            throw HedgerowException.causedBy(e, Failure.CORRUPT, "A stored schema is damaged");
+            throw HedgerowException.corrupt(e, "The graph's stored schema is damaged");
         } catch (HedgerowException e) {
             if (e.failure() == Failure.CORRUPT || e.failure() == Failure.WRONG_STATE) {
                 throw e;
             }
-            throw HedgerowException.causedBy(
-                    e, Failure.CORRUPT, "A stored schema is damaged: " + e.getMessage());
+            throw HedgerowException.corrupt(
+                    e, "The graph's stored schema is damaged: " + e.getMessage());
         }
     }
 

@@ -1,6 +1,5 @@
 package dev.hedgerow.schema.value;
 
-import dev.hedgerow.kernel.Failure;
 import dev.hedgerow.kernel.FloatList;
 import dev.hedgerow.kernel.HedgerowException;
 import dev.hedgerow.schema.Blob;
@@ -136,8 +135,7 @@ final class OpenCodec {
             case BYTES -> new Blob(tagged.bytes(1));
             case VECTOR -> new Vector(TupleConverter.floats(tagged.bytes(1)));
             default ->
-                    throw HedgerowException.of(
-                            Failure.CORRUPT,
+                    throw HedgerowException.corrupt(
                             "A stored value has the unknown tag " + tagged.number(0));
         };
     }

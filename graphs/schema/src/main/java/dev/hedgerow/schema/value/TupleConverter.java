@@ -1,6 +1,5 @@
 package dev.hedgerow.schema.value;
 
-import dev.hedgerow.kernel.Failure;
 import dev.hedgerow.kernel.HedgerowException;
 import dev.hedgerow.schema.Blob;
 import dev.hedgerow.schema.Json;
@@ -63,8 +62,7 @@ public final class TupleConverter {
                 case Scalar _, ValueType.Enumeration _ -> element;
             };
         } catch (ClassCastException | DateTimeException | ArithmeticException e) {
-            throw HedgerowException.causedBy(
-                    e, Failure.CORRUPT, "A stored value is not of its type " + type);
+            throw HedgerowException.corrupt(e, "A stored value is not of its type " + type);
         }
     }
 

@@ -17,7 +17,11 @@ record JsonFile<T>(Path path, Class<T> type) {
                     ? Optional.of(JsonMapper.shared().readValue(path, type))
                     : Optional.empty();
         } catch (JacksonException e) {
-            throw HedgerowException.causedBy(e, Failure.CORRUPT, "%s is corrupt".formatted(path));
+            throw HedgerowException.causedBy(
+                    e,
+                    Failure.CORRUPT,
+                    "%s is corrupt; remove this member from the cluster, and let it join again with an empty data directory, or restore a backup"
+                            .formatted(path));
         }
     }
 

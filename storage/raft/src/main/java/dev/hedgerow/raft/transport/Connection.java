@@ -79,7 +79,9 @@ final class Connection implements AutoCloseable {
                         CertificateAuthority.generation(
                                 (X509Certificate) socket.getSession().getPeerCertificates()[0]));
         if (hasReplacedKey()) {
-            throw new ProtocolException("%s has replaced this certificate".formatted(name));
+            throw new ProtocolException(
+                    "%s has replaced this certificate with a newer one, so it is no longer accepted"
+                            .formatted(name));
         }
         return new InstanceId(name);
     }

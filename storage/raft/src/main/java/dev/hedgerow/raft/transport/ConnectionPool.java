@@ -114,7 +114,7 @@ final class ConnectionPool {
                             awaited.exceptionNow().getMessage(), awaited.exceptionNow());
                 }
             }
-            throw new IOException("No connection was available in time");
+            throw new IOException("Timed out waiting for a connection to the member");
         } finally {
             lock.unlock();
         }
@@ -191,7 +191,9 @@ final class ConnectionPool {
         try {
             InstanceId found = connection.handshake();
             if (!found.equals(member)) {
-                throw new ProtocolException("the address belongs to %s".formatted(found));
+                throw new ProtocolException(
+                        "the address belongs to %s instead of the expected member %s; check the --cluster-address of both"
+                                .formatted(found, member));
             }
         } catch (IOException e) {
             connection.close();

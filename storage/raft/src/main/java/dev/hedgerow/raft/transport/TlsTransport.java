@@ -152,7 +152,8 @@ public final class TlsTransport implements PeerTransport, AutoCloseable {
             if (handler == null) {
                 throw HedgerowException.of(
                         Failure.UNAVAILABLE,
-                        "%s does not answer requests for '%s'".formatted(self, request.service()));
+                        "%s does not answer requests for '%s'; it may still be starting, or run another release"
+                                .formatted(self, request.service()));
             }
             return PeerMessage.answer(handler.answer(from, request.body()));
         } catch (HedgerowException e) {

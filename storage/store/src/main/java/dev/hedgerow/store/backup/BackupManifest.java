@@ -53,7 +53,8 @@ public final class BackupManifest {
         try {
             return parse(Files.readString(file, US_ASCII));
         } catch (IOException | IllegalArgumentException | IndexOutOfBoundsException e) {
-            throw HedgerowException.causedBy(e, Failure.CORRUPT, "%s is corrupt".formatted(file));
+            throw HedgerowException.causedBy(
+                    e, Failure.CORRUPT, "%s is corrupt; use another backup".formatted(file));
         }
     }
 

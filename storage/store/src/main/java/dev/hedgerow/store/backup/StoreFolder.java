@@ -75,11 +75,11 @@ public final class StoreFolder {
                 return Integer.parseInt(text.substring(LINE.length()));
             }
         } catch (IOException | NumberFormatException e) {
-            throw HedgerowException.causedBy(
-                    e, Failure.CORRUPT, "%s does not say which format it has".formatted(file));
+            throw HedgerowException.corrupt(
+                    e, "The store's format file %s is unreadable or corrupt".formatted(file));
         }
-        throw HedgerowException.of(
-                Failure.CORRUPT, "%s does not say which format it has".formatted(file));
+        throw HedgerowException.corrupt(
+                "The store's format file %s is unreadable or corrupt".formatted(file));
     }
 
     /** Writes the format file, unless it exists. */

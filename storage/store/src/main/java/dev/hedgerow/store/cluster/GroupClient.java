@@ -236,7 +236,9 @@ public final class GroupClient {
             proposal.decide(
                     new Verdict.Failed(
                             HedgerowException.of(
-                                    Failure.OUTCOME_UNKNOWN, Failure.OUTCOME_UNKNOWN.sentence())));
+                                    Failure.OUTCOME_UNKNOWN,
+                                    Failure.OUTCOME_UNKNOWN.sentence()
+                                            + "; check whether it was applied before you repeat it")));
         }
     }
 

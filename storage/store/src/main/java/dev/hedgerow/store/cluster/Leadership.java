@@ -97,7 +97,8 @@ final class Leadership implements Leader {
             if (!lease.isReady(term)) {
                 throw HedgerowException.of(
                         Failure.UNAVAILABLE,
-                        "This server does not lead group %d any more".formatted(group.number()));
+                        "This server is no longer the leader of group %d; try again"
+                                .formatted(group.number()));
             }
             if (deadline.passed(clock)) {
                 throw HedgerowException.of(

@@ -122,7 +122,7 @@ final class TermLog implements EntryLog {
         if (group.log().append(term, EntryFormat.write(entry)) != ReplicatedLog.Outcome.APPLIED) {
             throw HedgerowException.of(
                     Failure.OUTCOME_UNKNOWN,
-                    "This server lost the leadership of term %d, so the outcome of the write is unknown"
+                    "This server lost the leadership of term %d, so the outcome of the write is unknown; check whether it was applied before you repeat it"
                             .formatted(term));
         }
         visible.run();

@@ -353,7 +353,8 @@ public final class Sequencer {
                             HedgerowException.causedBy(
                                     cause,
                                     Failure.OUTCOME_UNKNOWN,
-                                    Failure.OUTCOME_UNKNOWN.sentence())));
+                                    Failure.OUTCOME_UNKNOWN.sentence()
+                                            + "; check whether it was applied before you repeat it")));
         }
     }
 

@@ -213,7 +213,7 @@ public final class TransactionRunner {
         if (deadline.passed(environment.clock())) {
             throw HedgerowException.of(
                     Failure.DEADLINE_EXCEEDED,
-                    "The transaction was not committed within %s; nothing was written"
+                    "The transaction was not committed within %s; nothing was written, try again"
                             .formatted(options.timeout()));
         }
         var transaction = startAttempt(() -> coordinator.read(deadline), deadline);

@@ -76,7 +76,8 @@ public final class TwoPhaseCommit {
                             HedgerowException.causedBy(
                                     e,
                                     Failure.OUTCOME_UNKNOWN,
-                                    Failure.OUTCOME_UNKNOWN.sentence())));
+                                    Failure.OUTCOME_UNKNOWN.sentence()
+                                            + "; check whether it was applied before you repeat it")));
         }
     }
 

@@ -133,7 +133,9 @@ public final class LoadClaims {
     /** Refuses rows of a load that was published or given up. */
     public void checkOpen(CommitTimestamp begun) {
         if (!claims.containsKey(begun)) {
-            throw HedgerowException.of(Failure.WRONG_STATE, "The bulk load is no longer active");
+            throw HedgerowException.of(
+                    Failure.WRONG_STATE,
+                    "The bulk load is no longer active: it was already published or aborted, and accepts no more rows");
         }
     }
 

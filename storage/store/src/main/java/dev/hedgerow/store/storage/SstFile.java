@@ -53,7 +53,8 @@ final class SstFile implements AutoCloseable {
             if (found != rows) {
                 throw HedgerowException.of(
                         Failure.CORRUPT,
-                        "%s is corrupt: found %d rows, expected %d".formatted(file, found, rows));
+                        "%s is corrupt: found %d rows, expected %d; check the disk"
+                                .formatted(file, found, rows));
             }
         }
     }

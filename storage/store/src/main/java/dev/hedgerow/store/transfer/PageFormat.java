@@ -41,7 +41,9 @@ final class PageFormat {
     static List<EntryLog.Versioned> decode(byte[] page) {
         var in = new MessageReader(page);
         if (page.length < 3 * Integer.BYTES || in.integer() != checksum(page)) {
-            throw HedgerowException.of(Failure.CORRUPT, "A page of the graph has a wrong checksum");
+            throw HedgerowException.of(
+                    Failure.CORRUPT,
+                    "A page of the graph has a wrong checksum, so this copy of the graph is damaged; repeat the transfer, or use another copy");
         }
         DataFormat.check(in.integer(), "A page of the graph");
         return in.all(each -> new EntryLog.Versioned(each.key(), each.stamp(), each.bytes()));

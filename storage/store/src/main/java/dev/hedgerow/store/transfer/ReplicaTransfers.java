@@ -141,7 +141,7 @@ public final class ReplicaTransfers implements Transfers {
                                 .orElseThrow(() ->
                                         HedgerowException.of(
                                                 Failure.CORRUPT,
-                                                "A transferred page contains rows of another graph"));
+                                                "A transferred page contains rows of another graph, so the copy was rejected; repeat the transfer, or use another copy"));
             }
             newest = newest.max(each.stamp());
         }
