@@ -227,7 +227,7 @@ public record Load(
             }
         } catch (IOException e) {
             throw ClientException.local(
-                    Failure.INPUT_OUTPUT, "Cannot list the export " + folder, e);
+                    Failure.INPUT_OUTPUT, "Cannot read the export directory " + folder, e);
         }
     }
 

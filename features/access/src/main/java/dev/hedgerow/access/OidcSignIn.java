@@ -196,7 +196,7 @@ record OidcSignIn(Core core, Providers providers, Accounts accounts) {
         Instant issued = claims.getIssueTime().toInstant();
         if (issued.isAfter(accounts.now().plus(SKEW_MAX))) {
             throw invalid(
-                    "its iat is in the future; compare the clocks of the provider and the server");
+                    "its issue time (iat) is in the future; compare the clocks of the provider and the server");
         }
         if (claims.getExpirationTime().toInstant().isAfter(issued.plus(LIFETIME_MAX))) {
             throw invalid(
@@ -268,7 +268,7 @@ record OidcSignIn(Core core, Providers providers, Accounts accounts) {
                                             .toInstant()
                                             .isBefore(found.notBefore())) {
                                 throw AccessTokens.rejectedJwt(
-                                        "The user is disabled, or the user's sessions were revoked after this JWT was issued");
+                                        "The user is disabled, or the user's sessions were revoked after this JWT was issued: sign in again, or ask an administrator to enable the user");
                             }
                             // a client's first requests arrive together
                             if (!core.accessTokens().exists(tx, secret)) {

@@ -152,7 +152,9 @@ public final class CellBackup implements OperationType<CellBackup.Request> {
         try {
             checkpoint(series, writer);
         } catch (IOException e) {
-            throw HedgerowException.ofFile(e, "The checkpoint of the store cannot be read");
+            throw HedgerowException.ofFile(
+                    e,
+                    "Cannot back up the cell: failed to read its checkpoint from the server's disk");
         }
         return writer.finish(
                 store.expiryTime(),
@@ -238,7 +240,7 @@ public final class CellBackup implements OperationType<CellBackup.Request> {
             in.skipNBytes(from);
             return in.readNBytes(length);
         } catch (IOException e) {
-            throw HedgerowException.ofFile(e, "Cannot read " + file);
+            throw HedgerowException.ofFile(e, "Cannot back up the cell: failed to read " + file);
         }
     }
 
@@ -280,7 +282,7 @@ public final class CellBackup implements OperationType<CellBackup.Request> {
                         StandardOpenOption.CREATE,
                         StandardOpenOption.APPEND);
             } catch (IOException e) {
-                throw HedgerowException.ofFile(e, "Cannot write " + file);
+                throw HedgerowException.ofFile(e, "Cannot write the downloaded backup to " + file);
             }
         }
     }

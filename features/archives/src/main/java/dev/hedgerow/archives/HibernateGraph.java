@@ -204,11 +204,11 @@ record HibernateGraph(Core core, Hibernation hibernation)
                 extent.ranges().forEach(tx::addReadConflict);
                 var _ =
                         export.pass(_ -> {
-                            throw awake(graph, "it was written to in the meantime");
+                            throw awake(graph, "it was just written to; try again");
                         });
                 if (!Arrays.equals(history, transfers.history(tx, extent))
                         || !Hibernation.UNUSED.find(tx, directory).equals(Optional.of(unused))) {
-                    throw awake(graph, "its history was changed meanwhile");
+                    throw awake(graph, "its history just changed; try again");
                 }
                 transfers.hide(tx, extent);
                 Hibernation.UNUSED.delete(tx, directory);

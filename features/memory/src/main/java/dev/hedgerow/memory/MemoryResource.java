@@ -456,7 +456,7 @@ record MemoryResource(Core core, StandingBranches standing) {
         if (!memory.isStanding()) {
             throw HedgerowException.of(
                     Failure.WRONG_STATE,
-                    ("%s has no standing branch in %s, so there is nothing to review: its facts are written"
+                    ("%s has no memory branch of its own in %s, so there is nothing to review: its facts are written"
                                     + " directly to main")
                             .formatted(memory.principal().actor(), memory.graph().entry().name()));
         }

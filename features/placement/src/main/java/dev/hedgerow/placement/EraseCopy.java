@@ -76,7 +76,8 @@ final class EraseCopy implements OperationType<EraseCopy.Request> {
         if (now.state().ended() && now.state() != State.SUCCEEDED) {
             throw HedgerowException.of(
                     Failure.LOCKED,
-                    "The operation %s has not erased another cell's copy".formatted(id));
+                    "Cannot erase the graph's copy in another cell: the operation %s failed or was cancelled there; see 'hedgerow operation show'"
+                            .formatted(id));
         }
         return new Answer(
                 now.state().ended(),

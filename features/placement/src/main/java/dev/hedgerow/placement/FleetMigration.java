@@ -233,7 +233,7 @@ final class FleetMigration implements OperationType<Request> {
                         failed(
                                 request,
                                 row -> row.cell() == child.cell(),
-                                "The operation %s in the graph's cell did not succeed"
+                                "The operation %s in the graph's cell did not succeed: see 'hedgerow operation show'"
                                         .formatted(child)));
     }
 

@@ -76,7 +76,7 @@ final class DatasetKeys {
         if (!isUnique) {
             throw new AutomaticMerges.Declined(
                     ValueTexts.escaped(
-                            "It adds a second %s with the same %s, by which imports find it"
+                            "It adds a second %s with the same %s, which imports use as its key"
                                     .formatted(value.label(), String.join(", ", value.key()))));
         }
     }

@@ -67,7 +67,7 @@ final class Interdiff {
                 .allMatch(step -> step.category() == SchemaStep.Category.ADDITIVE)) {
             throw HedgerowException.of(
                     Failure.WRONG_STATE,
-                    "Cannot show only the changes since then: types or properties have changed. Read the whole review");
+                    "Cannot show only the changes since your last review: types or properties have changed. Read the whole review");
         }
         var earlier = new LinkedHashMap<EntityKey, Row>();
         rows(old).forEach(row -> earlier.put(row.key(), row));
@@ -175,7 +175,7 @@ final class Interdiff {
                 .orElseThrow(() ->
                         HedgerowException.of(
                                 Failure.LIMIT_EXCEEDED,
-                                "Cannot show only the changes since then: the review has too many rows. Compare its commits with 'hedgerow diff'"));
+                                "Cannot show only the changes since your last review: the review has too many rows. Compare its commits with 'hedgerow diff'"));
     }
 
     /**

@@ -484,7 +484,7 @@ final class LeaveOuts {
                             .orElseThrow(() ->
                                     HedgerowException.of(
                                             Failure.WRONG_STATE,
-                                            ("Cannot erase %s: only a fact on a standing branch that never reached %s can be erased."
+                                            ("Cannot erase %s: only a fact on an agent's memory branch that never reached %s can be erased."
                                                             + " Nothing was changed; leave it out without erasing it")
                                                     .formatted(id, Branch.MAIN))));
         }

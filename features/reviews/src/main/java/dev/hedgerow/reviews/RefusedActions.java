@@ -45,7 +45,7 @@ record RefusedActions(Reader now, Principal principal, Graph graph, StoredReview
                         Authorizer.administersAllBranches(principal, graph.entry()),
                         "redact comments: ask an administrator"),
                 review.end().flatMap(StoredReview.End::commit).isEmpty()
-                        ? Optional.of("The review has no merge that could be undone")
+                        ? Optional.of("Cannot undo the review: it has no merge commit")
                         : unless(
                                 Authorizer.allows(principal, Privilege.WRITE, graph.entry()),
                                 "create the branch for an undo"));

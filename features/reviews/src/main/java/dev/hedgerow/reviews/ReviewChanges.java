@@ -355,7 +355,8 @@ final class ReviewChanges {
         Difference.Selection selection = RowResource.selection(request.selection());
         if (request.group().isPresent()
                 && (selection.type().isPresent() || selection.kind().isPresent())) {
-            throw Call.invalid("Give either 'group', or 'type' and 'op'");
+            throw Call.invalid(
+                    "Cannot combine 'group' with 'type' or 'op' when listing a review's changes");
         }
         return with(
                 principal,

@@ -127,7 +127,7 @@ final class ReviewEffects {
                         .orElseThrow(() ->
                                 HedgerowException.of(
                                         Failure.BRANCH_NOT_FOUND,
-                                        "A branch of the review %s was deleted"
+                                        "The source or target branch of the review %s was deleted, so the review cannot be merged"
                                                 .formatted(review.id())));
         if (effect.isRefused()) {
             Violation reason = effect.violations().getFirst();

@@ -206,7 +206,7 @@ record ReviewIndex(
         } catch (Full _) {
             throw HedgerowException.of(
                     Failure.LIMIT_EXCEEDED,
-                    "Cannot show only the changes since then: there are too many. Read the whole review");
+                    "Cannot show only the changes since your last review: there are too many. Read the whole review");
         }
     }
 

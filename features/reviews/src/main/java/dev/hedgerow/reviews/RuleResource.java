@@ -149,7 +149,7 @@ final class RuleResource {
         if (rule != null && graph.findBranch(tx, branch).orElseThrow().rules().approvals() > 0) {
             throw HedgerowException.of(
                     Failure.WRONG_STATE,
-                    "Cannot set an automatic merge rule for '%s': the branch needs approvals"
+                    "Cannot set an automatic merge rule for '%s': the branch needs approvals. Remove that requirement with 'hedgerow branch protect --approvals 0'"
                             .formatted(branch));
         }
         ReviewNotes.putRule(

@@ -57,7 +57,7 @@ record Undos(Core core, ReviewResource reviews) {
                         .orElseThrow(() ->
                                 HedgerowException.of(
                                         Failure.WRONG_STATE,
-                                        "The review %s has no merge that could be undone"
+                                        "Cannot undo the review %s: it has no merge commit"
                                                 .formatted(id)));
         review.requireSameTarget(open, merge);
         List<Commit> last = open.log(new ViewAddress.AtCommit(merge), Optional.empty(), 2);

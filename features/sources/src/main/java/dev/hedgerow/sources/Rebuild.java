@@ -117,7 +117,8 @@ final class Rebuild {
         if (SourceStore.PAUSE.find(tx, id).isPresent()) {
             throw HedgerowException.of(
                     Failure.PRECONDITION_FAILED,
-                    "The source of %s is paused: resume it".formatted(graph.entry().name()));
+                    "The source of %s is paused: resume it with 'hedgerow source resume'"
+                            .formatted(graph.entry().name()));
         }
         // the follower must not pass the snapshot
         if (!SourceStore.isStale(tx, id)) {
@@ -351,7 +352,8 @@ final class Rebuild {
     private HedgerowException foreignCommit() {
         return HedgerowException.of(
                 Failure.TRANSACTION_CONFLICT,
-                "Another writer has changed the branch %s; nothing was merged".formatted(branch));
+                "Another writer has changed the branch %s; nothing was merged. The source uses this branch to rebuild the graph, so do not write to it"
+                        .formatted(branch));
     }
 
     /** The new head of the target; empty if main has moved. */

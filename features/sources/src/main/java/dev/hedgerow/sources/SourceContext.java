@@ -212,6 +212,6 @@ final class SourceContext {
     static HedgerowException superseded() {
         return HedgerowException.of(
                 Failure.PRECONDITION_FAILED,
-                "The source was paused, replaced or removed meanwhile, or another worker has taken over");
+                "Syncing stopped because the source was paused, replaced or removed, or another worker has taken over: see 'hedgerow source show'");
     }
 }

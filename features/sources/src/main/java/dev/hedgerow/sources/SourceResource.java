@@ -185,7 +185,7 @@ final class SourceResource {
                 !policy.quiet().isNegative()
                         && policy.quiet().compareTo(policy.limit()) <= 0
                         && policy.limit().compareTo(LIMIT_MAX) <= 0,
-                "A source's quiet time must be between 0 and its limit, and the limit must be at most 7 days");
+                "A source's quiet period (quietMs) must be between 0 and its maximum delay (limitMs), which must be at most 7 days");
         require(
                 !open.schema(Branch.MAIN).isOpen(),
                 ("A source needs a typed graph, but %s is open: create one with the schema 'typed', or"

@@ -409,7 +409,8 @@ final class ImportFolder implements AutoCloseable {
                 Files.createDirectories(rows);
                 return ConvertedBytes.forUpload(bytes).bind(() -> conversion.apply(rows));
             } catch (IOException e) {
-                throw HedgerowException.ofFile(e, "The rows of the import cannot be written");
+                throw HedgerowException.ofFile(
+                        e, "Cannot write the import's temporary files to the server's disk");
             } catch (HedgerowException e) {
                 throw named(e);
             } finally {
@@ -472,7 +473,8 @@ final class ImportFolder implements AutoCloseable {
                 target.write(named(line, directory -> directory.replace("\"", "\"\"")) + "\n");
             }
         } catch (IOException e) {
-            throw HedgerowException.ofFile(e, "The skipped rows cannot be read");
+            throw HedgerowException.ofFile(
+                    e, "Cannot read the import's report of skipped rows from the server's disk");
         }
         return RowSource.bytes(copy);
     }

@@ -182,7 +182,9 @@ final class ImportResource {
                     try {
                         rows.close();
                     } catch (IOException e) {
-                        throw HedgerowException.ofFile(e, "The skipped rows cannot be read");
+                        throw HedgerowException.ofFile(
+                                e,
+                                "Cannot read the import's report of skipped rows from the server's disk");
                     }
                 };
         return new Reply.Relay(200, Endpoint.BYTES, rows, end, Map.of());

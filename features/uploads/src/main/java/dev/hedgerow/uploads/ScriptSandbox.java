@@ -183,7 +183,8 @@ final class ScriptSandbox implements Access {
                                             "the graph of the script",
                                             OptionalLong.of(file.toFile().length()))));
         } catch (IOException e) {
-            throw HedgerowException.ofFile(e, "The rows of the script cannot be written");
+            throw HedgerowException.ofFile(
+                    e, "Cannot write the imported script's rows to a temporary file on the server");
         }
     }
 
@@ -261,6 +262,7 @@ final class ScriptSandbox implements Access {
     @Override
     public VersionControl versionControl(Graph of) {
         throw HedgerowException.of(
-                Failure.FORBIDDEN, "An imported script cannot use branches or history.");
+                Failure.FORBIDDEN,
+                "An imported script cannot use branches or history. Remove those statements, or run the script with 'hedgerow shell'.");
     }
 }

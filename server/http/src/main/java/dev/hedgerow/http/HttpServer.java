@@ -185,7 +185,8 @@ public final class HttpServer implements AutoCloseable {
                             .formatted(address.getHostString(), address.getPort(), cause(e)));
         } catch (Exception e) {
             stop();
-            throw HedgerowException.causedBy(e, Failure.INTERNAL, "The HTTP server did not start");
+            throw HedgerowException.causedBy(
+                    e, Failure.INTERNAL, "The HTTP server did not start: " + e);
         }
     }
 

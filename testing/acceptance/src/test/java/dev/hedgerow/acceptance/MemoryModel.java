@@ -621,7 +621,7 @@ final class MemoryModel {
             // A repeated request finds the review moved by the first one.
             assertThat(e.getMessage())
                     .containsAnyOf(
-                            "has changed this again",
+                            "has changed the selected data again",
                             isKilling ? "has new commits" : "again since");
         }
         observe(learner);

@@ -48,7 +48,7 @@ public final class PolicyCommands implements PlainCommand.Group {
         try {
             text = Files.readString(file);
         } catch (IOException e) {
-            throw HedgerowException.ofFile(e, "Cannot read " + file);
+            throw HedgerowException.ofFile(e, "Cannot read the policy file " + file);
         }
         AccessPolicy policy =
                 session.server()

@@ -48,7 +48,7 @@ final class AgentOptions {
                 && (!settings.isEmpty() || (name.isPresent() && !session.isSignedIn()))) {
             throw HedgerowException.of(
                     Failure.INVALID_REQUEST,
-                    "--set and --embedding-model require --open, and --as requires --open or a login. To use a running server, create a token with 'hedgerow token create'");
+                    "--set and --embedding-model require --open, and --as requires --open or 'hedgerow auth login'. To use a running server, create a token with 'hedgerow token create'");
         }
         return server;
     }
@@ -64,7 +64,7 @@ final class AgentOptions {
                     name.orElseThrow(() ->
                             HedgerowException.of(
                                     Failure.INVALID_REQUEST,
-                                    "An agent must have a name after a login, because branches and memories belong to that name: add --as NAME, with a different name for each agent"));
+                                    "An agent must have a name when you are signed in, because branches and memories belong to that name: add --as NAME, with a different name for each agent"));
             var tokens = new AgentTokens(session, agent, branches, memory);
             return new Connection(session.server(tokens::current), tokens::revoke);
         }

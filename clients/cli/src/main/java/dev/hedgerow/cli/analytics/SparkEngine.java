@@ -183,7 +183,8 @@ record SparkEngine(
         for (Object name : names(analysis, option)) {
             if (!known.contains(name.toString())) {
                 throw UsageErrors.of(
-                        "'%s' is not among the %s of the graph".formatted(name, option));
+                        "'%s' is not among the %s of the graph: 'hedgerow schema show' lists them"
+                                .formatted(name, option));
             }
         }
     }

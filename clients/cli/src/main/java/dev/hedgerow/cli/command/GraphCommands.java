@@ -106,7 +106,7 @@ public final class GraphCommands implements PlainCommand.Group {
                             .toList();
             if (node.key().isEmpty() && !edges.isEmpty()) {
                 session.print(
-                        "%s has no @key: rows of %s can refer to its nodes only by generated ids. A key cannot be added later."
+                        "%s has no @key: rows of %s can refer to its nodes only by generated ids. Adding a key later copies all rows and blocks writes to the branch."
                                 .formatted(node.name(), String.join(", ", edges)));
             }
         }

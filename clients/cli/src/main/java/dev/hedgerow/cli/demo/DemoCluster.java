@@ -104,8 +104,10 @@ final class DemoCluster implements DemoServers {
         return servers.stream()
                 .filter(server -> address.filter(server.url()::endsWith).isPresent())
                 .findFirst()
-                .orElseThrow(
-                        () -> HedgerowException.of(Failure.NOT_FOUND, "The cluster has no leader"));
+                .orElseThrow(() ->
+                        HedgerowException.of(
+                                Failure.NOT_FOUND,
+                                "The demo failed because its cluster has no leader: run the demo again"));
     }
 
     @Override

@@ -66,7 +66,8 @@ final class FailoverSteps {
         demoOutput.table(table);
         if (!own.commit().equals(others.commit())) {
             throw HedgerowException.of(
-                    Failure.CORRUPT, "The killed server does not have the newest commit");
+                    Failure.CORRUPT,
+                    "The demo failed: the restarted server has not caught up with the cluster's newest commit");
         }
     }
 }

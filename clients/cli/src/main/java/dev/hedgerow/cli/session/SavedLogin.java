@@ -67,7 +67,7 @@ public record SavedLogin(String url, String token, long expires, Optional<Refres
             Platform.rename(Files.write(next, JsonOutput.MAPPER.writeValueAsBytes(this)), file);
             return this;
         } catch (IOException e) {
-            throw HedgerowException.ofFile(e, "Cannot write " + file);
+            throw HedgerowException.ofFile(e, "Cannot save your sign-in to " + file);
         }
     }
 

@@ -43,7 +43,10 @@ public final class Events implements AutoCloseable {
         try {
             lines.close();
         } catch (IOException e) {
-            throw ClientException.local(Failure.UNAVAILABLE, "The event stream was interrupted", e);
+            throw ClientException.local(
+                    Failure.UNAVAILABLE,
+                    "Cannot close the event stream: the connection to the server failed",
+                    e);
         }
     }
 

@@ -192,7 +192,7 @@ final class Deployment implements ApplyToGraphs.Change {
                     // The administrator of one graph must not end the rollout for the others.
                     throw HedgerowException.of(
                             Failure.WRONG_STATE,
-                            "The migration's statement was terminated by another request");
+                            "The migration's statement was terminated by another request: run 'hedgerow apply' again to continue");
                 }
                 if (e.failure() != Failure.TRANSACTION_CONFLICT || attempt == ATTEMPTS) {
                     throw e;

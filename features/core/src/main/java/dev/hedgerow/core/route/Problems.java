@@ -93,7 +93,8 @@ public final class Problems {
                     violations);
         } catch (JacksonException | IllegalArgumentException _) {
             return HedgerowException.of(
-                    Failure.UNAVAILABLE, "The response did not come from a Hedgerow server");
+                    Failure.UNAVAILABLE,
+                    "The response did not come from a Hedgerow server: check the addresses of the other servers, and any proxy between them");
         }
     }
 }

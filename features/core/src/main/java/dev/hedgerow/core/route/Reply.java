@@ -126,7 +126,7 @@ public sealed interface Reply {
                 throw HedgerowException.causedBy(
                         e,
                         Failure.OUTCOME_UNKNOWN,
-                        "Another server stopped in the middle of its response, so the outcome of the request is unknown");
+                        "Another server stopped in the middle of its response, so the outcome of the request is unknown: check whether it took effect before you retry");
             }
         }
 

@@ -459,7 +459,8 @@ public final class LoadResource {
             try (var json = file(folder + "/" + Manifest.FILE).open()) {
                 manifest = Manifest.parse(json.readNBytes(Manifest.BYTES_MAX));
             } catch (IOException e) {
-                throw HedgerowException.ofFile(e, "Cannot read " + Manifest.FILE);
+                throw HedgerowException.ofFile(
+                        e, "Cannot read the uploaded export's " + Manifest.FILE);
             }
             sources.addAll(
                     new ExportReader(

@@ -297,7 +297,7 @@ public final class Clones implements Feature {
         String address = core.store().transact(tx -> Clone.require(tx, graph.id())).address();
         if (!Puller.isServer(address)) {
             throw Call.invalid(
-                    "The origin of a push must be a server, got a publication: change it with 'hedgerow pull --from'");
+                    "The origin of a push must be a server, got a publication: change the clone's origin with 'hedgerow pull --from'");
         }
         return Progress.reply(
                 call,

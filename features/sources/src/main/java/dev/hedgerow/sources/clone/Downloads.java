@@ -103,7 +103,7 @@ final class Downloads implements AutoCloseable {
         @Override
         public void checkpoint() {
             if (deadline.passed(clock)) {
-                throw unreachable(new IOException("it is too slow"));
+                throw unreachable(new IOException("the download is too slow"));
             }
             if (report.passed(clock)) {
                 report = clock.deadline(Duration.ofSeconds(1));
@@ -225,7 +225,8 @@ final class Downloads implements AutoCloseable {
         try {
             return DiskClaim.create(file);
         } catch (IOException e) {
-            throw HedgerowException.ofFile(e, "Cannot save a file of the origin");
+            throw HedgerowException.ofFile(
+                    e, "Cannot write a download from the origin to the server's disk");
         }
     }
 

@@ -184,7 +184,8 @@ final class PublishedRemote implements Remote {
         try {
             lines.close();
         } catch (IOException e) {
-            throw HedgerowException.ofFile(e, "Cannot close a log file");
+            throw HedgerowException.ofFile(
+                    e, "Cannot close a change log file downloaded from the origin");
         }
         lines = InputStream.nullInputStream();
         expanded = 0;

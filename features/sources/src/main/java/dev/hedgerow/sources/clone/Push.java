@@ -467,7 +467,7 @@ final class Push {
                         .orElseGet(() -> cannot("its schema change was cancelled in the origin"));
             }
             if (deadline.passed(clock)) {
-                throw Untrusted.damaged("its schema change has not finished yet");
+                throw Untrusted.damaged("the pushed schema change has not finished yet");
             }
             progress.report(rows, 0, "rows", "pushed");
             var _ =

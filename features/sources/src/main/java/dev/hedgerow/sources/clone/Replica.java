@@ -131,7 +131,7 @@ final class Replica {
                     && published.renewBy().filter(core.store().time()::isAfter).isPresent()) {
                 throw HedgerowException.of(
                         Failure.BEHIND,
-                        "The publisher has not renewed its manifest: check its schedule");
+                        "The publisher has not renewed its manifest, so this replica may be out of date: check the publishing schedule on the origin");
             }
             return isBehind
                     || (at.hasErasedData()

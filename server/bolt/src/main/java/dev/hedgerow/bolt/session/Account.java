@@ -33,7 +33,7 @@ final class Account {
     private Admission.Ticket ticket() {
         if (principal == null) {
             throw Status.violation(
-                    "The message is too large for a connection that has not logged on");
+                    "The message is too large for an unauthenticated connection: authenticate first");
         }
         if (ticket == null) {
             ticket = admission.admit(principal);

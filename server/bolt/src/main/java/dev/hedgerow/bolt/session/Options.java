@@ -17,7 +17,9 @@ record Options(Map<String, @Nullable Object> entries) {
 
     static <T> T typed(@Nullable Object value, Class<T> type, String what) {
         if (value == null || !type.isInstance(value)) {
-            throw Status.violation("Expected a %s for %s".formatted(type.getSimpleName(), what));
+            throw Status.violation(
+                    "Invalid Bolt message: expected a %s for %s"
+                            .formatted(type.getSimpleName(), what));
         }
         return type.cast(value);
     }

@@ -234,7 +234,8 @@ public final class Session implements Runnable {
         if (request.kind() != (hello == null ? Request.Kind.HELLO : Request.Kind.LOGON)
                 || !(client instanceof Client.Driver driver)) {
             throw Status.violation(
-                    "Expected %s, got %s".formatted(hello == null ? "HELLO" : "LOGON", request));
+                    "Expected the Bolt message %s, got %s"
+                            .formatted(hello == null ? "HELLO" : "LOGON", request));
         }
         Options first = hello == null ? request.options() : hello;
         boolean isLegacy = driver.version().getAsInt() < 50;
@@ -325,7 +326,7 @@ public final class Session implements Runnable {
         if (options.string("imp_user").isPresent()) {
             throw HedgerowException.of(
                     Failure.FORBIDDEN,
-                    "Impersonation is not supported. Log on with that user's token.");
+                    "Impersonation is not supported. Sign in with that user's token.");
         }
         return context.core()
                 .databases()

@@ -166,7 +166,8 @@ public final class CellClient implements CellNetwork, AutoCloseable {
                 throw HedgerowException.causedBy(
                         e,
                         Failure.CANCELLED,
-                        "The request to the cell %s was interrupted".formatted(peer.name()));
+                        "The request to the cell %s was interrupted, so it may or may not have taken effect"
+                                .formatted(peer.name()));
             }
         }
 

@@ -175,7 +175,9 @@ final class Forwarder {
     private Reply forward(Visit visit, Router.Hop hop, Topology.Peer peer, Cell.Member member) {
         HttpCall call = visit.call();
         if (call.isConsumed()) {
-            throw HedgerowException.of(Failure.UNAVAILABLE, "the upload must be sent again");
+            throw HedgerowException.of(
+                    Failure.UNAVAILABLE,
+                    "Forwarding to the server hosting the graph failed, so the upload must be sent again");
         }
 
         HttpRequest.Builder request = request(visit, hop, member);

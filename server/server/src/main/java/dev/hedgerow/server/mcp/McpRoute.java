@@ -219,7 +219,8 @@ public final class McpRoute {
             return challenge(
                     call,
                     HedgerowException.of(
-                            Failure.FORBIDDEN, "This tool needs the scope graphs:propose"));
+                            Failure.FORBIDDEN,
+                            "This tool needs the scope graphs:propose: sign in again, and grant that OAuth scope"));
         }
         JsonRpc.JSONRPCRequest normal = LenientArguments.normalized(request, own.tools().catalog());
         // A repeated request can overlap with its first attempt.

@@ -165,7 +165,9 @@ final class ToolSet {
             throw e.failure() == Failure.OUTCOME_UNKNOWN
                             && tool.description().effect() == ToolDescription.Effect.READ
                     ? HedgerowException.causedBy(
-                            e, Failure.UNAVAILABLE, "The server hosting the graph did not answer")
+                            e,
+                            Failure.UNAVAILABLE,
+                            "The server hosting the graph did not answer: try again")
                     : e;
         }
     }

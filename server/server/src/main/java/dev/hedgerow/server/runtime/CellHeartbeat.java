@@ -231,7 +231,8 @@ final class CellHeartbeat implements AutoCloseable {
                             .map(MatchResult::group)
                             .collect(Collectors.joining("\n"));
         } catch (IOException e) {
-            throw HedgerowException.ofFile(e, "Cannot read %s".formatted(file.get()));
+            throw HedgerowException.ofFile(
+                    e, "Cannot read the CA certificate %s".formatted(file.get()));
         }
     }
 

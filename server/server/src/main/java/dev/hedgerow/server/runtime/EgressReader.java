@@ -186,7 +186,8 @@ record EgressReader(ConfigurationReader reader, Path data) {
                                         allowsPlaintext);
                             } catch (IOException e) {
                                 throw HedgerowException.ofFile(
-                                        e, "Cannot read the keys in " + file);
+                                        e,
+                                        "Cannot read the keys for archive encryption in " + file);
                             }
                         })
                 .orElse(ArchiveKeys.NONE);

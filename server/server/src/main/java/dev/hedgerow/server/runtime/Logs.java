@@ -42,7 +42,11 @@ public final class Logs {
             add(root, files, requested);
         } catch (IOException e) {
             throw HedgerowException.causedBy(
-                    e, Failure.INPUT_OUTPUT, "Cannot write logs to " + folder);
+                    e,
+                    Failure.INPUT_OUTPUT,
+                    "Cannot write logs to "
+                            + folder
+                            + ": check its permissions and the free disk space");
         }
         root.setLevel(Level.INFO);
         // it reports each failed request to a server that is stopped

@@ -122,7 +122,10 @@ public final class PeerDiscovery {
                     request.timeout(TIMEOUT).build(), HttpResponse.BodyHandlers.ofString());
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
-            throw HedgerowException.causedBy(e, Failure.CANCELLED, "The server was interrupted");
+            throw HedgerowException.causedBy(
+                    e,
+                    Failure.CANCELLED,
+                    "The server was interrupted while contacting its peers: start it again");
         }
     }
 
@@ -162,7 +165,8 @@ public final class PeerDiscovery {
             throw HedgerowException.causedBy(
                     e,
                     Failure.INVALID_CONFIGURATION,
-                    "Cannot use the certificate %s to verify peers".formatted(files.certificate()));
+                    "Cannot use the certificate %s to verify peers: check that it is a readable PEM file"
+                            .formatted(files.certificate()));
         }
     }
 

@@ -121,7 +121,8 @@ public final class RestoredDataFolder {
         try {
             lines = Files.readAllLines(mark);
         } catch (IOException e) {
-            throw HedgerowException.ofFile(e, "Cannot read %s".formatted(mark));
+            throw HedgerowException.ofFile(
+                    e, "Cannot finish the restore: failed to read %s".formatted(mark));
         }
         CommitTimestamp backup =
                 lines.stream()
@@ -153,7 +154,10 @@ public final class RestoredDataFolder {
             Files.delete(mark);
         } catch (IOException e) {
             throw HedgerowException.causedBy(
-                    e, Failure.INPUT_OUTPUT, "Cannot delete %s".formatted(mark));
+                    e,
+                    Failure.INPUT_OUTPUT,
+                    "Cannot finish the restore: failed to delete %s. Check its permissions, and start the server again"
+                            .formatted(mark));
         }
     }
 }
