@@ -44,7 +44,8 @@ def test_user_signs_in_approves_and_is_disabled(
             noor.access.change_password("not the password", "another password")
         db.access.change_user("noor", disabled=True)
         with pytest.raises(
-            hedgerow.AccessError, match="sign-in has expired or was revoked: use 'hedgerow auth login"
+            hedgerow.AccessError,
+            match="sign-in has expired or was revoked: use 'hedgerow auth login",
         ):
             noor.tokens()
     assert "approve a review" in [entry.action for entry in db.access.audit(user="noor")]

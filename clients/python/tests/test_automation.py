@@ -36,6 +36,15 @@ def test_schedule_is_paused_and_deleted(shop: hedgerow.Graph) -> None:
     assert shop.schedules.list() == ()
 
 
+def test_string_is_not_a_duration(db: hedgerow.Client, shop: hedgerow.Graph) -> None:
+    with pytest.raises(TypeError, match=r"must be a timedelta.*'7d'"):
+        shop.create_branch("brief", ttl="7d")  # type: ignore[arg-type]
+    with pytest.raises(TypeError, match=r"must be a timedelta.*'1d'"):
+        db.create_token("brief", "read", valid="1d")  # type: ignore[arg-type]
+    with pytest.raises(TypeError, match=r"number of seconds.*'10s'"):
+        shop.query("RETURN 1", timeout="10s")  # type: ignore[arg-type]
+
+
 def test_number_is_not_taken_for_milliseconds(shop: hedgerow.Graph) -> None:
     with pytest.raises(TypeError, match="timedelta"):
         shop.schedules.set("hourly", "warm", every=3600)  # type: ignore[arg-type]

@@ -215,7 +215,7 @@ def test_open_sync_has_counts_by_label_and_dictionaries_keep_what_they_lack(
     graph.load({"Person": [{"id": id, "a": 1, "b": timedelta(1)} for id in range(3)]})
 
     rows = [{"id": 0, "a": None}, {"id": 1, "c": 2}]
-    commit = graph.load({"Person": rows, "Town": []}, keys={"Town": "name"}, mode="sync")
+    commit = graph.load({"Person": rows, "Town": []}, keys={"Town": "name"}, sync=True)
 
     assert commit.counts == {"Person": Counts(0, 2, 1)}
     found = graph.query("MATCH (p:Person) RETURN p.a, p.b.seconds + p.b.days > 0 ORDER BY p.id")
@@ -391,7 +391,7 @@ def test_sparse_unsigned_integers_do_not_wrap_around(shop: Graph) -> None:
 
 
 def test_stored_query_takes_a_frame(shop: Graph) -> None:
-    shop.stored.save("echo", "RETURN $rows AS rows", {"rows": "Json"})
+    shop.stored_queries.add("echo", "RETURN $rows AS rows", {"rows": "Json"})
 
     assert shop.run("echo", {"rows": pandas.DataFrame({"n": [1]})}).scalar() == [{"n": 1}]
 

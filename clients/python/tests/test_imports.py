@@ -18,7 +18,7 @@ def test_separator_applies_to_the_csv_files(db: hedgerow.Client, tmp_path: Path)
     imported = db.import_files("separated", links, towns, separator="^")
 
     assert "edge Link: Node -> Node" in imported.schema
-    with pytest.raises(hedgerow.InvalidRequestError, match="none was given"):
+    with pytest.raises(hedgerow.InvalidRequestError, match="needs a CSV file, and there is none"):
         db.import_files("separated", towns, separator="^")
 
 
@@ -88,7 +88,7 @@ def test_imports_behave_as_the_table_says(
 
 def test_preview_writes_nothing_and_a_review_lists_dataset_changes(db: hedgerow.Client) -> None:
     frames = {"towns": [{"id": 1, "name": "Bon"}, {"id": 2, "name": "Kiel"}]}
-    with pytest.raises(hedgerow.NotFoundError):
+    with pytest.raises(hedgerow.NotFoundError, match="require an existing graph"):
         db.import_frames("previewed", frames, dry_run=True)
     with pytest.raises(TypeError, match="synk"):
         db.import_frames("previewed", frames, synk=True)  # type: ignore[call-arg]
@@ -118,7 +118,7 @@ def test_options_say_how_a_file_is_read(db: hedgerow.Client, tmp_path: Path) -> 
         columns={"fares": ["id", "fare", "day", "note"]},
         rename={"fares": {"fare": "price", "note": None}},
         decimal_mark="comma",
-        day_first=True,
+        date_order="dmy",
         skip_bad_rows=True,
     )
 

@@ -58,12 +58,14 @@ def test_small_decimal_becomes_its_plain_text(shop: Graph) -> None:
 def test_modes(shop: Graph) -> None:
     shop.load({"Customer": [{"id_": "a", "email": "a@x.org", "visits": 1}, {"id_": "b"}]})
 
-    preview = shop.load({"Customer": [{"id_": "a", "visits": 2}]}, mode="sync", dry_run=True)
+    preview = shop.load({"Customer": [{"id_": "a", "visits": 2}]}, sync=True, dry_run=True)
     assert preview.dry_run
     assert set(map(str, preview.diff)) == {'update Customer "a"', 'delete Customer "b"'}
     assert "visits: 1 → 2" in str(preview._repr_html_())
     with pytest.raises(hedgerow.InvalidDataError, match="already exists"):
         shop.load({"Customer": [{"id_": "a"}]}, mode="insert")
+    with pytest.raises(hedgerow.InvalidRequestError, match="sync with mode='insert'"):
+        shop.load({"Customer": []}, mode="insert", sync=True)
     replaced = shop.load({"Customer": [{"id_": "a", "visits": 2}]}, mode="replace")
 
     assert replaced.counts == {"Customer": Counts(updated=1)}

@@ -350,8 +350,10 @@ def test_bad_input_is_refused_and_nothing_is_lost(
         hedgerow.open(shared.directory, heap="2g")
     with pytest.raises(hedgerow.ConflictError, match="hedgerow up"):
         hedgerow.open(server.data)
-    with pytest.raises(hedgerow.ServerError, match="did you mean `operation-workers`"):
+    with pytest.raises(hedgerow.ServerError, match="did you mean `operation-workers`") as failure:
         hedgerow.open(tmp_path / "new", operation_wrokers=2)
+    assert "compiler directives" not in failure.value.message
+    assert "\n" not in failure.value.message
 
 
 @pytest.mark.long

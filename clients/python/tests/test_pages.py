@@ -40,7 +40,7 @@ LISTS: dict[str, Lister] = {
     "relationshipHistory": lambda _, graph: graph.history(
         graph.query("MATCH ()-[r]->() RETURN r").scalar()
     ),
-    "listStoredQueries": lambda _, graph: graph.stored.list(),
+    "listStoredQueries": lambda _, graph: graph.stored_queries.list(),
     "listReviews": lambda _, graph: graph.reviews.list(),
     "listReviewConflicts": lambda _, graph: graph.reviews.conflicts(graph.reviews.list()[0]),
 }
@@ -56,7 +56,7 @@ def create(db: hedgerow.Client, graph: hedgerow.Graph, files: Path, name: str) -
     db.memory("m", scope="ann").remember(name)
     db.access.create_user(f"u{name}", "12345678")
     graph.create_tag(f"v-{name}")
-    graph.stored.save(name, "RETURN 1")
+    graph.stored_queries.add(name, "RETURN 1")
     graph.create_branch(name)
     # Both branches create this node, so each later review has one more conflict.
     graph.query("CREATE (:Customer {id_: $name, email: 'main'})", {"name": name})

@@ -122,3 +122,17 @@ def test_empty_schema_is_no_file(db: hedgerow.Client) -> None:
         hedgerow.InvalidDataError, match="the schema must declare at least one type"
     ):
         db.create_graph("without-types", "")
+
+
+def test_take_resolves_conflicts_but_not_in_a_dry_run(shop: hedgerow.Graph) -> None:
+    shop.load({"Customer": [{"id_": "a", "visits": 1}]})
+    shop.create_branch("draft")
+    shop.load({"Customer": [{"id_": "a", "visits": 2}]}, at="draft")
+    head = shop.load({"Customer": [{"id_": "a", "visits": 3}]}).commit
+
+    assert shop.merge("draft", dry_run=True, if_head=head).in_conflict == 1
+    with pytest.raises(hedgerow.InvalidRequestError, match=r"omit take$"):
+        shop.merge("draft", dry_run=True, take="theirs")  # type: ignore[call-overload]
+    shop.merge("draft", take="theirs")
+
+    assert shop.query("MATCH (c:Customer) RETURN c.visits").scalar() == 2

@@ -49,7 +49,7 @@ class MergeMethods(GraphBase):
         *,
         dry_run: Literal[False] = False,
         at: str = "main",
-        policy: Literal["manual", "ours", "theirs"] = "manual",
+        take: Literal["ours", "theirs"] | None = None,
         resolutions: Iterable[Resolution] = (),
         if_head: str | None = None,
         message: str | None = None,
@@ -66,7 +66,7 @@ class MergeMethods(GraphBase):
         *,
         dry_run: bool = False,
         at: str = "main",
-        policy: Literal["manual", "ours", "theirs"] = "manual",
+        take: Literal["ours", "theirs"] | None = None,
         resolutions: Iterable[Resolution] = (),
         if_head: str | None = None,
         message: str | None = None,
@@ -82,8 +82,10 @@ class MergeMethods(GraphBase):
         """
         if dry_run:
             pick = {"commit": commit, "on": at}
-            return self._dry_run("revert", pick, policy != "manual" or resolutions or if_head)
-        body = _pick(commit, at, policy, resolutions) | {"ifHead": if_head, "message": message}
+            return self._dry_run(
+                "revert", pick, take=take, resolutions=resolutions, if_head=if_head
+            )
+        body = _pick(commit, at, take, resolutions) | {"ifHead": if_head, "message": message}
         return self._written("revert", body, progress, idempotency_key)
 
     @overload
@@ -93,7 +95,7 @@ class MergeMethods(GraphBase):
         *,
         dry_run: Literal[False] = False,
         at: str = "main",
-        policy: Literal["manual", "ours", "theirs"] = "manual",
+        take: Literal["ours", "theirs"] | None = None,
         resolutions: Iterable[Resolution] = (),
         if_head: str | None = None,
         message: str | None = None,
@@ -112,7 +114,7 @@ class MergeMethods(GraphBase):
         *,
         dry_run: bool = False,
         at: str = "main",
-        policy: Literal["manual", "ours", "theirs"] = "manual",
+        take: Literal["ours", "theirs"] | None = None,
         resolutions: Iterable[Resolution] = (),
         if_head: str | None = None,
         message: str | None = None,
@@ -125,8 +127,10 @@ class MergeMethods(GraphBase):
         """
         if dry_run:
             pick = {"commit": commit, "on": at}
-            return self._dry_run("cherry-pick", pick, policy != "manual" or resolutions or if_head)
-        body = _pick(commit, at, policy, resolutions) | {"ifHead": if_head, "message": message}
+            return self._dry_run(
+                "cherry-pick", pick, take=take, resolutions=resolutions, if_head=if_head
+            )
+        body = _pick(commit, at, take, resolutions) | {"ifHead": if_head, "message": message}
         return self._written("cherry-pick", body, progress, idempotency_key)
 
     @property
@@ -153,7 +157,7 @@ class MergeMethods(GraphBase):
         into: str = "main",
         *,
         dry_run: Literal[False] = False,
-        policy: Literal["manual", "ours", "theirs"] = "manual",
+        take: Literal["ours", "theirs"] | None = None,
         resolutions: Iterable[Resolution] = (),
         if_from: str | None = None,
         if_head: str | None = None,
@@ -180,7 +184,7 @@ class MergeMethods(GraphBase):
         into: str = "main",
         *,
         dry_run: bool = False,
-        policy: Literal["manual", "ours", "theirs"] = "manual",
+        take: Literal["ours", "theirs"] | None = None,
         resolutions: Iterable[Resolution] = (),
         if_from: str | None = None,
         if_head: str | None = None,
@@ -196,7 +200,7 @@ class MergeMethods(GraphBase):
         Args:
             branch: The merged branch: *theirs* in conflicts.
             into: The branch that gets the changes: *ours* in conflicts.
-            policy: Settles the conflicts without a resolution. ``manual`` rejects them.
+            take: The side that wins conflicts without a resolution. Default: they fail the merge.
             resolutions: See :meth:`Conflict.take` and :meth:`Conflict.set`.
             if_from: The merge is rejected unless this commit is the newest one of ``branch``.
             if_head: The merge is rejected unless this commit is the newest one of ``into``.
@@ -210,11 +214,11 @@ class MergeMethods(GraphBase):
         """
         if dry_run:
             heads = {"from": branch, "into": into, "ifFrom": if_from, "ifHead": if_head}
-            return self._dry_run("merge", heads, policy != "manual" or resolutions)
+            return self._dry_run("merge", heads, take=take, resolutions=resolutions)
         body = {
             "from": branch,
             "into": into,
-            "policy": policy,
+            "policy": take or "manual",
             "resolutions": [each._json() for each in resolutions],
             **({"ifFrom": if_from} if if_from else {}),
             **({"ifHead": if_head} if if_head else {}),
@@ -224,16 +228,18 @@ class MergeMethods(GraphBase):
         call = Call("POST", self._path("merge"), body=body, key=idempotency_key or new_key())
         return build(Commit, await_written(call, self._transport, f"merge {branch}", progress))
 
-    def _dry_run(self, action: str, body: Mapping[str, Any], unsupported: object) -> MergePreview:
-        if unsupported:
+    def _dry_run(self, action: str, body: Mapping[str, Any], **unsupported: object) -> MergePreview:
+        if names := [name for name, value in unsupported.items() if value]:
             raise InvalidRequestError(
                 f"A dry run of {action} cannot apply these options",
                 code="invalid_request",
-                fix="omit policy, resolutions and if_head",
+                fix=f"omit {', '.join(names)}",
             )
         return build(MergePreview, self._post(f"{action}/dry-run", given(body), None))
 
 
-def _pick(commit: str, at: str, policy: str, resolutions: Iterable[Resolution]) -> dict[str, Any]:
+def _pick(
+    commit: str, at: str, take: str | None, resolutions: Iterable[Resolution]
+) -> dict[str, Any]:
     settled = [each._json() for each in resolutions]
-    return {"commit": commit, "on": at, "policy": policy, "resolutions": settled}
+    return {"commit": commit, "on": at, "policy": take or "manual", "resolutions": settled}

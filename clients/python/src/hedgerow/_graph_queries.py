@@ -7,6 +7,7 @@ from collections.abc import Callable, Iterable, Mapping
 from contextlib import suppress
 from typing import Any, TypeVar
 
+from ._durations import timeout_milliseconds
 from ._graph_base import GraphBase, View, given, view
 from ._http import Response
 from ._transport import Call, new_key, path
@@ -169,7 +170,7 @@ class QueryMethods(GraphBase):
         )
 
     @property
-    def stored(self) -> StoredQueries:
+    def stored_queries(self) -> StoredQueries:
         """The stored queries."""
         return StoredQueries(self._transport, self.name)
 
@@ -244,7 +245,7 @@ class QueryMethods(GraphBase):
             "textWeight": text_weight,
             "vectorWeight": vector_weight,
             "waitForVectors": wait_for_vectors,
-            "timeoutMs": max(1, round(timeout * 1000)),
+            "timeoutMs": timeout_milliseconds(timeout),
         }
         call = Call("POST", self._path("search"), {"values": "typed"}, given(body), key=new_key())
         return search_result(self._transport.json(call))
@@ -261,7 +262,7 @@ class QueryMethods(GraphBase):
         body = {
             "parameters": encode_parameters(parameters, packs=route[0] == "query"),
             "at": view(at),
-            "timeoutMs": None if timeout is None else max(1, round(timeout * 1000)),
+            "timeoutMs": None if timeout is None else timeout_milliseconds(timeout),
             **fields,
         }
         return Call(

@@ -6,6 +6,7 @@ import os
 from datetime import timedelta
 from typing import Literal
 
+from ._durations import milliseconds
 from ._graph_base import GraphBase, View, given, view
 from ._json import build
 from ._remotes import address_of, token_for
@@ -101,7 +102,7 @@ class TransferMethods(GraphBase):
 
         ``every`` also sets a schedule. ``replace`` starts over in the place of a publication.
         """
-        every_ms = None if every is None else every // timedelta(milliseconds=1)
+        every_ms = None if every is None else milliseconds(every)
         body = given({"to": address_of(location), "everyMs": every_ms, "replace": replace})
         return operation_of(self._transport, self._post("publish", body, idempotency_key))
 

@@ -273,7 +273,9 @@ class ManagedServer:
     def _printed(self) -> str:
         with suppress(OSError):
             text = self._output.read_bytes()[self._read_from :].decode(errors="replace")
-            return re.sub("WARNING: Using incubator.*", "", text).strip()
+            text = re.sub(r"WARNING: Using incubator.*|\d+ compiler directives added", "", text)
+            # An error message is one line: it would show line breaks as escapes.
+            return " ".join(text.split())
         return ""
 
     def _ended(self, how: str) -> hedgerow.ServerError:

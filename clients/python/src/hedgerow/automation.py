@@ -7,6 +7,7 @@ from dataclasses import dataclass, field, replace
 from datetime import datetime, timedelta
 from typing import Any, TypeVar
 
+from ._durations import milliseconds
 from ._json import build
 from ._transport import Call, Transport, items, new_key, path
 from .operation import Operation, operation_of
@@ -188,11 +189,8 @@ def _of(kind: type[_Model], transport: Transport, json: Any) -> _Model:
 
 def _body(**fields: Any) -> dict[str, Any]:
     """The given fields, with durations in milliseconds."""
-    for name, value in fields.items():
-        if name.endswith("Ms") and not isinstance(value, timedelta | None):
-            raise TypeError(f"expected a timedelta, such as timedelta(hours=1), got {value!r}")
     return {
-        name: value // timedelta(milliseconds=1) if isinstance(value, timedelta) else value
+        name: milliseconds(value) if name.endswith("Ms") else value
         for name, value in fields.items()
         if value is not None
     }

@@ -15,6 +15,7 @@ from types import TracebackType
 from typing import IO, TYPE_CHECKING, Any, Literal, TypeVar, overload
 
 from ._address import find
+from ._durations import milliseconds
 from ._frames import Frame
 from ._graph_base import view
 from ._json import build
@@ -385,7 +386,7 @@ class Client:
             "queries": [queries] if isinstance(queries, str) else queries,
             "memory": memory,
             "scope": scope,
-            "validSeconds": None if valid is None else round(valid.total_seconds()),
+            "validSeconds": None if valid is None else round(milliseconds(valid) / 1000),
             "ownerless": ownerless,
         }
         body = {field: value for field, value in given.items() if value is not None}

@@ -78,7 +78,8 @@ class Graph(
         relationships: Mapping[str, Frame] | None = None,
         *,
         at: str = "main",
-        mode: Literal["merge", "replace", "insert", "sync"] = "merge",
+        mode: Literal["merge", "replace", "insert"] = "merge",
+        sync: bool = False,
         keys: Mapping[str, str] | None = None,
         time_zone: str | ZoneInfo | None = None,
         dry_run: bool = False,
@@ -100,8 +101,8 @@ class Graph(
                 are called ``from`` or ``to`` have these names in backticks.
             at: The branch.
             mode: ``merge`` inserts and updates, and keeps properties without a column. ``replace``
-                writes whole rows. ``insert`` rejects rows that exist. ``sync`` merges, and deletes
-                the rows that the frame lacks.
+                writes whole rows. ``insert`` rejects rows that exist.
+            sync: Whether a merge also deletes the rows that the frame lacks.
             keys: In an open graph, the property that identifies the nodes of each label. Default:
                 that of its uniqueness constraint, else ``id``. Nodes without one are only added.
                 For a relationship type, the property that tells parallel relationships apart.
@@ -118,7 +119,13 @@ class Graph(
                 code="invalid_request",
                 fix="pass them by name, as in load({'Customer': frame})",
             )
-        load = _loads.Load(self, at, mode, dry_run, message, progress, idempotency_key or new_key())
+        if mode not in ("merge", "replace", "insert"):
+            problem = f"mode must be merge, replace or insert, got {mode!r}"
+            raise InvalidRequestError(problem, code="invalid_request")
+        if sync and mode != "merge":
+            raise InvalidRequestError(f"Cannot combine sync with {mode=}", code="invalid_request")
+        key = idempotency_key or new_key()
+        load = _loads.Load(self, at, "sync" if sync else mode, dry_run, message, progress, key)
         name = None if time_zone is None else str(time_zone)
         return load.frames(nodes or {}, relationships or {}, keys or {}, name)
 

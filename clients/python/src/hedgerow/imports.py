@@ -47,7 +47,7 @@ class ImportOptions(TypedDict, total=False):
         missing: Whether a reference to an unknown key creates a node, or is skipped.
         nulls: Words that mean null in every column, also in strings.
         decimal_mark: The decimal separator, for ambiguous numbers such as 1.605.
-        day_first: Whether 01/02/2026 is in February.
+        date_order: Whether 01/02/2026 is in February (``dmy``) or January (``mdy``).
         skip_bad_rows: Omits rows that cannot be read, and counts them in ``problems``.
         encoding: The encoding of CSV files, such as ``windows-1252``. Default: UTF-8.
         separator: The CSV field separator. Default: detected from the first line.
@@ -76,7 +76,7 @@ class ImportOptions(TypedDict, total=False):
     missing: Literal["create", "skip"]
     nulls: Collection[str]
     decimal_mark: Literal["point", "comma"]
-    day_first: bool
+    date_order: Literal["dmy", "mdy"]
     skip_bad_rows: bool
     encoding: str
     separator: str
@@ -118,7 +118,11 @@ def file_choices(files: Mapping[str, str], given: Mapping[str, Any]) -> dict[str
     if csv and all(map(_NOT_CSV.search, files.values())):
         message = f"Cannot use {', '.join(csv)}: it needs a CSV file, and there is none"
         raise InvalidRequestError(message, code="invalid_request")
-    shared = _body(dayFirst=given.get("day_first"), skipBadRows=given.get("skip_bad_rows") or None)
+    if (order := given.get("date_order")) not in (None, "dmy", "mdy"):
+        message = f"date_order must be dmy or mdy, got {order!r}"
+        raise InvalidRequestError(message, code="invalid_request")
+    day_first = None if order is None else order == "dmy"
+    shared = _body(dayFirst=day_first, skipBadRows=given.get("skip_bad_rows") or None)
     for file in files.values():
         choices[file].update(shared if _NOT_CSV.search(file) else shared | csv)
     return {file: choice for file, choice in choices.items() if choice}
@@ -155,8 +159,9 @@ def run_import(
     address, route, progress = path("imports", new_key()), {"graph": graph}, given.get("progress")
     try:
         transport.json(Call("GET", path("graphs", graph)))
-    except NotFoundError:
+    except NotFoundError as error:
         if "at" in given or given.get("dry_run"):
+            error.fix = "dry_run and at require an existing graph; omit them to create it"
             raise
         route, load["create"] = {}, True
     try:

@@ -7,6 +7,7 @@ from dataclasses import dataclass, field
 from datetime import timedelta
 from typing import Any, overload
 
+from ._durations import milliseconds
 from ._json import build
 from ._transport import Call, Transport, new_key, path
 
@@ -45,7 +46,7 @@ def lifetime_json(ttl: timedelta | None, delete_on_merge: bool) -> dict[str, Any
     """A lifetime for a request; none if the branch would not end."""
     if ttl is None and not delete_on_merge:
         return None
-    seconds = None if ttl is None else int(ttl.total_seconds())
+    seconds = None if ttl is None else milliseconds(ttl) // 1000
     return {"ttlSeconds": seconds, "deleteOnMerge": delete_on_merge or None}
 
 

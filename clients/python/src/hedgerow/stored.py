@@ -21,7 +21,7 @@ class StoredQueries:
         self._transport = transport
         self._graph = graph
 
-    def save(
+    def add(
         self,
         name: str,
         cypher: str,
@@ -56,7 +56,7 @@ class StoredQueries:
             StoredQuery, self._write("PUT", ("stored-queries", name), body, at, idempotency_key)[0]
         )
 
-    def save_gq(
+    def add_gq(
         self,
         gq: str | os.PathLike[str],
         *,

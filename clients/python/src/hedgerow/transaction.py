@@ -11,6 +11,7 @@ from contextlib import suppress
 from types import TracebackType
 from typing import Any, TypeVar
 
+from ._durations import timeout_milliseconds
 from ._http import Response
 from ._transport import Call, Transport, path
 from .errors import ConflictError, HedgerowError, InvalidRequestError, UnavailableError
@@ -39,7 +40,7 @@ class Transaction:
     def __init__(
         self, transport: Transport, graph: str, at: str, message: str | None, lease: float
     ) -> None:
-        body = {"at": at, "leaseMs": round(lease * 1000)} | (
+        body = {"at": at, "leaseMs": timeout_milliseconds(lease, "lease")} | (
             {"message": message} if message else {}
         )
         begun = transport.json(Call("POST", path("graphs", graph, "transactions"), body=body))
@@ -82,7 +83,7 @@ class Transaction:
             if parameters:
                 body["parameters"] = encode_parameters(parameters)
             if timeout is not None:
-                body["timeoutMs"] = max(1, round(timeout * 1000))
+                body["timeoutMs"] = timeout_milliseconds(timeout)
             address, form = f"{self._path}/statements", {"values": "packed"}
             call = Call("POST", address, form, body, accept="application/x-ndjson")
             return self._transport.send(call, read)

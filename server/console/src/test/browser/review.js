@@ -190,7 +190,7 @@ await step("nothing typed is lost while the server does not answer", async () =>
     await page.getByText("The connection broke before the answer").waitFor();
     assert.equal(await page.getByLabel(/What should agent change/).inputValue(), "Call Nordform");
     await context.setOffline(false);
-    await page.getByText("sent it back: Call Nordform").waitFor();
+    await page.getByText("requested changes: Call Nordform").waitFor();
     assert.equal((await state()).timeline.at(-1).text, "Call Nordform");
 });
 

@@ -23,7 +23,7 @@ export const verb = ({ kind, count, related }: ReviewEvent): string =>
         "commits-added": "added commits",
         retitled: "changed the title, which was",
         comment: "commented",
-        "changes-requested": "sent it back",
+        "changes-requested": "requested changes",
         resubmitted: "resubmitted it",
         "left-out": `left out ${plural(count, "row")}`,
         "conflict-resolved": `resolved ${plural(count, "conflict")}`,

@@ -94,7 +94,7 @@ function Heading({ review }: { review: Review }) {
             )}
             {review.state === "changes_requested" && returned && (
                 <p className="message returned">
-                    <b>{returned.actor}</b> sent it back: <EventText of={returned} />
+                    <b>{returned.actor}</b> requested changes: <EventText of={returned} />
                 </p>
             )}
         </header>

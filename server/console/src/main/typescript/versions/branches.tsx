@@ -217,7 +217,7 @@ function BranchItem({ above, isPlaced, isFolded, onFold, ...options }: RowOption
                             {options.reviews.map(({ id, state, title }) => (
                                 <span key={id} className="ellipsis" title={title}>
                                     <Chip tone={state === "open" ? "info" : "warn"}>
-                                        <GitPullRequestArrow /> {state === "open" ? "in review" : "sent back"}
+                                        <GitPullRequestArrow /> {state === "open" ? "in review" : "changes requested"}
                                     </Chip>{" "}
                                     <bdi>{title}</bdi>
                                 </span>

@@ -266,6 +266,9 @@ class MainTest {
                         "hedgerow: 'qery' is not a command of 'hedgerow': did you mean 'query'?")
                 .doesNotContain("Exception");
         server.forget();
+        assertThat(run("login")).isEqualTo(2);
+        assertThat(err()).contains("did you mean 'auth login'?");
+        server.forget();
         assertThat(run("hlep")).isEqualTo(2);
         assertThat(err()).contains("did you mean 'help'?");
         server.forget();

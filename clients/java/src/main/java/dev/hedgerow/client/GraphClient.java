@@ -166,7 +166,7 @@ public final class GraphClient {
     }
 
     /** The stored queries of the graph, and {@code .gq} files. */
-    public StoredQueries stored() {
+    public StoredQueries storedQueries() {
         return new StoredQueries(transport, graph);
     }
 

@@ -15,7 +15,7 @@ import dev.hedgerow.client.http.Transport;
 import java.util.ArrayList;
 import java.util.Optional;
 
-/** Lists, saves and runs the stored queries of one graph, and the queries of {@code .gq} files. */
+/** Lists, adds and runs the stored queries of one graph, and the queries of {@code .gq} files. */
 public final class StoredQueries {
 
     private final Transport transport;
@@ -45,14 +45,14 @@ public final class StoredQueries {
     }
 
     /** Adds or replaces a query of a branch, as one commit. */
-    public StoredQuery.Page save(String branch, String name, StoredQuery.SaveStoredQuery query) {
+    public StoredQuery.Page add(String branch, String name, StoredQuery.SaveStoredQuery query) {
         return transport.call(
                 StoredQueryEndpoints.SAVE_STORED_QUERY,
                 new SaveStoredQueryRequest(graph, name, Optional.of(branch), query));
     }
 
     /** Adds or replaces all queries of a {@code .gq} file, as one commit. */
-    public StoredQuery.Page save(String branch, StoredQuery.GqFile file) {
+    public StoredQuery.Page add(String branch, StoredQuery.GqFile file) {
         return transport.call(
                 StoredQueryEndpoints.STORE_GQ,
                 new StoreGqRequest(graph, Optional.of(branch), file));

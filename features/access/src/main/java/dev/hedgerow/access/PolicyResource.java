@@ -19,6 +19,7 @@ import dev.hedgerow.core.route.ResponseFormats;
 import dev.hedgerow.core.route.Route;
 import dev.hedgerow.graph.Branch;
 import dev.hedgerow.graph.Graph;
+import dev.hedgerow.graph.Graphs;
 import dev.hedgerow.kernel.Failure;
 import dev.hedgerow.kernel.HedgerowException;
 import dev.hedgerow.kernel.ValueMap;
@@ -230,20 +231,18 @@ record PolicyResource(Core core) {
                         .filter(Accounts::isName)
                         .flatMap(name -> core.accessTokens().standIn(principal.tenant(), name))
                         .orElseThrow(() -> UserResource.missing(request.user()));
+        String graph = Graphs.checkedName(request.graph());
         String branch = Parameters.branch(request.branch());
-        String what =
-                "%s '%s' on %s@%s"
-                        .formatted(user.actor(), request.action(), request.graph(), branch);
-        Optional<String> rule = Permissions.rule(user, needed, request.graph(), branch);
+        String what = "%s '%s' on %s@%s".formatted(user.actor(), request.action(), graph, branch);
+        Optional<String> rule = Permissions.rule(user, needed, graph, branch);
         if (rule.isEmpty()) {
 
             return new AccessPolicy.Explanation(
                     false,
                     rule,
-                    "No rule gives %s. %s"
-                            .formatted(what, nearest(user, needed, request.graph(), branch)));
+                    "No rule gives %s. %s".formatted(what, nearest(user, needed, graph, branch)));
         }
-        return withProtection(user, needed, request.graph(), branch, rule, what);
+        return withProtection(user, needed, graph, branch, rule, what);
     }
 
     /** The rules of a user that miss a request by the least: first by branch, then by action. */

@@ -68,7 +68,7 @@ final class ChangeQuotes {
                 Optional.empty(),
                 id,
                 List.of(),
-                List.of(field("decision", "text", Optional.empty(), Optional.of(choice))),
+                List.of(field("resolution", "text", Optional.empty(), Optional.of(choice))),
                 0);
     }
 

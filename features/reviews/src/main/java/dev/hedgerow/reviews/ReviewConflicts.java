@@ -114,7 +114,7 @@ record ReviewConflicts(Core core, ReviewResource reviews) {
     private static ReviewEvent.Line line(ResolveConflict decision) {
         String choice =
                 decision.take()
-                        .map(side -> side.equals("none") ? "decision withdrawn" : "took " + side)
+                        .map(side -> side.equals("none") ? "resolution withdrawn" : "took " + side)
                         .orElse("typed a value");
         String id = ValueTexts.escaped(Excerpts.cut(decision.conflict(), CONFLICT_CHARS));
         return new ReviewEvent.Line(

@@ -122,7 +122,7 @@ public final class Graphs {
     }
 
     private static Schema schema(CreateGraph request) {
-        BranchName.checked("graph", request.name());
+        checkedName(request.name());
         BranchName.checked("tenant", request.tenant());
         return Schemas.parse(request.source(), request.schema());
     }
@@ -183,9 +183,14 @@ public final class Graphs {
                 .put(tx, GraphKeys.GRAPH, graphKey(id));
     }
 
+    /** Returns the name, or fails with INVALID_REQUEST if it is not a valid graph name. */
+    public static String checkedName(String name) {
+        return BranchName.checked("graph", name);
+    }
+
     /** Fails unless a new graph can have the name: INVALID_REQUEST, ALREADY_EXISTS. */
     public void requireFree(Reader reader, String tenant, String name) {
-        if (reader.get(GraphKeys.name(tenant, BranchName.checked("graph", name))).isPresent()) {
+        if (reader.get(GraphKeys.name(tenant, checkedName(name))).isPresent()) {
             throw HedgerowException.of(
                     Failure.ALREADY_EXISTS,
                     "The tenant %s already has a graph '%s': choose another name"
@@ -434,7 +439,7 @@ public final class Graphs {
      * @throws HedgerowException ALREADY_EXISTS if another graph of the tenant has the name
      */
     public CatalogEntry rename(Transaction tx, GraphId id, String name) {
-        BranchName.checked("graph", name);
+        checkedName(name);
         CatalogEntry entry = entry(tx, id);
         if (entry.name().equals(name)) {
             return entry;

@@ -111,7 +111,7 @@ final class SampleQueries {
     /** The nodes with the most relationships, or with the greatest sum of an amount. */
     private static String aggregate(EdgeType edge) {
         String sum = amount(edge).map(name -> ", sum(e.%1$s) AS %1$s".formatted(name)).orElse("");
-        return "MATCH (:%s)-[e:%s]->(n:%s) RETURN %s, count(*) AS edges%s ORDER BY edges DESC LIMIT %d"
+        return "MATCH (:%s)-[e:%s]->(n:%s) RETURN %s, count(*) AS relationships%s ORDER BY relationships DESC LIMIT %d"
                 .formatted(
                         name(edge.from()),
                         name(edge),

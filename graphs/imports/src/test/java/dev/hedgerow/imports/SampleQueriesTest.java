@@ -26,8 +26,8 @@ class SampleQueriesTest {
         var rows = Map.of("Visit", 9L, "HasCustomer", 9L, "HasProduct", 8L);
 
         assertThat(new SampleQueries(SHOP, rows, Set.of()).all())
-                .anyMatch(query -> query.contains("RETURN n.id, n.name, count(*) AS edges"))
-                .anyMatch(query -> query.contains("RETURN n.sku, count(*) AS edges"))
+                .anyMatch(query -> query.contains("RETURN n.id, n.name, count(*) AS relationships"))
+                .anyMatch(query -> query.contains("RETURN n.sku, count(*) AS relationships"))
                 .anyMatch(query -> query.contains("RETURN a.sku, b.id, b.name, count(*) AS paths"));
     }
 

@@ -428,7 +428,7 @@ class McpTest {
                 query move($name: String, $city: String?) { update Person set { city: $city } where name = $name }
                 query other() { match { $p: Person } return { $p } }
                 """;
-        graph.stored().save("main", new StoredQuery.GqFile(gq, 2));
+        graph.storedQueries().add("main", new StoredQuery.GqFile(gq, 2));
         var request =
                 new Token.CreateToken(
                         "app",

@@ -52,7 +52,7 @@ public final class CheckCommands {
                     @Nullable List<String> parameters) {
         GraphClient graph = graph(address);
         Optional<StoredQuery> replaced =
-                graph.stored().list(Optional.of(address.branch())).queries().stream()
+                graph.storedQueries().list(Optional.of(address.branch())).queries().stream()
                         .filter(each -> each.name().equals(name))
                         .findFirst();
         Map<String, @Nullable Object> values = new LinkedHashMap<>();
@@ -69,12 +69,12 @@ public final class CheckCommands {
                 session,
                 "Saved " + name,
                 address,
-                graph.stored().save(address.branch(), name, query));
+                graph.storedQueries().add(address.branch(), name, query));
     }
 
     @Command(name = "list")
     int list(@Parameters(paramLabel = "GRAPH[@VIEW]") GraphAddress address) {
-        StoredQuery.Page saved = graph(address).stored().list(address.at());
+        StoredQuery.Page saved = graph(address).storedQueries().list(address.at());
         Table table = Table.of("NAME", "KIND", "QUERY");
         saved.queries()
                 .forEach(query ->
@@ -88,7 +88,7 @@ public final class CheckCommands {
     @Command(name = "run")
     int run(@Parameters(paramLabel = "GRAPH[@VIEW]") GraphAddress address) {
         GraphClient graph = graph(address);
-        StoredQuery.Page saved = graph.stored().list(address.at());
+        StoredQuery.Page saved = graph.storedQueries().list(address.at());
         var outcomes = new ArrayList<Outcome>();
         for (StoredQuery check : saved.queries()) {
             if (check.kind().equals(CHECK)) {
@@ -113,7 +113,7 @@ public final class CheckCommands {
                         Optional.empty(),
                         Optional.empty());
         try {
-            QueryResult result = graph.stored().run(check.name(), run);
+            QueryResult result = graph.storedQueries().run(check.name(), run);
             return new Outcome(
                     check.name(), result.rows().isEmpty(), Optional.of(result), Optional.empty());
         } catch (ClientException e) {
@@ -147,7 +147,7 @@ public final class CheckCommands {
                 session,
                 "Deleted " + name,
                 address,
-                graph(address).stored().delete(address.branch(), name));
+                graph(address).storedQueries().delete(address.branch(), name));
     }
 
     private GraphClient graph(GraphAddress address) {

@@ -182,7 +182,7 @@ public final class HistoryCommands {
     private int revertTo(GraphAddress address, String to, PickOptions options) {
         if (options.take.isPresent() || options.resolve != null) {
             throw UsageErrors.of(
-                    "Cannot combine --to with --take or --resolve: returning to a state causes no conflicts");
+                    "Cannot combine --to with --take or --resolve: reverting to a state causes no conflicts");
         }
         var request =
                 new History.RevertTo(

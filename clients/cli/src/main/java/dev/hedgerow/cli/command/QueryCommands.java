@@ -41,7 +41,8 @@ public final class QueryCommands {
         var graph = session.server().graph(address.graph());
         if (file.isPresent()) {
             StoredQuery.RunGq run = options.gq(file.get(), name, address, runner);
-            return runner.run(() -> graph.stored().run(run), () -> graph.stored().rows(run));
+            return runner.run(
+                    () -> graph.storedQueries().run(run), () -> graph.storedQueries().rows(run));
         }
         if (name.isPresent()) {
             throw UsageErrors.of(

@@ -231,7 +231,7 @@ record ReviewChangeList(Session session, String graph, String review, Optional<S
         return counts.isEmpty() ? groups.summary() : counts;
     }
 
-    /** The conflicts of a page that still need a decision. */
+    /** The conflicts of a page that still need a resolution. */
     static Stream<History.Conflict> open(Review.Effect effect, Review.Conflicts conflicts) {
         return conflicts.conflicts().stream()
                 .filter(each -> each.resolution().isEmpty() && effect.openConflicts() > 0)
@@ -239,7 +239,7 @@ record ReviewChangeList(Session session, String graph, String review, Optional<S
     }
 
     /**
-     * The merge with the decisions of the review, in the form of other previews.
+     * The merge with the resolutions of the review, in the form of other previews.
      *
      * @param rivals the conflicts that are printed in another form
      */
@@ -279,7 +279,7 @@ record ReviewChangeList(Session session, String graph, String review, Optional<S
         if (effect.openConflicts() > 0) {
             return "Resolve the conflicts in the console, or with: "
                     + session.command(
-                            "review resolve %s %s 'CONFLICT=ours|theirs|base'…"
+                            "review resolve %s %s 'ENTITY[.PROPERTY]=ours|theirs|base'…"
                                     .formatted(review.graph(), review.id()));
         }
         if (!effect.violations().isEmpty()) {

@@ -12,6 +12,7 @@ import dev.hedgerow.cli.session.UsageErrors;
 import dev.hedgerow.cli.terminal.CellFormat;
 import dev.hedgerow.cli.terminal.Table;
 import dev.hedgerow.cli.terminal.TextFormat;
+import dev.hedgerow.client.ClientException;
 import dev.hedgerow.client.GraphClient;
 import dev.hedgerow.kernel.Failure;
 import dev.hedgerow.kernel.HedgerowException;
@@ -283,15 +284,15 @@ public final class ReviewCommands implements PlainCommand.Group {
     private void printDecisions(Review.Conflicts conflicts) {
         for (Review.ReviewConflict each : conflicts.conflicts()) {
             each.resolution()
-                    .ifPresent(decision ->
+                    .ifPresent(resolution ->
                             session.print(
-                                    "  decided by %s: %s = %s"
+                                    "  resolved by %s: %s = %s"
                                             .formatted(
-                                                    decision.actor(),
+                                                    resolution.actor(),
                                                     each.conflict().id(),
-                                                    decision.take().equals("value")
-                                                            ? CellFormat.text(decision.value())
-                                                            : decision.take())));
+                                                    resolution.take().equals("value")
+                                                            ? CellFormat.text(resolution.value())
+                                                            : resolution.take())));
         }
     }
 
@@ -350,7 +351,7 @@ public final class ReviewCommands implements PlainCommand.Group {
                     List<String> choices) {
         GraphClient graph = session.server().graph(graphAddress.graph());
         Map<String, String> sides = sides(choices);
-        var decisions = new ArrayList<Review.ResolveConflict>();
+        var resolutions = new ArrayList<Review.ResolveConflict>();
         var used = new HashSet<String>();
         Optional<String> after = Optional.empty();
         do {
@@ -365,7 +366,7 @@ public final class ReviewCommands implements PlainCommand.Group {
                                 "%s matches several conflicts: use their ids, such as %s"
                                         .formatted(name, conflict.id()));
                     }
-                    decisions.add(
+                    resolutions.add(
                             new Review.ResolveConflict(
                                     conflict.id(),
                                     conflict.digest(),
@@ -378,16 +379,21 @@ public final class ReviewCommands implements PlainCommand.Group {
         sides.keySet().removeAll(used);
         if (!sides.isEmpty()) {
             throw UsageErrors.of(
-                    "The review %s has no conflict %s: see 'hedgerow review show'"
-                            .formatted(id, String.join(", ", sides.keySet())));
+                    "Review %s has no conflict %s: expected ENTITY.PROPERTY=SIDE, or ENTITY=SIDE if the whole row conflicts. See the columns CONFLICT and PROPERTY of %s"
+                            .formatted(
+                                    id,
+                                    String.join(", ", sides.keySet()),
+                                    session.quotedCommand(
+                                            "review show %s %s"
+                                                    .formatted(graphAddress.graph(), id))));
         }
         return session.answer(
-                graph.resolveReview(id, new Review.ResolveReview(decisions)),
+                graph.resolveReview(id, new Review.ResolveReview(resolutions)),
                 r ->
                         session.print(
                                 "Stored %s. See the result with: %s"
                                         .formatted(
-                                                TextFormat.plural(decisions.size(), "decision"),
+                                                TextFormat.plural(resolutions.size(), "resolution"),
                                                 session.command(
                                                         "review show %s %s"
                                                                 .formatted(r.graph(), r.id())))));
@@ -463,7 +469,10 @@ public final class ReviewCommands implements PlainCommand.Group {
                                 id,
                                 new Review.RequestChanges(
                                         feedback.message, feedback.ifFrom, feedback.ifInto)),
-                r -> session.print("Returned review %s to %s".formatted(r.id(), r.author())));
+                r ->
+                        session.print(
+                                "Requested changes to review %s from %s"
+                                        .formatted(r.id(), r.author())));
     }
 
     @Command(name = "merge")
@@ -480,12 +489,24 @@ public final class ReviewCommands implements PlainCommand.Group {
                     Optional<String> ifResolutions) {
         var merge =
                 new Review.MergeReview(ifFrom, Optional.empty(), ifResolutions, message, reason);
-        return session.answer(
-                session.server().graph(graphAddress.graph()).mergeReview(id, merge, _ -> {}),
-                r ->
-                        session.print(
-                                "Merged review %s into %s of %s: %s"
-                                        .formatted(id, r.branch(), r.graph(), r.commit())));
+        try {
+            return session.answer(
+                    session.server().graph(graphAddress.graph()).mergeReview(id, merge, _ -> {}),
+                    r ->
+                            session.print(
+                                    "Merged review %s into %s of %s: %s"
+                                            .formatted(id, r.branch(), r.graph(), r.commit())));
+        } catch (ClientException e) {
+            if (!session.json() && !e.conflicts().isEmpty()) {
+                String review = graphAddress.graph() + " " + id;
+                session.print(
+                        "List the conflicts with %s, and resolve them with %s"
+                                .formatted(
+                                        session.quotedCommand("review show " + review),
+                                        session.quotedCommand("review resolve " + review + " …")));
+            }
+            throw e;
+        }
     }
 
     @Command(name = "close")

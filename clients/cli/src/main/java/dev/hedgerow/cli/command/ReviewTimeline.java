@@ -59,7 +59,7 @@ record ReviewTimeline(Session session) {
         review.newerFacts()
                 .ifPresent(count ->
                         session.print(
-                                "%s has proposed %s since. Decide this review first, or add them: %s"
+                                "%s has proposed %s since. Finish this review first, or add them: %s"
                                         .formatted(
                                                 review.author(),
                                                 TextFormat.plural(count, "more fact"),

@@ -96,7 +96,7 @@ public final class RowCommands {
             String name = file.toString().replaceFirst("\\.gz$", "");
             if (name.endsWith(".csv")) {
                 throw UsageErrors.of(
-                        "%s is a CSV file: specify the type of its rows with --node TYPE=%s or --relationship TYPE=%s"
+                        "%s is a CSV file: specify the type of its rows with --node TYPE=%s or --relationship TYPE=%s:from=COLUMN,to=COLUMN"
                                 .formatted(file, plain(file), plain(file)));
             }
         }
@@ -124,7 +124,11 @@ public final class RowCommands {
         if (preview) {
             writeResult.schema().orElse(List.of()).forEach(step -> session.print("Would " + step));
             writeResult.queries().orElse(List.of()).forEach(step -> session.print("Would " + step));
-            session.print("Would write: " + CellFormat.changes(writeResult.counts()));
+            session.print(
+                    writeResult.counts().values().stream()
+                                    .allMatch(each -> each.written() + each.deleted() == 0)
+                            ? "Would write no rows"
+                            : "Would write: " + CellFormat.changes(writeResult.counts()));
             listed(writeResult.diff().orElse(List.of()), writeResult.counts());
         } else {
             written(summary, writeResult);

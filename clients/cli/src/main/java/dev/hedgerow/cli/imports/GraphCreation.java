@@ -49,11 +49,11 @@ final class GraphCreation {
                             .out()
                             .printf("Using the schema of %s%n%n", context.schemaFile()));
             new ProposalText(session).print(proposal);
-        } else if (!rules.yes()) {
+        } else if (rules.showsPreview()) {
             var result = ImportResult.of(context.address().graph(), proposal, List.of());
             var _ = session.answer(result, _ -> {});
         }
-        return answered(proposal, edited.isPresent());
+        return rules.dryRun() ? context.endDryRun() : answered(proposal, edited.isPresent());
     }
 
     private int answered(FileProposal proposal, boolean edited) throws IOException {

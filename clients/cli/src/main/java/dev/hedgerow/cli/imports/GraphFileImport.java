@@ -30,11 +30,14 @@ record GraphFileImport(
             FileProposal proposal = propose(upload);
             Import.ProposedGraph graph = proposal.graph().orElseThrow();
             var result = ImportResult.of(name, proposal, List.of());
-            if (!session.json() || !(exists || context.rules().yes())) {
+            if (!session.json() || (!exists && context.rules().showsPreview())) {
                 var _ = session.answer(result, _ -> print(graph));
             }
             if (exists) {
                 return new GraphUpdate(context, upload, result).run();
+            }
+            if (context.rules().dryRun()) {
+                return context.endDryRun();
             }
             if (context.ask(
                             "Create the open graph %s? [Y]es, [n]o:".formatted(name),

@@ -17,9 +17,12 @@ record GraphUpdate(ImportContext context, GraphImport upload, ImportResult propo
     int run() throws IOException {
         Session session = context.session();
         // Only a reader needs the preview, which costs as much as the load.
-        if (!context.rules().yes()) {
+        if (context.rules().showsPreview()) {
             LoadedImport preview = context.load(upload, Action.PREVIEW);
             var _ = session.answer(proposed.with(preview), _ -> print(preview, true));
+            if (context.rules().dryRun()) {
+                return context.endDryRun();
+            }
             if (changesNothing(preview)) {
                 return 0;
             }

@@ -49,6 +49,7 @@ public final class ImportCommand {
             @Parameters(arity = "0..*", paramLabel = "FILE[:property=column,…]")
                     @Nullable List<String> arguments,
             @Option(names = "--yes") boolean yes,
+            @Option(names = "--dry-run") boolean dryRun,
             @Option(names = "--missing", paramLabel = "create|skip")
                     Optional<Import.MissingNode> missing,
             @Option(names = "--repeated", paramLabel = "last|first")
@@ -70,6 +71,10 @@ public final class ImportCommand {
         boolean hasOptions = repeated.isPresent() || mark != null || nulls != null;
         hasOptions |= missing.isPresent() || fileOptions.isGivenBesidesSeparator();
         if (files.stream().anyMatch(ImportCommand::isDatabase)) {
+            if (dryRun) {
+                throw UsageErrors.of(
+                        "Cannot use --dry-run with a database URL: only file imports have a preview");
+            }
             hasOptions |= merge.isGiven() || fileOptions.isGiven() || scopes.isGiven();
             return copy(graphAddress, files, database, exists(graphAddress), hasOptions);
         }
@@ -79,7 +84,13 @@ public final class ImportCommand {
             List<InputFile> inputs = inputs(paths, typed, nulls == null ? List.of() : nulls, mark);
             var rules =
                     new ImportContext.Rules(
-                            yes, merge, missing, repeated, fileOptions.by, fileOptions.captions);
+                            yes,
+                            dryRun,
+                            merge,
+                            missing,
+                            repeated,
+                            fileOptions.by,
+                            fileOptions.captions);
             Function<List<InputFile>, ImportContext> of =
                     given -> new ImportContext(session, graphAddress, given, rules, bar);
             return files(of, inputs, scopes, fileOptions, hasOptions);

@@ -44,11 +44,16 @@ record ImportContext(
      */
     record Rules(
             boolean yes,
+            boolean dryRun,
             MergeOptions merge,
             Optional<Import.MissingNode> missing,
             Optional<Import.RepeatedKey> repeated,
             Map<String, String> by,
-            Map<String, String> captions) {}
+            Map<String, String> captions) {
+        boolean showsPreview() {
+            return dryRun || !yes;
+        }
+    }
 
     GraphClient graph() {
         return session.server().graph(address.graph());
@@ -91,6 +96,14 @@ record ImportContext(
         String typed = new BufferedReader(new InputStreamReader(System.in, UTF_8)).readLine();
         String answer = typed == null ? "n" : typed.strip().toLowerCase(Locale.ROOT);
         return answer.isEmpty() ? 'y' : answer.charAt(0);
+    }
+
+    /** Ends a dry run after its preview, and returns the exit code. */
+    int endDryRun() {
+        if (!session.json()) {
+            session.paragraph("Dry run: nothing was written.");
+        }
+        return 0;
     }
 
     /** The request for a proposal, with the options of the command. */

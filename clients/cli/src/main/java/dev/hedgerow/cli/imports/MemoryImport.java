@@ -47,6 +47,10 @@ record MemoryImport(ImportContext context, Optional<String> scope) {
     }
 
     int run(boolean hasOptions) throws IOException {
+        if (context.rules().dryRun()) {
+            throw UsageErrors.of(
+                    "Cannot use --dry-run when importing into a memory: run without --yes to see the number of facts first");
+        }
         if (hasOptions
                 || context.address().at().isPresent()
                 || context.files().stream()

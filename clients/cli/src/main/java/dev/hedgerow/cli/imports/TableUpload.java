@@ -112,7 +112,9 @@ final class TableUpload implements AutoCloseable {
                 Path.of(
                         Platform.fileName(
                                 context.address().graph().replace('/', '-') + ".rejected"));
-        if (proposal.problems().stream().anyMatch(each -> each.kind() == RowProblem.Kind.BAD_ROW)) {
+        if (!context.rules().dryRun()
+                && proposal.problems().stream()
+                        .anyMatch(each -> each.kind() == RowProblem.Kind.BAD_ROW)) {
             try (InputStream rows = upload.skipped()) {
                 Files.copy(rows, file, StandardCopyOption.REPLACE_EXISTING);
             }

@@ -71,11 +71,11 @@ public final class StoredCommands {
                 session,
                 "Saved " + name,
                 address,
-                stored(address).save(address.branch(), name, query));
+                stored(address).add(address.branch(), name, query));
     }
 
     private int add(GraphAddress address, StoredQuery.GqFile file) {
-        StoredQuery.Page saved = stored(address).save(address.branch(), file);
+        StoredQuery.Page saved = stored(address).add(address.branch(), file);
         int count = saved.queries().size();
         return printCommit(
                 session,
@@ -185,6 +185,6 @@ public final class StoredCommands {
     }
 
     private StoredQueries stored(GraphAddress address) {
-        return session.server().graph(address.graph()).stored();
+        return session.server().graph(address.graph()).storedQueries();
     }
 }

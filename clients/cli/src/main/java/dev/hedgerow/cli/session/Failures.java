@@ -25,6 +25,7 @@ import picocli.CommandLine.UnmatchedArgumentException;
 /** Prints an error as one sentence with its problems, and chooses the exit code. */
 public final class Failures {
     private static final int PLACES = 20;
+    private static final int SUGGESTIONS = 3;
 
     /** The exit code that a shell reports for a program ended by SIGPIPE. */
     private static final int OUTPUT_CLOSED = 128 + 13;
@@ -142,7 +143,10 @@ public final class Failures {
             return "Unexpected argument '%s'".formatted(word);
         }
         String meant =
-                SpellingSuggester.word(word, known)
+                nested(command, word)
+                        .limit(SUGGESTIONS)
+                        .reduce("%s' or '%s"::formatted)
+                        .or(() -> SpellingSuggester.word(word, known))
                         .map(": did you mean '%s'?"::formatted)
                         .orElse("");
         return "'%s' is not %s of '%s'%s"
@@ -151,6 +155,16 @@ public final class Failures {
                         option ? "an option" : "a command",
                         command.getCommandSpec().qualifiedName(),
                         meant);
+    }
+
+    /** The paths of the subcommands with this name, at any depth below a command. */
+    private static Stream<String> nested(CommandLine command, String name) {
+        return command.getSubcommands().entrySet().stream()
+                .flatMap(each ->
+                        each.getKey().equals(name)
+                                ? Stream.of(name)
+                                : nested(each.getValue(), name)
+                                        .map(path -> each.getKey() + " " + path));
     }
 
     private void print(FailureReport failureReport) {

@@ -199,7 +199,11 @@ class RowCommandsTest {
     @Test
     void csvFileNeedsTheTypeOfItsRows() {
         assertThat(run("load", "shop", "books.csv")).isEqualTo(2);
-        assertThat(server.err()).contains("books.csv is a CSV file", "--node TYPE=books.csv");
+        assertThat(server.err())
+                .contains(
+                        "books.csv is a CSV file",
+                        "--node TYPE=books.csv",
+                        "--relationship TYPE=books.csv:from=COLUMN,to=COLUMN");
         assertThat(run("load", "shop", "Book=books.csv.gz")).isEqualTo(2);
         assertThat(server.err()).contains("--node TYPE=books.csv.gz");
         assertThat(server.asked()).isEmpty();

@@ -87,7 +87,7 @@ final class VersionProcedures {
                                                         each.isProtected()))),
                 Procedure.reading(
                         "hedgerow.reviews() YIELD id: STRING, state: STRING, from: STRING, into: STRING, title: STRING, author: STRING, commit: STRING, reviewer: STRING, answer: STRING",
-                        "The reviews of the graph, newest first. `answer` says why one was returned or closed.",
+                        "The reviews of the graph, newest first. `answer` says why one needs changes or was closed.",
                         VersionProcedures::reviews),
                 command(
                         "hedgerow.branch.create(name: STRING, options?: MAP) YIELD name: STRING, head: STRING, created: BOOLEAN",

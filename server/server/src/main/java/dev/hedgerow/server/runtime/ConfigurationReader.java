@@ -187,10 +187,10 @@ public final class ConfigurationReader {
     }
 
     private static String fix(String key) {
-        String all = "settings are " + String.join(", ", ServerOption.keys());
+
         return SpellingSuggester.word(key, ServerOption.keys())
-                .map(word -> "did you mean `%s`? %s".formatted(word, all))
-                .orElse(all);
+                .map("did you mean `%s`?"::formatted)
+                .orElse("'hedgerow config reference' lists all settings");
     }
 
     private ServerConfiguration build() {

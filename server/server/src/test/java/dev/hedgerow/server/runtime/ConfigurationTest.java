@@ -131,7 +131,9 @@ class ConfigurationTest {
                         message -> assertThat(message).contains("--prot", "did you mean `port`?"))
                 .anySatisfy(message -> assertThat(message).contains("jsn", "did you mean `json`?"))
                 .anySatisfy(message ->
-                        assertThat(message).contains("--zzz", "settings are data, bind"));
+                        assertThat(message)
+                                .contains(
+                                        "--zzz", "'hedgerow config reference' lists all settings"));
     }
 
     @Test

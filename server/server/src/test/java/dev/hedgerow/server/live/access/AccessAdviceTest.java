@@ -111,6 +111,7 @@ final class AccessAdviceTest {
         assertThat(server.get(explain).text("reason"))
                 .contains("nearest: 'w4' allows write on w4, only the branches tom/*;")
                 .doesNotContain("w8");
+        assertThat(server.get(explain + "@tom/x").code()).isEqualTo("invalid_request");
         assertThat(
                         server.ask(tom, "POST", "/v1/graphs/w4/branches", Map.of("name", "x"))
                                 .text("detail"))

@@ -105,6 +105,28 @@ final class CommandLineTest {
     }
 
     @Test
+    void reviewConflictErrorsNameTheNextStep() throws IOException {
+        Files.writeString(
+                folder.resolve("teas.pg"), "node Tea {\n id: String @key\n price: I64\n}");
+        Files.writeString(folder.resolve("teas.csv"), "id,price\ngreen,1\n");
+        script(
+                """
+                graph create teas %dir/teas.pg
+                load teas --node Tea=%dir/teas.csv
+                load teas --node Tea=%dir/teas.csv --dry-run => Would write no rows
+                branch create teas b
+                query teas `MATCH (t:Tea) SET t.price = 2`
+                query teas@b `MATCH (t:Tea) SET t.price = 3`
+                review open teas b
+                review merge teas 1 => exit .*review show teas 1.*review resolve teas 1
+                review resolve teas 1 Tea[green]=theirs => exit 2 .*expected ENTITY.PROPERTY=SIDE
+                review resolve teas 1 Tea[green].price=theirs => Stored 1 resolution
+                review show teas 1 => resolved by admin
+                review merge teas 1
+                """);
+    }
+
+    @Test
     void branchesAreShownAndDeletedAsATree() {
         script(
                 """
@@ -196,7 +218,7 @@ final class CommandLineTest {
         script(
                 """
                 review show week %rv => hedgerow (?<choose>review resolve \\S+ \\S+) '(?<side>\\S+=theirs)'
-                %choose %side => Stored 1 decision
+                %choose %side => Stored 1 resolution
                 review show week %rv => (?<pin>\\w{12})  \\+ "The PIN.*"Daily." → "Slowly.*(?<seen>--if-from \\w+ --if-resolutions \\w+)
                 review leave-out week %rv %pin %seen --erase => erases a fact.*--if-from (?<rest>\\w+)
                 review merge week %rv --if-from %rest

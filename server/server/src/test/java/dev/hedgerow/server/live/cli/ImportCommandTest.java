@@ -81,6 +81,38 @@ class ImportCommandTest {
     }
 
     @Test
+    void dryRunWritesNothingEvenWithYes() throws IOException {
+        String table = file("dry/towns.csv", "id,name\n1,Bonn\n2,Kiel\n3,a,b\n").toString();
+        String gml = file("dry/a.gml", "graph [ node [ id 1 ] ]").toString();
+
+        assertThat(run("import", "dry", table, "--skip-bad-rows", "--dry-run", "--yes")).isZero();
+        assertThat(run("import", "dry", gml, "--dry-run", "--yes")).isZero();
+
+        assertThat(output()).contains("node Town", "Dry run: nothing was written.");
+        assertThat(server.get("/v1/graphs/dry").code()).isEqualTo("graph_not_found");
+        assertThat(Path.of("dry.pg")).doesNotExist();
+        assertThat(Path.of("dry.rejected")).doesNotExist();
+
+        assertThat(run("graph", "create", "dry")).isZero();
+        String log = server.get("/v1/graphs/dry/log").body();
+        assertThat(run("import", "dry", table, "--skip-bad-rows", "--dry-run")).isZero();
+        assertThat(run("import", "dry", gml, "--dry-run", "--yes")).isZero();
+        assertThat(server.get("/v1/graphs/dry/log").body()).isEqualTo(log);
+    }
+
+    @Test
+    void dryRunIsRejectedWithoutAPreview() throws IOException {
+        String notes = file("notes.md", "- A fact.\n").toString();
+
+        assertThat(run("import", "none", notes, "--dry-run", "--yes")).isEqualTo(2);
+        assertThat(run("import", "none", "bolt://localhost", "--dry-run")).isEqualTo(2);
+
+        assertThat(output())
+                .contains(
+                        "--dry-run when importing into a memory", "--dry-run with a database URL");
+    }
+
+    @Test
     void importWithoutConfirmationOnlyShowsItsProposal() throws IOException {
 
         Path customers = folder.resolve("customers.csv");

@@ -125,7 +125,7 @@ final class PagesTest {
                 new Kind(
                         StoredQueryEndpoints.LIST_STORED_QUERIES,
                         "stored-query list g",
-                        () -> client.graph("g").stored().list(none)),
+                        () -> client.graph("g").storedQueries().list(none)),
                 new Kind(
                         OperationEndpoints.LIST_OPERATIONS,
                         "operation list",
