@@ -117,10 +117,7 @@ public final class MaterializationLocks {
                                 .filter(holding -> holding.token().equals(claim.token()))
                                 .isPresent();
         if (!mine) {
-            throw lost(
-                    claim.graph(),
-                    "fence %d was superseded by %d, or released"
-                            .formatted(claim.fence(), row.fence()));
+            throw lost(claim.graph(), "it was released or taken over, or the lock token is wrong");
         }
         if (held(claim.graph(), row).isEmpty()) {
             throw lost(claim.graph(), "its lease has expired");
@@ -238,7 +235,7 @@ public final class MaterializationLocks {
     private static HedgerowException lost(GraphId graph, String why) {
         return HedgerowException.of(
                 Failure.STALE_EPOCH,
-                "The materialization lock of the graph %s is lost (%s). Acquire it again."
+                "The materialization lock of the graph %s is lost: %s. Acquire it again."
                         .formatted(graph, why));
     }
 }

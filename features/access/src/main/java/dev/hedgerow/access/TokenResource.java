@@ -422,6 +422,6 @@ final class TokenResource {
     private static HedgerowException missing(String id) {
         return HedgerowException.of(
                 Failure.NOT_FOUND,
-                "There is no token %s; list them to see their ids".formatted(id));
+                "There is no token %s; 'hedgerow token list' shows the ids".formatted(id));
     }
 }

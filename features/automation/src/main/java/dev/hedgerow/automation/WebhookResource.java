@@ -143,8 +143,9 @@ record WebhookResource(Core core) {
         boolean commits = events.contains(EventType.BRANCH_COMMITTED);
         if (commits ? request.graph().isEmpty() : request.branch().isPresent()) {
             throw Call.invalid(
-                    "A webhook must name a graph for the event branch.committed, and can name a branch"
-                            + " only for that event");
+                    commits
+                            ? "A webhook for the event branch.committed must specify a graph"
+                            : "A webhook can specify a branch only if it subscribes to the event branch.committed");
         }
         return commits ? Optional.of(request.branch().orElse(Branch.MAIN)) : Optional.empty();
     }

@@ -101,7 +101,12 @@ record KeyResource(Core core, TableKeys keys) {
         }
         if (tables(requested).size() > PARTS_MAX || actions(requested).size() > PARTS_MAX) {
             throw Call.invalid(
-                    "An access key must list at most %d tables and actions".formatted(PARTS_MAX));
+                    "An access key must list at most %d tables and %d actions, got %d and %d"
+                            .formatted(
+                                    PARTS_MAX,
+                                    PARTS_MAX,
+                                    tables(requested).size(),
+                                    actions(requested).size()));
         }
         for (String table : tables(requested)) {
             if (table.isEmpty() || !TABLE.matcher(table).matches()) {
@@ -189,7 +194,7 @@ record KeyResource(Core core, TableKeys keys) {
                 .orElseThrow(() ->
                         HedgerowException.of(
                                 Failure.NOT_FOUND,
-                                "There is no access key %s; list them to see their ids"
+                                "There is no access key %s; 'hedgerow table key list' shows the ids"
                                         .formatted(id)));
     }
 }

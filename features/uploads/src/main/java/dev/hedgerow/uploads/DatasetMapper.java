@@ -539,14 +539,18 @@ final class DatasetMapper implements TargetGraph {
             refusals.add(
                     new Violation(
                             table.name(),
-                            "the graph identifies %s by `%s`, which is not a key of this table"
-                                    .formatted(label, String.join(", ", key)),
-                            "map a column to it, as in FILE:%s=COLUMN. For another key: %s"
+                            "the graph identifies %s by `%s`, but %s"
                                     .formatted(
-                                            key.getFirst(),
+                                            label,
+                                            String.join(", ", key),
                                             key.equals(table.key())
-                                                    ? remedy(label)
-                                                    : "name it with --key")));
+                                                    ? "this file lacks a column for that key"
+                                                    : "this file would be imported with a different key"),
+                            key.equals(table.key())
+                                    ? "add the column, or map an existing one with FILE:%s=COLUMN"
+                                            .formatted(key.getFirst())
+                                    : "choose the identifying column with --key FILE=COLUMN; if it has another name, also map it with FILE:%s=COLUMN"
+                                            .formatted(key.getFirst())));
         }
     }
 
@@ -630,7 +634,7 @@ final class DatasetMapper implements TargetGraph {
                             loss.table(),
                             "%s with the %s of another row but other values, such as %s"
                                     .formatted(rows, loss.column(), examples),
-                            "to keep one row of each key, add --repeated first or --repeated last. To keep all, the table needs another --key. "
+                            "to keep one row of each key, add --repeated first or --repeated last. To keep all rows, choose another --key as follows. "
                                     + remedy(loss.type()));
             case UNCLEAR_NUMBER ->
                     new Violation(

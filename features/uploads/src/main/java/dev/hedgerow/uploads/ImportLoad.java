@@ -89,7 +89,7 @@ record ImportLoad(
             if (!proposal.refusals().isEmpty()) {
                 throw HedgerowException.refused(
                         Failure.ROWS_INVALID,
-                        "The import into %s would drop or guess values; nothing was written: %s"
+                        "Nothing was imported into %s: %s"
                                 .formatted(request.graph(), proposal.refusals().getFirst()),
                         proposal.refusals());
             }

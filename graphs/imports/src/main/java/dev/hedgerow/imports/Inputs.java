@@ -78,10 +78,7 @@ final class Inputs {
         if (!inputs.invalid.isEmpty()) {
             throw HedgerowException.refused(
                     Failure.ROWS_INVALID,
-                    "%s %s invalid rows"
-                            .formatted(
-                                    String.join(", ", inputs.invalid),
-                                    inputs.invalid.size() == 1 ? "has" : "have"),
+                    "Cannot import " + String.join(", ", inputs.invalid),
                     inputs.violations);
         }
         return inputs.tables;

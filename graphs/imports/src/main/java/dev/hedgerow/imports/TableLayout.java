@@ -444,13 +444,16 @@ final class TableLayout {
                     }
                     if (!agrees(schema, column, chosen)) {
                         throw contradiction(
-                                "another use of the column '%s'".formatted(column), stored);
+                                "--ref",
+                                "a different mapping for the column '%s'".formatted(column),
+                                stored);
                     }
                 });
         List<String> own =
                 isEdge() ? ends.stream().map(end -> end.column().name()).toList() : List.of();
         if (choice.isNode() ? isEdge() : !(choice.ends().isEmpty() || choice.ends().equals(own))) {
             throw contradiction(
+                    choice.isNode() ? "--node" : "--relationship",
                     isEdge() ? "relationships between " + own : "nodes instead of relationships",
                     stored);
         }
@@ -472,7 +475,7 @@ final class TableLayout {
                         Stream.concat(parts.stream(), choice.key().stream())
                                 .collect(Collectors.toSet()))) {
             throw contradiction(
-                    "the key " + type.key().stream().map(Property::name).toList(), stored);
+                    "--key", "the key " + type.key().stream().map(Property::name).toList(), stored);
         }
     }
 
@@ -485,12 +488,14 @@ final class TableLayout {
         }
     }
 
-    private HedgerowException contradiction(String decision, Optional<TargetGraph> stored) {
+    private HedgerowException contradiction(
+            String option, String decision, Optional<TargetGraph> stored) {
         return HedgerowException.of(
                 Failure.INVALID_REQUEST,
-                "The options for %s conflict with the schema, in which the type %s has %s. "
-                                .formatted(table.name(), type.name(), decision)
+                "The options for %s conflict with the schema, in which the type %s has %s. To keep the type as it is, omit %s for this file. To change it: "
+                                .formatted(table.name(), type.name(), decision, option)
                         + stored.map(graph -> graph.remedy(type.name()))
-                                .orElse("Change the schema, or delete its file"));
+                                .orElse(
+                                        "Edit the schema file, or delete it to infer a new schema"));
     }
 }

@@ -16,7 +16,7 @@ public interface TargetGraph {
 
     /** What a user must do to give a type another key or shape. */
     default String remedy(String type) {
-        return "Remove %s and the relationship types that use it from the schema, with 'hedgerow schema apply'. That deletes their rows, so import their files again, with these choices"
+        return "Remove %s and the relationship types that use it from the schema, with 'hedgerow schema apply'. That deletes their rows, so then import all their files again"
                 .formatted(type);
     }
 

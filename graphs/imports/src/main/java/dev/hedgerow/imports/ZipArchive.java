@@ -184,7 +184,7 @@ public final class ZipArchive {
     private HedgerowException refused(Failure failure, String reason) {
         return HedgerowException.of(
                 failure,
-                "Cannot unpack the ZIP archive %s: %s. Unpack it yourself, and import the files that you need"
+                "Cannot unpack the ZIP archive %s: %s. Check its contents with a ZIP tool; you can also import unpacked files"
                         .formatted(archive.getFileName(), reason));
     }
 }

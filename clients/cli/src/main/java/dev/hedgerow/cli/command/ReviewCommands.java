@@ -515,6 +515,7 @@ public final class ReviewCommands implements PlainCommand.Group {
             @Parameters(paramLabel = "REVIEW") String id,
             @Option(
                             names = {"-m", "--message"},
+                            paramLabel = "TEXT",
                             defaultValue = "")
                     String reason,
             @Option(names = "--if-from", paramLabel = "COMMIT") Optional<String> ifFrom) {

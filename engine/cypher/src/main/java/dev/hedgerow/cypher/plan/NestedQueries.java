@@ -105,7 +105,7 @@ public final class NestedQueries implements NestedQuery.Factory {
     private static HedgerowException refused() {
         return HedgerowException.of(
                 Failure.FORBIDDEN,
-                "A query in a string cannot change the schema or databases, commit by itself, or have USE, EXPLAIN or PROFILE. Send it as a statement of its own.");
+                "Cypher passed as a string to a procedure or function cannot change the schema or databases, or contain IN TRANSACTIONS, USE, EXPLAIN or PROFILE. Run it as a separate statement.");
     }
 
     private static Query withVariables(Query query, List<String> names) {

@@ -142,8 +142,7 @@ record SearchTarget(Call call, IndexDefinition index, List<String> properties) {
         GraphVocabulary names = call.graph().vocabulary();
         for (String label : names.isClosed() ? labels : List.<String>of()) {
             if (!(isOfNodes ? names.labels() : names.relationshipTypes()).contains(label)) {
-                throw call.failure(
-                        "The schema has no type %s.".formatted(ValueFormat.described(label)));
+                throw call.failure("The schema has no type '%.100s'.".formatted(label));
             }
         }
         for (String property : names.isClosed() ? properties : List.<String>of()) {
@@ -154,9 +153,8 @@ record SearchTarget(Call call, IndexDefinition index, List<String> properties) {
                                             : names.relationshipProperties(label))
                                     .contains(property))) {
                 throw call.failure(
-                        "%s has no property %s."
-                                .formatted(
-                                        String.join("|", labels), ValueFormat.described(property)));
+                        "%s has no property '%.100s'."
+                                .formatted(String.join("|", labels), property));
             }
         }
     }

@@ -192,7 +192,10 @@ final class ExpressionAnalyzer {
         if (type == StaticType.PATH || type == StaticType.RELATIONSHIPS) {
             throw CypherError.INVALID_ARGUMENT_TYPE.at(
                     property.position(),
-                    "A %s has no properties; take an element first.".formatted(type));
+                    "A %s has no properties; read the property from one of its elements, as in [r IN %s | r.name]."
+                            .formatted(
+                                    type,
+                                    type == StaticType.PATH ? "relationships(path)" : "list"));
         }
         names.checkProperty(property.property(), type, property.position());
         schema.property(property, variables);

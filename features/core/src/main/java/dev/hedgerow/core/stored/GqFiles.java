@@ -24,7 +24,7 @@ public final class GqFiles {
             throw HedgerowException.of(
                     Failure.INVALID_REQUEST,
                     edition == 3
-                            ? "GQ 3 is not supported, only edition 2. 'hedgerow help gq' lists the differences"
+                            ? "GQ 3 is not supported: write the .gq file in edition 2 of the language, and specify that edition. 'hedgerow help gq' lists the differences"
                             : "Unknown .gq edition %d: expected 2".formatted(edition));
         }
         return Cypher.declarations(text);

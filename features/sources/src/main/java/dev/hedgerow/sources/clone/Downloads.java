@@ -167,14 +167,24 @@ final class Downloads implements AutoCloseable {
                             "Cannot read the origin: %s. Put a token that can read the graph into HEDGEROW_SOURCE_PASSWORD, or sign in there"
                                     .formatted(answer));
             default ->
-                    Untrusted.damaged(
-                            status / 100 == 3 ? "it redirects, which is not followed" : answer);
+                    switch (status / 100) {
+                        case 3 ->
+                                Untrusted.unreadable(
+                                        "it redirects, which is not followed",
+                                        "Use the address that it redirects to");
+                        case 5 -> Untrusted.unreadable(answer, "Try again later");
+                        default ->
+                                status == 429
+                                        ? Untrusted.unreadable(answer, "Try again later")
+                                        : Untrusted.foreign(answer);
+                    };
         };
     }
 
     static HedgerowException unreachable(IOException e) {
-        return Untrusted.damaged(
-                Objects.requireNonNullElse(e.getMessage(), "its data ends too early"));
+        return Untrusted.unreadable(
+                Objects.requireNonNullElse(e.getMessage(), "its data ends too early"),
+                "Check that it is reachable from this server, and try again");
     }
 
     /**
@@ -183,8 +193,10 @@ final class Downloads implements AutoCloseable {
      */
     void reserve(long jsonBytes) {
         if (jsonBytes > PAGE_BYTES_MAX) {
-            throw Untrusted.damaged(
-                    "a page must have at most %d MiB".formatted(PAGE_BYTES_MAX >> 20));
+            throw Untrusted.unreadable(
+                    "it sent too much JSON at once, and this server accepts at most %d MiB"
+                            .formatted(PAGE_BYTES_MAX >> 20),
+                    "The limit is fixed, so report this to the origin's owner");
         }
         long more = Math.max(0, JSON_FACTOR * jsonBytes - reserved);
         account.reserve(more);

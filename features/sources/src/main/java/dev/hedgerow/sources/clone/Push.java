@@ -467,7 +467,9 @@ final class Push {
                         .orElseGet(() -> cannot("its schema change was cancelled in the origin"));
             }
             if (deadline.passed(clock)) {
-                throw Untrusted.damaged("the pushed schema change has not finished yet");
+                throw HedgerowException.of(
+                        Failure.INPUT_OUTPUT,
+                        "Timed out waiting for the origin to apply the pushed schema change. Push again once it has finished");
             }
             progress.report(rows, 0, "rows", "pushed");
             var _ =

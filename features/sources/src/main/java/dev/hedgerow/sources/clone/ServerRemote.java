@@ -300,14 +300,16 @@ final class ServerRemote implements Remote {
                         || files.size() == Location.FILES_MAX
                         || name.length() > 300
                         || files.containsKey(name)) {
-                    throw Untrusted.damaged("its export did not come from a Hedgerow server");
+                    throw Untrusted.foreign("its export did not come from a Hedgerow server");
                 }
                 if (name.equals(Manifest.FILE)) {
                     return verified(Manifest.parse(downloads.read(zip)), files);
                 }
                 files.put(name, downloads.save(zip, entry.getSize()));
             }
-            throw Untrusted.damaged("its export failed or was truncated");
+            throw Untrusted.unreadable(
+                    "its export failed or was truncated",
+                    "Try again, and check the origin's log if it keeps failing");
         } catch (IOException e) {
             throw Downloads.unreachable(e);
         }

@@ -18,19 +18,29 @@ record Untrusted(@Nullable Object value) {
     static Untrusted parse(byte[] json) {
         return new Untrusted(
                 JsonTree.parse(new String(json, StandardCharsets.UTF_8))
-                        .orElseThrow(() -> damaged("its response is not JSON"))
+                        .orElseThrow(() -> foreign("its response is not JSON"))
                         .root());
     }
 
     static HedgerowException damaged(String problem) {
+        return unreadable(
+                "it sent invalid data (%s)".formatted(problem),
+                "If this happens again, ask its owner to check the server or to publish the graph again");
+    }
+
+    static HedgerowException foreign(String problem) {
+        return unreadable(
+                problem, "Check that the address is that of a Hedgerow graph or publication");
+    }
+
+    static HedgerowException unreadable(String problem, String advice) {
         return HedgerowException.of(
-                Failure.INPUT_OUTPUT,
-                "Cannot read the origin: %s. Check its address, and try again".formatted(problem));
+                Failure.INPUT_OUTPUT, "Cannot read the origin: %s. %s".formatted(problem, advice));
     }
 
     <T> T as(Class<T> type) {
         if (!type.isInstance(value)) {
-            throw damaged("its response did not come from a Hedgerow server or publication");
+            throw foreign("its response has an unexpected format");
         }
         return type.cast(value);
     }

@@ -109,7 +109,7 @@ public final class SqlSession implements AutoCloseable {
         if (state.startsWith("28") || state.equals("08004")) {
             return HedgerowException.of(
                     Failure.INVALID_REQUEST,
-                    "%s rejected the login; check user and password: %s"
+                    "%s rejected the login (%s); check user and password"
                             .formatted(address, message));
         }
         return Stream.of("42", "3D", "22", "0A", "25").anyMatch(state::startsWith)

@@ -127,7 +127,8 @@ final class DumpLines {
             }
             DataFormat.mismatch(Integer.parseInt(header.group(1)), "it")
                     .ifPresent(reason -> {
-                        throw refusal(reason);
+                        throw HedgerowException.of(
+                                Failure.INVALID_REQUEST, "Cannot load the dump: " + reason);
                     });
             crc.update(text.getBytes(StandardCharsets.US_ASCII));
             return CommitTimestamp.parse(header.group(2))

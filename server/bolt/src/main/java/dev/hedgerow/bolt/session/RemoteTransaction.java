@@ -68,12 +68,12 @@ final class RemoteTransaction implements OpenTransaction {
             throw mayWrite && (isAutoCommit || isCommit)
                     ? HedgerowException.of(
                             Failure.OUTCOME_UNKNOWN,
-                            "The member that writes this graph did not answer, so the transaction may or may not be committed. Read the graph to find out: "
-                                    + e.getMessage())
+                            "The member that writes this graph did not answer (%s), so the transaction may or may not be committed. Read the graph to find out."
+                                    .formatted(e.getMessage()))
                     : HedgerowException.of(
                             Failure.UNAVAILABLE,
-                            "The member that writes this graph did not answer. Nothing was written. Try again: "
-                                    + e.getMessage());
+                            "The member that writes this graph did not answer (%s). Nothing was written. Try again."
+                                    .formatted(e.getMessage()));
         }
     }
 
