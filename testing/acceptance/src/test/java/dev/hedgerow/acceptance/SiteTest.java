@@ -82,7 +82,7 @@ final class SiteTest {
     @ValueSource(strings = {"docs/missing.md", "docs/README.md#missing"})
     void brokenLinkFailsTheBuild(String link, @TempDir Path clone)
             throws IOException, InterruptedException {
-        for (String folder : List.of("clients", "node")) {
+        for (String folder : List.of("clients", "server")) {
             Files.createSymbolicLink(clone.resolve(folder), Repository.file(folder));
         }
         Path site = Files.createDirectories(clone.resolve("dist/site"));
