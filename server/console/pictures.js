@@ -79,7 +79,18 @@ async function start(ready, ...words) {
 function loadFlights() {
     hedgerow("graph", "create", "flights", "flights.pg");
     const routes = "Route=flights-airport.csv:from=origin,to=destination,flights=count";
-    hedgerow("load", "flights", "--null", "NA", "--node", "Airport=airports.csv", "--relationship", routes, "-m", "Flights");
+    hedgerow(
+        "load",
+        "flights",
+        "--null",
+        "NA",
+        "--node",
+        "Airport=airports.csv",
+        "--relationship",
+        routes,
+        "-m",
+        "Flights",
+    );
 }
 
 /** An agent changes, adds and deletes facts, which the rule of main leaves to a person. */

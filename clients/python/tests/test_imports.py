@@ -124,3 +124,10 @@ def test_options_say_how_a_file_is_read(db: hedgerow.Client, tmp_path: Path) -> 
 
     found = db.graph("fares").query("MATCH (f {id: 1}) RETURN f.price, f.day.month, size(keys(f))")
     assert found.rows == [(1605, 2, 3)]
+
+
+def test_unknown_date_order_is_rejected(db: hedgerow.Client, tmp_path: Path) -> None:
+    file = tmp_path / "days.csv"
+    file.write_text("id,day\n1,01/02/2026\n")
+    with pytest.raises(hedgerow.InvalidRequestError, match="must be dmy or mdy, got 'ymd'"):
+        db.import_files("days", file, date_order="ymd")  # type: ignore[call-overload]

@@ -218,7 +218,7 @@ class MergeMethods(GraphBase):
         body = {
             "from": branch,
             "into": into,
-            "policy": take or "manual",
+            "take": take or "manual",
             "resolutions": [each._json() for each in resolutions],
             **({"ifFrom": if_from} if if_from else {}),
             **({"ifHead": if_head} if if_head else {}),
@@ -242,4 +242,4 @@ def _pick(
     commit: str, at: str, take: str | None, resolutions: Iterable[Resolution]
 ) -> dict[str, Any]:
     settled = [each._json() for each in resolutions]
-    return {"commit": commit, "on": at, "policy": take or "manual", "resolutions": settled}
+    return {"commit": commit, "on": at, "take": take or "manual", "resolutions": settled}

@@ -118,11 +118,9 @@ def file_choices(files: Mapping[str, str], given: Mapping[str, Any]) -> dict[str
     if csv and all(map(_NOT_CSV.search, files.values())):
         message = f"Cannot use {', '.join(csv)}: it needs a CSV file, and there is none"
         raise InvalidRequestError(message, code="invalid_request")
-    if (order := given.get("date_order")) not in (None, "dmy", "mdy"):
-        message = f"date_order must be dmy or mdy, got {order!r}"
-        raise InvalidRequestError(message, code="invalid_request")
-    day_first = None if order is None else order == "dmy"
-    shared = _body(dayFirst=day_first, skipBadRows=given.get("skip_bad_rows") or None)
+    shared = _body(
+        dateOrder=given.get("date_order"), skipBadRows=given.get("skip_bad_rows") or None
+    )
     for file in files.values():
         choices[file].update(shared if _NOT_CSV.search(file) else shared | csv)
     return {file: choice for file, choice in choices.items() if choice}
@@ -151,7 +149,7 @@ def run_import(
     load = _body(
         graph=graph,
         on=given.get("at"),
-        policy=given.get("take"),
+        take=given.get("take"),
         resolutions=[each._json() for each in given.get("resolutions", ())] or None,
         **{name: given.get(name) for name in ("message", "overwrite")},
         dryRun=given.get("dry_run"),

@@ -1049,8 +1049,8 @@ export interface FileChoice {
     separator?: string;
     /** Whether the first line of a CSV file names its columns; by default, this is inferred from the values */
     header?: boolean;
-    /** Whether 01/02/2026 is in February; by default, this is inferred from other values */
-    dayFirst?: boolean;
+    /** The order of day and month in dates such as 01/02/2026; by default, this is inferred from other values */
+    dateOrder?: "dmy" | "mdy";
     /** Whether rows that cannot be read are left out and counted */
     skipBadRows?: boolean;
     /** The columns of a CSV file without a header */
@@ -1464,7 +1464,7 @@ export interface LoadImport {
     /** Whether the files replace all manual edits of their rows, and the dataset takes ownership of these rows */
     overwrite?: boolean;
     /** Resolves the conflicts that `resolutions` does not name: `ours` keeps the graph's side, and `theirs` takes that of the files */
-    policy?: "manual" | "ours" | "theirs";
+    take?: "manual" | "ours" | "theirs";
     /** The resolutions for single conflicts, as in a merge */
     resolutions?: Resolution[];
 }
@@ -1604,7 +1604,7 @@ export interface Merge {
     into?: string;
     resolutions?: Resolution[];
     /** The default for conflicts without a resolution. `manual` rejects the merge. */
-    policy?: "manual" | "ours" | "theirs";
+    take?: "manual" | "ours" | "theirs";
     /** The merge is rejected if `from` has another head, so that it has no commit that you did not see */
     ifFrom?: string;
     /** The merge is rejected if `into` has another head */
@@ -1930,7 +1930,7 @@ export interface Pick {
     on?: string;
     resolutions?: Resolution[];
     /** The default for conflicts without a resolution. `manual` rejects the request. */
-    policy?: "manual" | "ours" | "theirs";
+    take?: "manual" | "ours" | "theirs";
     /** The request is rejected if the branch has another head */
     ifHead?: string;
     message?: string;

@@ -2,7 +2,7 @@
 import type { ReactNode } from "react";
 import type { FileChoice } from "../base/api";
 
-type Setting = "encoding" | "separator" | "header" | "dayFirst" | "skipBadRows";
+type Setting = "encoding" | "separator" | "header" | "dateOrder" | "skipBadRows";
 
 /** The first option of each sends nothing, so the choice of an earlier import applies. */
 const SETTINGS: { name: Setting; label: string; onlyCsv?: true; options: [string, (string | boolean)?][] }[] = [
@@ -36,7 +36,7 @@ const SETTINGS: { name: Setting; label: string; onlyCsv?: true; options: [string
         onlyCsv: true,
         options: [["Detect the header"], ["With a header", true], ["Without a header", false]],
     },
-    { name: "dayFirst", label: "Dates", options: [["Detect dates"], ["Day first", true], ["Month first", false]] },
+    { name: "dateOrder", label: "Dates", options: [["Detect dates"], ["Day first", "dmy"], ["Month first", "mdy"]] },
     { name: "skipBadRows", label: "Bad rows", options: [["Stop at bad rows"], ["Skip bad rows", true]] },
 ];
 

@@ -5,8 +5,8 @@ import { count, plural } from "../base/format";
 /** What happens to manual edits, by the text of its menu entry. */
 export const POLICIES = {
     "Keep manual edits, and ask about conflicts": {},
-    "Keep manual edits, also in conflicts": { policy: "ours" },
-    "Keep manual edits, except in conflicts": { policy: "theirs" },
+    "Keep manual edits, also in conflicts": { take: "ours" },
+    "Keep manual edits, except in conflicts": { take: "theirs" },
     "Overwrite all manual edits": { overwrite: true },
 } satisfies Record<string, Partial<LoadImport>>;
 

@@ -79,7 +79,7 @@ function Pick({ graph, branch, commit, kind, close }: PickOptions & { close: () 
     // a choice for conflicts is valid only for the head that showed them
     const write = (on: string) =>
         request("POST", path, {
-            body: { commit: commit.commit, on, message, policy: policy || "manual", ifHead: preview.data!.intoCommit },
+            body: { commit: commit.commit, on, message, take: policy || "manual", ifHead: preview.data!.intoCommit },
             key: newKey(),
         });
     const finish = async () => {

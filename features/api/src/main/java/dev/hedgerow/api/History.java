@@ -496,8 +496,7 @@ public final class History {
      * A request to merge a branch into another one.
      *
      * @param into the target branch; default: {@code main}
-     * @param policy the default for conflicts without a resolution. {@code manual} rejects the
-     *     merge.
+     * @param take the default for conflicts without a resolution. {@code manual} rejects the merge.
      * @param ifFrom the merge is rejected if {@code from} has another head, so that it has no
      *     commit that you did not see
      * @param ifHead the merge is rejected if {@code into} has another head
@@ -508,7 +507,7 @@ public final class History {
             String from,
             Optional<String> into,
             Optional<List<Resolution>> resolutions,
-            @Constraint(oneOf = {"manual", "ours", "theirs"}) Optional<String> policy,
+            @Constraint(oneOf = {"manual", "ours", "theirs"}) Optional<String> take,
             Optional<String> ifFrom,
             Optional<String> ifHead,
             @Constraint(max = 4096) Optional<String> message,
@@ -519,13 +518,13 @@ public final class History {
                 String from,
                 String into,
                 List<Resolution> resolutions,
-                Optional<String> policy,
+                Optional<String> take,
                 Optional<String> message) {
             this(
                     from,
                     Optional.of(into),
                     Optional.of(resolutions),
-                    policy,
+                    take,
                     Optional.empty(),
                     Optional.empty(),
                     message,
@@ -538,7 +537,7 @@ public final class History {
      * and {@code theirs} what the request would set.
      *
      * @param on the branch that gets the new commit. Default: {@code main}.
-     * @param policy the default for conflicts without a resolution. {@code manual} rejects the
+     * @param take the default for conflicts without a resolution. {@code manual} rejects the
      *     request.
      * @param ifHead the request is rejected if the branch has another head
      */
@@ -546,7 +545,7 @@ public final class History {
             String commit,
             Optional<String> on,
             Optional<List<Resolution>> resolutions,
-            @Constraint(oneOf = {"manual", "ours", "theirs"}) Optional<String> policy,
+            @Constraint(oneOf = {"manual", "ours", "theirs"}) Optional<String> take,
             Optional<String> ifHead,
             @Constraint(max = 4096) Optional<String> message) {}
 

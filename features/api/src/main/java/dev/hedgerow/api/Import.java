@@ -94,8 +94,8 @@ public final class Import {
      *     detected from the first line
      * @param header whether the first line of a CSV file names its columns; by default, this is
      *     inferred from the values
-     * @param dayFirst whether 01/02/2026 is in February; by default, this is inferred from other
-     *     values
+     * @param dateOrder the order of day and month in dates such as 01/02/2026; by default, this is
+     *     inferred from other values
      * @param skipBadRows whether rows that cannot be read are left out and counted
      * @param names the columns of a CSV file without a header
      */
@@ -108,7 +108,7 @@ public final class Import {
             Optional<String> encoding,
             Optional<String> separator,
             Optional<Boolean> header,
-            Optional<Boolean> dayFirst,
+            @Constraint(oneOf = {"dmy", "mdy"}) Optional<String> dateOrder,
             Optional<Boolean> skipBadRows,
             Optional<List<String>> names) {
         /** The choice of a separator, and of nothing else. */
@@ -170,8 +170,8 @@ public final class Import {
      * @param dryRun whether the server only reports the changes, and keeps the files
      * @param overwrite whether the files replace all manual edits of their rows, and the dataset
      *     takes ownership of these rows
-     * @param policy resolves the conflicts that {@code resolutions} does not name: {@code ours}
-     *     keeps the graph's side, and {@code theirs} takes that of the files
+     * @param take resolves the conflicts that {@code resolutions} does not name: {@code ours} keeps
+     *     the graph's side, and {@code theirs} takes that of the files
      * @param resolutions the resolutions for single conflicts, as in a merge
      */
     public record LoadImport(
@@ -181,7 +181,7 @@ public final class Import {
             Optional<String> on,
             @Constraint(byDefault = "false") Optional<Boolean> dryRun,
             @Constraint(byDefault = "false") Optional<Boolean> overwrite,
-            @Constraint(oneOf = {"manual", "ours", "theirs"}) Optional<String> policy,
+            @Constraint(oneOf = {"manual", "ours", "theirs"}) Optional<String> take,
             Optional<List<History.Resolution>> resolutions) {}
 
     /**

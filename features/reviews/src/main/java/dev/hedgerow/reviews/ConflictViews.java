@@ -118,7 +118,7 @@ public final class ConflictViews {
                                 listed < conflicts.total()
                                         ? ", the first %d listed".formatted(listed)
                                         : "",
-                                listed < conflicts.total() ? ", or a policy for all" : "",
+                                listed < conflicts.total() ? ", or take one side for all" : "",
                                 conflicts.conflicts().stream()
                                                 .map(MergeConflict::kind)
                                                 .anyMatch(kind ->
@@ -126,7 +126,7 @@ public final class ConflictViews {
                                                                 || kind
                                                                         == MergeConflict.Kind
                                                                                 .ID_COLLISION)
-                                        ? "; no policy resolves a duplicate or an id collision: see its problem"
+                                        ? "; taking a side does not resolve a duplicate or an id collision: see its problem"
                                         : ""),
                 Map.of(
                         "conflicts",
@@ -147,8 +147,7 @@ public final class ConflictViews {
             case "theirs" -> Optional.of(new MergeRequest.Resolution.Theirs());
             default ->
                     throw Call.invalid(
-                            "Unknown conflict policy '%s': expected manual, ours or theirs"
-                                    .formatted(word));
+                            "'take' must be manual, ours or theirs, got '%s'".formatted(word));
         };
     }
 

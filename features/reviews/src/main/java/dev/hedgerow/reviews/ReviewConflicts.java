@@ -146,7 +146,7 @@ record ReviewConflicts(Core core, ReviewResource reviews) {
         if (ReviewStore.decisions(tx, graph, review).size() > DECISIONS_MAX) {
             throw HedgerowException.of(
                     Failure.LIMIT_EXCEEDED,
-                    "A review must have at most %,d conflict resolutions: merge with a conflict policy for the others"
+                    "A review must have at most %,d conflict resolutions: merge the branch directly, and take one side for the others"
                             .formatted(DECISIONS_MAX));
         }
     }

@@ -68,7 +68,7 @@ record ImportLoad(
             throw Call.invalid("'create' cannot be combined with 'on' or 'dryRun'");
         }
         if (request.overwrite().orElse(false)
-                && (request.policy().isPresent()
+                && (request.take().isPresent()
                         || !request.resolutions().orElse(List.of()).isEmpty())) {
             throw Call.invalid(
                     "--overwrite leaves no conflicts, so it cannot be combined with --take or resolutions");
@@ -358,7 +358,7 @@ record ImportLoad(
                         proposal.files(),
                         request.overwrite().orElse(false),
                         resolutions,
-                        request.policy().flatMap(ConflictViews::policy),
+                        request.take().flatMap(ConflictViews::policy),
                         isPreview());
         List<RowSource> sources = proposal.files().sources().get();
         var events = new LoadEvents(client, sources, core.environment().clock());

@@ -494,7 +494,7 @@ final class ImportResource {
                 choice.flatMap(FileChoice::separator).map(InputFile.Dialect::separatorOf),
                 choice.flatMap(FileChoice::header),
                 choice.flatMap(FileChoice::names).orElse(List.of()),
-                choice.flatMap(FileChoice::dayFirst),
+                choice.flatMap(FileChoice::dateOrder).map(ImportResource::isDayFirst),
                 choice.flatMap(FileChoice::skipBadRows).orElse(false));
     }
 
@@ -528,5 +528,16 @@ final class ImportResource {
     private String shortId() {
         String id = ids.body();
         return id.substring(id.length() - NAME_CHARACTERS);
+    }
+
+    private static boolean isDayFirst(String dateOrder) {
+        return switch (dateOrder) {
+            case "dmy" -> true;
+            case "mdy" -> false;
+            default ->
+                    throw HedgerowException.of(
+                            Failure.INVALID_REQUEST,
+                            "'dateOrder' must be dmy or mdy, got '%.40s'".formatted(dateOrder));
+        };
     }
 }

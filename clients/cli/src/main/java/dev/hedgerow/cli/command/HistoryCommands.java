@@ -232,7 +232,7 @@ public final class HistoryCommands {
         var merges = new MergeCommands(session);
         boolean reverts = kind == Pick.REVERT;
         if (options.preview) {
-            if (Stream.of(pick.policy(), pick.resolutions(), pick.ifHead(), pick.message())
+            if (Stream.of(pick.take(), pick.resolutions(), pick.ifHead(), pick.message())
                     .anyMatch(Optional::isPresent)) {
                 throw UsageErrors.of(
                         "Cannot combine --dry-run with options for conflicts or for the commit: a dry run resolves and commits nothing");

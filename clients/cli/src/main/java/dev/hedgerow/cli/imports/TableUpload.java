@@ -98,7 +98,7 @@ final class TableUpload implements AutoCloseable {
                 dialect.encoding().map(Charset::name),
                 dialect.separator().map(String::valueOf),
                 dialect.header(),
-                dialect.dayFirst(),
+                dialect.dayFirst().map(isDayFirst -> isDayFirst ? "dmy" : "mdy"),
                 Optional.of(true).filter(_ -> dialect.skipBadRows()),
                 Optional.of(dialect.columns()).filter(all -> !all.isEmpty()));
     }

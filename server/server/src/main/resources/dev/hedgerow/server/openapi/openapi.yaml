@@ -3513,7 +3513,7 @@ components:
         encoding: {type: string, description: "The character encoding of a CSV file, such as `windows-1252`; UTF-8 by default"}
         separator: {type: string, description: "The CSV field separator: one character, or `tab`; by default it is detected from the first line"}
         header: {type: boolean, description: "Whether the first line of a CSV file names its columns; by default, this is inferred from the values"}
-        dayFirst: {type: boolean, description: "Whether 01/02/2026 is in February; by default, this is inferred from other values"}
+        dateOrder: {type: string, enum: [dmy, mdy], description: "The order of day and month in dates such as 01/02/2026; by default, this is inferred from other values"}
         skipBadRows: {type: boolean, description: "Whether rows that cannot be read are left out and counted"}
         names: {type: array, items: {type: string}, description: "The columns of a CSV file without a header"}
       additionalProperties: false
@@ -3857,7 +3857,7 @@ components:
         "on": {type: string, description: "A branch that gets the rows directly. If the proposal was for it, its schema gets what that needs"}
         dryRun: {type: boolean, default: false, description: "Whether the server only reports the changes, and keeps the files"}
         overwrite: {type: boolean, default: false, description: "Whether the files replace all manual edits of their rows, and the dataset takes ownership of these rows"}
-        policy: {type: string, enum: [manual, ours, theirs], description: "Resolves the conflicts that `resolutions` does not name: `ours` keeps the graph's side, and `theirs` takes that of the files"}
+        take: {type: string, enum: [manual, ours, theirs], description: "Resolves the conflicts that `resolutions` does not name: `ours` keeps the graph's side, and `theirs` takes that of the files"}
         resolutions: {type: array, items: {$ref: "#/components/schemas/Resolution"}, description: "The resolutions for single conflicts, as in a merge"}
       additionalProperties: false
     LoadedImport:
@@ -3977,7 +3977,7 @@ components:
         from: {type: string}
         into: {type: string, description: "The target branch; default: `main`"}
         resolutions: {type: array, items: {$ref: "#/components/schemas/Resolution"}}
-        policy: {type: string, enum: [manual, ours, theirs], description: "The default for conflicts without a resolution. `manual` rejects the merge."}
+        take: {type: string, enum: [manual, ours, theirs], description: "The default for conflicts without a resolution. `manual` rejects the merge."}
         ifFrom: {type: string, description: "The merge is rejected if `from` has another head, so that it has no commit that you did not see"}
         ifHead: {type: string, description: "The merge is rejected if `into` has another head"}
         message: {type: string, maxLength: 4096}
@@ -4260,7 +4260,7 @@ components:
         commit: {type: string}
         "on": {type: string, description: "The branch that gets the new commit. Default: `main`."}
         resolutions: {type: array, items: {$ref: "#/components/schemas/Resolution"}}
-        policy: {type: string, enum: [manual, ours, theirs], description: "The default for conflicts without a resolution. `manual` rejects the request."}
+        take: {type: string, enum: [manual, ours, theirs], description: "The default for conflicts without a resolution. `manual` rejects the request."}
         ifHead: {type: string, description: "The request is rejected if the branch has another head"}
         message: {type: string, maxLength: 4096}
       additionalProperties: false

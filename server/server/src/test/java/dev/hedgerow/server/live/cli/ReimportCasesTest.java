@@ -221,7 +221,7 @@ final class ReimportCasesTest {
                 case "repeated" -> choices.put(name, value.toUpperCase(Locale.ROOT));
                 case "null" -> choices.put("nulls", List.of(value));
                 case "overwrite" -> load.put(name, true);
-                case "take" -> load.put("policy", value);
+                case "take" -> load.put("take", value);
                 case "resolve" ->
                         load.put(
                                 "resolutions",

@@ -128,7 +128,7 @@ final class DatasetTest {
         assertReviewSays(
                 agent,
                 "replaces manual edits",
-                branch -> ok(branch.load(Map.of("policy", "theirs"), FILE, people("1,Ann,32"))));
+                branch -> ok(branch.load(Map.of("take", "theirs"), FILE, people("1,Ann,32"))));
         assertReviewSays(
                 agent,
                 "does not write",
@@ -249,7 +249,7 @@ final class DatasetTest {
         ImportedGraph graph = create(kind);
         sync(graph.fork("b"), "1,Anna,32 2,Bob,41 4,Di,60");
         sync(graph, "1,Ann,31 2,Bobby,40 3,Cy,51 4,Di,60");
-        graph.post("/merge", Map.of("from", "b", "policy", "theirs"));
+        graph.post("/merge", Map.of("from", "b", "take", "theirs"));
         assertThat(graph.query(ALL)).isEqualTo("[[Anna,32],[Bobby,41],[Di,60]]");
 
         assertThat(sync(graph, "1,Ann,31 2,Bob,40 3,Cy,51").get("keptEdits").asInt()).isZero();
@@ -446,7 +446,7 @@ final class DatasetTest {
                                     .get("conflicts"))
                     .hasSize(2);
             assertThat(
-                            graph.load(Map.of("sync", syncs, "policy", "ours"), "calls.csv", moved)
+                            graph.load(Map.of("sync", syncs, "take", "ours"), "calls.csv", moved)
                                     .json()
                                     .at("/written/counts/Call/inserted")
                                     .asInt())

@@ -57,7 +57,7 @@ record ImportedGraph(LiveServer server, String token, String name, String branch
         var choices = new HashMap<String, Object>(options);
         var load = new HashMap<String, Object>(Map.of("graph", name, "on", branch));
         choices.putAll(load);
-        List.of("dryRun", "policy", "overwrite", "resolutions")
+        List.of("dryRun", "take", "overwrite", "resolutions")
                 .forEach(option -> load.compute(option, (_, _) -> choices.remove(option)));
         return run(choices, load, namesAndTexts);
     }

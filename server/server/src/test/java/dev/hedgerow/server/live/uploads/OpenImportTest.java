@@ -75,7 +75,7 @@ final class OpenImportTest {
         choices.put("graph", graph);
         choices.putIfAbsent("on", "main");
         var load = new HashMap<String, Object>(Map.of("graph", graph, "on", choices.get("on")));
-        List.of("dryRun", "policy")
+        List.of("dryRun", "take")
                 .forEach(name -> load.compute(name, (_, _) -> choices.remove(name)));
         return run(choices, load, files);
     }
@@ -189,7 +189,7 @@ final class OpenImportTest {
         List<String> preview =
                 counts(
                         update(
-                                Map.of("sync", true, "policy", "theirs", "dryRun", true),
+                                Map.of("sync", true, "take", "theirs", "dryRun", true),
                                 "a.cypher",
                                 script));
 
@@ -201,7 +201,7 @@ final class OpenImportTest {
                         "R +0 ~0 -1",
                         "P +0 ~0 -2",
                         "Town +0 ~0 -1");
-        assertThat(counts(update(Map.of("sync", true, "policy", "theirs"), "a.cypher", script)))
+        assertThat(counts(update(Map.of("sync", true, "take", "theirs"), "a.cypher", script)))
                 .isEqualTo(preview);
         assertThat(query("MATCH (n) RETURN labels(n) AS l, n.k, COUNT { (n)-->() } ORDER BY l"))
                 .isEqualTo(
@@ -241,7 +241,7 @@ final class OpenImportTest {
                 .contains("match different nodes", "P with k '4' already appears in");
         ok(
                 update(
-                        Map.of("sync", true, "policy", "theirs"),
+                        Map.of("sync", true, "take", "theirs"),
                         "a.cypher",
                         "CREATE (:A:P {k: 1}), (:A:P {k: 2});"));
         assertThat(query("MATCH (:Note)-->(n:A:P) RETURN n.k ORDER BY n.k")).isEqualTo("[[1],[2]]");

@@ -261,7 +261,7 @@ final class ReimportModelTest {
                         .as("%s: %s", graph.name(), answer)
                         .isEqualTo("merge_conflict");
                 assertThat(graph.head()).isEqualTo(head);
-                answer = graph.load(Map.of("sync", syncs, "policy", policy), files);
+                answer = graph.load(Map.of("sync", syncs, "take", policy), files);
             }
             ok(answer);
             head = graph.head();
@@ -291,7 +291,7 @@ final class ReimportModelTest {
                             result.owned());
             graphs("main")
                     .forEach(graph ->
-                            graph.post("/merge", Map.of("from", "release", "policy", policy)));
+                            graph.post("/merge", Map.of("from", "release", "take", policy)));
         }
         graphs("main").forEach(graph -> ok(server.delete(graph.path("/branches/release"))));
         return result;
