@@ -26,13 +26,13 @@ final class TransactionMutantsTest {
                     """
                                     secondMergeOfAPatternWaitsAndFindsIt | LockRequests | merged.forEach( | List.of().forEach(
                                     clientsWithoutRetriesMergeAndIncrementOneNode | Workspace | !locks.isOutdated(current().commit(), !isSnapshotFixed()) | true
-                                    writersThroughTwoNodesLoseNoUpdate | WriteSet | Set.of(), entities, | Set.of(), List.of(),
+                                    writersThroughTwoServersLoseNoUpdate | WriteSet | Set.of(), entities, | Set.of(), List.of(),
                                     writerWithoutLocksFailsATransactionAtItsNextStatementOrItsCommit | WriteSet | return touched.contains(changed) | return false
                                     clientsThatLinkToAHubAndThenUpdateItDoNotDeadlock | LockRequests | hash(end)), true, | hash(end)), false,
                                     lockOrderIsThatOfTheHashes | LockRequests | requests.sort(Comparator.comparingLong(Request::hash)); | ;
                                     deadlockRestartsATransactionOfOneStatement | LockTable | ? Verdict.RESTART | ? Verdict.DEADLOCK
                                     deletionWaitsForANewRelationshipAndThenFails | LockRequests | row.kind() == Change.Kind.DELETED | false
-                                    relationshipThroughAnotherNodeFailsTheDeletionOfItsEnd | WriteSet | !deletedNodes.isEmpty() | false
+                                    relationshipThroughAnotherServerFailsTheDeletionOfItsEnd | WriteSet | !deletedNodes.isEmpty() | false
                                     commitChecksTheRelationshipsOfADeletedNode | WriteSet | entities, adjacencies, | entities, List.of(),
                                     writeWithoutEffectBlocksAnotherWriterUntilTheTransactionIsClosed | LockRequests | changes.touched() | changes.rows().stream().map(Change::key)
                                     duplicateFailsItsStatementAlsoIfTheFirstIsNotCommittedYet | LockRequests | unique.forEach( | unique.subList(0, 0).forEach(

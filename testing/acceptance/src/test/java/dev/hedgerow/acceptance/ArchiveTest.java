@@ -62,7 +62,7 @@ final class ArchiveTest {
                 String name = part.path("name").asString();
                 listed.add(
                         part.path("group").asString("").equals("dev.hedgerow")
-                                ? "hedgerow-%s.jar".formatted(name)
+                                ? name + ".jar"
                                 : "%s-%s.jar".formatted(name, part.path("version").asString()));
             }
         }

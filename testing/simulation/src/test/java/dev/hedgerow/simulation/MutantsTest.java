@@ -134,7 +134,7 @@ final class MutantsTest {
                                     "replica.readers().now()",
                                     "replica.readers().newest()"),
                             SeveralGroupsTest.class,
-                            "K15_anotherNodeFinishesACommitWhoseCoordinatorHasCrashed",
+                            "K15_anotherServerFinishesACommitWhoseCoordinatorHasCrashed",
                             "both rows"),
                     new Case(
                             "K15: commit that does not read its record",
@@ -189,14 +189,14 @@ final class MutantsTest {
                                     "&& !owner.generation().isAfter(resolved)",
                                     ""),
                             SeveralGroupsTest.class,
-                            "K20_movedRangeHasItsHistoryAndItsCountersOnANodeWithoutTheLastEntries",
+                            "K20_movedRangeHasItsHistoryAndItsCountersOnAServerWithoutTheLastEntries",
                             "the counter"),
                     new Case(
                             "K20: counter without the earlier owner",
                             new Mutant(
                                     "store.commit.LockQueue", "!state.hasEarlierOwners()", "false"),
                             SeveralGroupsTest.class,
-                            "K20_movedRangeHasItsHistoryAndItsCountersOnANodeWithoutTheLastEntries",
+                            "K20_movedRangeHasItsHistoryAndItsCountersOnAServerWithoutTheLastEntries",
                             "the counter"),
                     new Case(
                             "K11: repeated deletion of records",

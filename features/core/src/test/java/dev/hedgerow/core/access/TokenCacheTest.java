@@ -128,7 +128,7 @@ class TokenCacheTest implements CellNetwork {
         assertThat(cache.get(TOKEN)).isEmpty();
 
         control = former;
-        assertThatThrownBy(cache::follow).hasMessageContaining("former store");
+        assertThatThrownBy(cache::follow).hasMessageContaining("outdated copy of the control cell");
         assertThat(former.link().removal()).isPresent();
     }
 
@@ -172,7 +172,7 @@ class TokenCacheTest implements CellNetwork {
                         new Mutant(type, "trusted.passed(environment.clock()) ? null :", "")
                                 .run(
                                         getClass(),
-                                        "cutOffNodeRefusesARevokedTokenAfterTheGracePeriod",
+                                        "cutOffServerRefusesARevokedTokenAfterTheGracePeriod",
                                         folder))
                 .containsInstanceOf(AssertionError.class);
         assertThat(

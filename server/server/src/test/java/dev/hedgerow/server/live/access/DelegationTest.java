@@ -253,7 +253,7 @@ final class DelegationTest {
                         command(
                                 home,
                                 "a long password",
-                                "login",
+                                "auth", "login",
                                 server.url("").toString(),
                                 "--user",
                                 "lou"))

@@ -176,7 +176,7 @@ class UnknownFieldsTest {
     void restoreInPlaceKeepsTokenFieldsAndBranchRestrictions() {
         Answer token =
                 ok(server.post("/v1/tokens", Map.of("name", "app", "graphs", List.of("shop"))));
-        done(server, server.post(SHOP + "/backup", null));
+        done(server, server.post(SHOP + "/backups", null));
         add(GRAPH.key(graph, "b", "main"), RESTRICTION);
 
         assertSurvives(tokenKey(token), () -> server.post(SHOP + "/restore", Map.of()));
