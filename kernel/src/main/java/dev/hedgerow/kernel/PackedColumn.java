@@ -189,7 +189,7 @@ public final class PackedColumn {
     public static PackedColumn parse(Map<?, ?> json, int rows) {
         if (!FIELDS.containsAll(json.keySet())) {
             throw new IllegalArgumentException(
-                    "a packed column may have only the fields type, zone, data and nulls");
+                    "a packed column may have only the fields 'type', 'zone', 'data' and 'nulls'");
         }
         Type type =
                 switch (String.valueOf(json.get("type"))) {
@@ -200,10 +200,10 @@ public final class PackedColumn {
                     case "nanos" -> Type.NANOS;
                     default ->
                             throw new IllegalArgumentException(
-                                    "the type must be integer, float, date, micros or nanos");
+                                    "the 'type' of a packed column must be 'integer', 'float', 'date', 'micros' or 'nanos'");
                 };
         if (json.containsKey("zone") && !List.of(Type.MICROS, Type.NANOS).contains(type)) {
-            throw new IllegalArgumentException("only a time column may have a zone");
+            throw new IllegalArgumentException("only a column of type 'micros' or 'nanos' may have the field 'zone'");
         }
         byte[] data = bytes(json, "data", (long) Long.BYTES * rows);
         var numbers = new long[rows];

@@ -172,7 +172,7 @@ public final class RegularExpression implements HeapSize {
                 continue;
             }
             if (i == replacement.length()) {
-                throw new IllegalArgumentException("the replacement ends with " + next);
+                throw new IllegalArgumentException("the replacement ends with an unescaped " + next);
             }
             if (next == '\\') {
                 result.accept(String.valueOf(replacement.charAt(i++)));
@@ -199,7 +199,7 @@ public final class RegularExpression implements HeapSize {
             }
             if (group < 0 || group > match.groupCount()) {
                 throw new IllegalArgumentException(
-                        "the replacement names no group after a $; write \\$ for the character");
+                        "the replacement names no group after a $; write \\$ for a literal dollar sign");
             }
             result.accept(Objects.requireNonNullElse(match.group(group), ""));
         }

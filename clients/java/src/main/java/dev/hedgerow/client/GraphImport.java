@@ -167,7 +167,7 @@ public final class GraphImport implements AutoCloseable {
             if (!Objects.equals(proposed.get(file), checksums.get(file))) {
                 throw ClientException.local(
                         Failure.WRONG_STATE,
-                        "%s has changed since the proposal, and the server has lost its copy: import it again"
+                        "%s has changed since the proposal of a schema for it, and the server no longer has the uploaded file: start the import again"
                                 .formatted(file.content()));
             }
         }

@@ -312,7 +312,7 @@ public final class CellLink {
         if (handler == null) {
             throw HedgerowException.of(
                     Failure.UNAVAILABLE,
-                    "A server of cell %d does not support the call %s".formatted(self, method));
+                    "A server of cell %d does not support the call '%s'. It may be starting, or run another Hedgerow release: try again, then compare the releases".formatted(self, method));
         }
         return handler.apply(request);
     }
@@ -321,7 +321,7 @@ public final class CellLink {
         if (isStale(sender, Envelope.generation(answer))) {
             throw HedgerowException.of(
                     Failure.UNAVAILABLE,
-                    "An outdated copy of the control cell responded. Stop it, and start the restored one");
+                    "An outdated copy of the control cell (which holds the fleet registry) responded. Stop that copy's servers, and start the control cell that was restored from a backup");
         }
         try {
             return Envelope.open(answer);
@@ -348,7 +348,7 @@ public final class CellLink {
     static HedgerowException removal(int cell) {
         return HedgerowException.of(
                 Failure.UNAUTHENTICATED,
-                "Cell %d was removed from its fleet, or restored elsewhere: stop its servers, and ask another one"
+                "Cell %d was removed from its fleet, or restored elsewhere: stop its servers, and send requests to another cell"
                         .formatted(cell),
                 Map.of(REMOVED, cell));
     }

@@ -317,7 +317,7 @@ public final class CellRegistry {
         } else if (!cell.name().equals(name) && !cell.name().startsWith(FORGOTTEN)) {
             throw HedgerowException.of(
                     Failure.WRONG_STATE,
-                    "The registry was restored, and has given the number of the cell '%s' to '%s'. Stop this cell, and restore its graphs from their backups"
+                    "The registry was restored, and has given the number of the cell '%s' to the cell '%s'. Stop the cell '%1$s', and restore its graphs from their backups"
                             .formatted(name, cell.name()));
         }
     }

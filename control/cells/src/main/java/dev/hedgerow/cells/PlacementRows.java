@@ -50,7 +50,7 @@ final class PlacementRows {
                 .orElseThrow(() ->
                         HedgerowException.of(
                                 Failure.CORRUPT,
-                                "The registry's index key %s has no row; restore it from a backup"
+                                "The fleet registry is damaged: its index key %s has no row. Restore the control cell, which holds the registry, from a backup"
                                         .formatted(index.key())));
     }
 

@@ -24,7 +24,7 @@ public record Tier(
         if (slots < 1 || slots > SLOTS_MAX || graphBytes < 0 || queryBytes < 0) {
             throw HedgerowException.of(
                     Failure.INVALID_REQUEST,
-                    "The tier '%s' must have 1 to %,d slots and non-negative sizes"
+                    "The tier '%s' must have 1 to %,d slots (graphs per cell), and its size limits must not be negative"
                             .formatted(name, SLOTS_MAX));
         }
         if (tenants.filter(all -> all.size() > TENANTS_MAX).isPresent()) {

@@ -202,7 +202,7 @@ final class AwsProvider implements Provider {
         if (found.size() != 1) {
             throw HedgerowException.of(
                     Failure.UNAVAILABLE,
-                    "Found %d resources of %s with the tag %s=%s, expected exactly one"
+                    "Found %d resources of %s with the tag %s=%s, expected exactly one: check in EC2 that the instance or volume exists, and remove the tag from any copies"
                             .formatted(found.size(), name(), ID, id));
         }
         return found.getFirst();
@@ -344,7 +344,7 @@ final class AwsProvider implements Provider {
         }
         Machine holder = only(found, machine);
         if (!holder.isStopped()) {
-            throw HedgerowException.of(Failure.LOCKED, holder.handle() + " is still running");
+            throw HedgerowException.of(Failure.LOCKED, holder.handle() + " is still running, so its volume cannot be detached: stop that EC2 instance first");
         }
         VolumeAttachment at = attachment(volume).orElseThrow();
         if (at.state() == VolumeAttachmentState.ATTACHED) {

@@ -37,7 +37,7 @@ public final class Transitions<S extends Enum<S>> {
         if (!allows(from, to)) {
             throw HedgerowException.of(
                     Failure.WRONG_STATE,
-                    "%s is %s and cannot become %s; from there it can become %s"
+                    "%s is %s and cannot become %s; its possible next states are: %s"
                             .formatted(what, name(from), name(to), names(from)));
         }
         return to;

@@ -34,7 +34,7 @@ public record Disk(
         if (epoch > next || (holder.isPresent() && !isOn(machine))) {
             throw HedgerowException.of(
                     Failure.WRONG_STATE,
-                    "The volume %s has epoch %d and is attached to %s, so %s cannot attach it with epoch %d"
+                    "The volume %s (attachment number %d) is attached to %s, so the instance %s cannot attach it (as number %d): another attachment came first. See 'hedgerow fleet volume list --provider'"
                             .formatted(
                                     id,
                                     epoch,

@@ -142,7 +142,7 @@ record ReplaceInstance(Machines.Context context) implements OperationType<Replac
         if (!report.problems().isEmpty()) {
             throw HedgerowException.of(
                     report.absent() > 0 ? Failure.CORRUPT : Failure.PRECONDITION_FAILED,
-                    "%s serves %d graphs of the cell %s. %s"
+                    "The replacement instance %s serves %d graphs of the cell %s. %s"
                             .formatted(
                                     to,
                                     report.updated(),

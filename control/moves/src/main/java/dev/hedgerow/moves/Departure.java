@@ -122,7 +122,7 @@ final class Departure {
             if (skew.compareTo(SKEW_MAX) > 0) {
                 throw HedgerowException.of(
                         Failure.PRECONDITION_FAILED,
-                        "The clock of cell %d differs from the source's by %d s, but the limit is %d s: correct the wrong one"
+                        "The clock of cell %d differs from that of the graph's current cell by %d s, but the limit is %d s: synchronize the clocks, then move the graph again"
                                 .formatted(row.peer(), skew.toSeconds(), SKEW_MAX.toSeconds()));
             }
             renewLease();
@@ -132,7 +132,7 @@ final class Departure {
         }
         throw HedgerowException.of(
                 Failure.UNAVAILABLE,
-                "Cell %d answers too slowly to compare its clock with the source's; try again"
+                "Cell %d answers too slowly to compare its clock with that of the graph's current cell; try again"
                         .formatted(row.peer()));
     }
 

@@ -411,7 +411,7 @@ public final class Moves {
                                     instanceof MoveStatus.Aborted))) {
                 throw HedgerowException.of(
                         Failure.LOCKED,
-                        "Cell %d still owns the graph %s, so its copy cannot be discarded"
+                        "Cell %d still owns the graph %s, so its copy cannot be discarded: the copy is in use, and not a leftover of a move"
                                 .formatted(context.cell(), graph));
             }
             try {

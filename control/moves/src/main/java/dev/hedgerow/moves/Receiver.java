@@ -265,7 +265,7 @@ final class Receiver {
         if (stored != sent) {
             throw HedgerowException.of(
                     Failure.CORRUPT,
-                    "The destination received only %d of %d pages of the graph %s; start the move again"
+                    "The destination received only %d of %d data batches of the graph %s; start the move again"
                             .formatted(stored, sent, row.root()));
         }
     }

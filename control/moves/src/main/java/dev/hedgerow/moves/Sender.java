@@ -70,7 +70,7 @@ final class Sender {
                 || !graphs.stream().allMatch(graph -> context.cargo().exists(tx, graph))) {
             throw HedgerowException.of(
                     Failure.WRONG_STATE,
-                    "Cannot start the move: cell %d does not own the graph %s, or is moving it already"
+                    "Cannot start the move: cell %d does not own the graph %s, or is moving it already: check 'hedgerow operation list' for another move of the graph"
                             .formatted(context.cell(), root));
         }
         for (String graph : graphs) {

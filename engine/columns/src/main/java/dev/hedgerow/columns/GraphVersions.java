@@ -555,7 +555,7 @@ public final class GraphVersions {
         if (cache.isEnding(FairShare.tenant(account))) {
             throw HedgerowException.of(
                     Failure.OVERLOADED,
-                    "This tenant's open transactions and unread results hold too many old versions of graphs, so the oldest are being aborted: try again");
+                    "This tenant's open transactions and unread results hold too many old versions of graphs in memory, so the oldest transactions and results are being aborted: try again, and close transactions sooner");
         }
     }
 

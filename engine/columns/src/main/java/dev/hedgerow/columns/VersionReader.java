@@ -380,7 +380,7 @@ final class VersionReader {
             throw HedgerowException.of(
                     Failure.LIMIT_EXCEEDED,
                     ("Queries on the graph '%s' need about %,d MiB of memory, but the setting "
-                                    + "'graph-cache-memory' allows %,d MiB")
+                                    + "'graph-cache-memory' allows %,d MiB: raise that setting")
                             .formatted(graph.entry().name(), needed >> 20, budget >> 20),
                     Map.of("bytes", needed));
         }

@@ -61,7 +61,7 @@ public interface Dbms {
 
     /** The next page of the graph's reviews, newest first; empty at the end. */
     default List<Review> reviews(Optional<String> before) {
-        throw HedgerowException.of(Failure.FORBIDDEN, "A check or comparison cannot read reviews.");
+        throw HedgerowException.of(Failure.FORBIDDEN, "A check or comparison cannot read reviews. Read them in a separate query.");
     }
 
     /** The caller's projections for the graph and view of the statement. */
@@ -88,7 +88,7 @@ public interface Dbms {
     static HedgerowException refused() {
         return HedgerowException.of(
                 Failure.FORBIDDEN,
-                "USE and the commands for databases, users and transactions are not allowed here.");
+                "USE and the commands for databases, users and transactions are not allowed here. Send them to the server directly, not in a stored query, check or comparison.");
     }
 
     /** What a caller sees beyond one graph. A database is {@code GRAPH} or {@code GRAPH@BRANCH}. */

@@ -277,7 +277,7 @@ public final class PreparedQuery {
         if (definition != null) {
             throw CypherError.UNSUPPORTED_COMMAND.at(
                     Position.START,
-                    "Commands for indexes, constraints and databases are not supported here.");
+                    "Commands for indexes, constraints and databases are not supported here. Send the command to the server as a statement of its own.");
         }
         if (batches != null) {
             // LangChain and LlamaIndex look for the last four words, and then try again

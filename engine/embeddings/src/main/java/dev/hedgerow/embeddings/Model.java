@@ -73,7 +73,7 @@ public final class Model {
      */
     public List<float[]> embed(List<String> input, Purpose purpose, ResourceAccount account) {
         if (input.size() > BATCH_MAX) {
-            throw new IllegalArgumentException("invalid batch size: " + input.size());
+            throw new IllegalArgumentException("Internal error, please report it: too many texts in one embedding batch: " + input.size());
         }
         List<String> bounded = input.stream().map(this::bounded).toList();
         List<float[]> vectors = counted(() -> validated(provider.embed(bounded, purpose, account)));
@@ -100,7 +100,7 @@ public final class Model {
             if (!Double.isFinite(squares) || squares == 0) {
                 throw new ProviderFailure(
                         Failure.UNAVAILABLE,
-                        "it returned a vector that is zero, or has NaN or an infinity");
+                        "it returned a vector that is zero, or has NaN or an infinity. Check the model, or use another one.");
             }
         }
         return vectors;

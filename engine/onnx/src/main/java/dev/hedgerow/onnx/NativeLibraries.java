@@ -58,7 +58,7 @@ final class NativeLibraries {
             if (content == null) {
                 throw new ProviderFailure(
                         Failure.WRONG_STATE,
-                        "local models do not run on this platform. Use an endpoint.");
+                        "local models do not run on this platform. Use an endpoint URL in the setting 'embedding-models'.");
             }
             Files.copy(content, directory.resolve(name), StandardCopyOption.REPLACE_EXISTING);
         }

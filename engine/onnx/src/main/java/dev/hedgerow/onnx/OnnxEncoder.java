@@ -78,7 +78,7 @@ final class OnnxEncoder {
         }
         if (!output.equals(POOLED) && !Set.of("mean", "cls").contains(files.pooling())) {
             throw unsupported(
-                    "it needs '%s', and only mean and CLS pooling are supported"
+                    "it needs '%s' pooling, but only mean and CLS pooling are supported: use another model"
                             .formatted(files.pooling()));
         }
     }

@@ -194,7 +194,7 @@ final class Batches implements PreparedQuery.Transactions {
         if (next.replayed() && call.has(Behavior.CLIENT_KEYS)) {
             throw HedgerowException.of(
                     Failure.TOKEN_REUSED,
-                    "An earlier request with this idempotency key has committed at least one batch. The log of the branch shows how far it got.");
+                    "An earlier request with this idempotency key has committed at least one batch. Check the branch's commit log, then send the remaining rows with a new key.");
         }
         committed =
                 Optional.of(

@@ -317,7 +317,7 @@ final class QueryExecutor {
                 && wanted.get().isAfter(version.commit())) {
             throw HedgerowException.of(
                     Failure.BEHIND,
-                    "Readers see the commit %s, which is older than the requested %s. Try again, or check whether a release is pinned."
+                    "Readers see the commit %s, which is older than the requested %s. Try again, or check whether a release is pinned, which keeps readers on an older commit."
                             .formatted(version.commit(), wanted.get()));
         }
     }

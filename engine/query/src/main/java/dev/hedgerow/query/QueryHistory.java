@@ -142,7 +142,7 @@ record QueryHistory(Call call, GraphVersion version, Releases releases, WorkSche
             }
         }
         throw noBase(
-                "'%s' has merged its parent after the commit that the query reads"
+                "the branch '%s' has merged its parent after the commit that the query reads"
                         .formatted(branch));
     }
 

@@ -66,7 +66,7 @@ public final class Releases {
                         QueryKeys::keptPrefix,
                         _ -> {
                             throw new IllegalArgumentException(
-                                    "a dump must not contain rows of the kind 'kept'");
+                                    "a dump must not contain rows of the kind 'kept', which cannot be loaded: use another dump");
                         }));
     }
 

@@ -191,7 +191,7 @@ record OidcSignIn(Core core, Providers providers, Accounts accounts) {
                 || claims.getSubject() == null
                 || claims.getExpirationTime() == null
                 || claims.getIssueTime() == null) {
-            throw invalid("it is an ID token, or lacks one of sub, exp and iat");
+            throw invalid("it is an ID token, or lacks one of the claims 'sub', 'exp' and 'iat'; send an access token with all three");
         }
         Instant issued = claims.getIssueTime().toInstant();
         if (issued.isAfter(accounts.now().plus(SKEW_MAX))) {
@@ -336,7 +336,7 @@ record OidcSignIn(Core core, Providers providers, Accounts accounts) {
                         .replaceAll("[^a-z0-9._-]", "-")
                         .replaceAll("^[._-]+|(?<=\\.)\\.", "");
         if (wanted.isEmpty()) {
-            throw invalid("the first sign-in requires a user name in the claim " + claim);
+            throw invalid("the first sign-in requires a user name in the claim '" + claim + "'");
         }
         String base = wanted.substring(0, Math.min(wanted.length(), NAME_MAX));
         Policy policy = Policies.read(tx, provider.tenant()).policy();

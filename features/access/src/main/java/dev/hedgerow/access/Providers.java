@@ -176,7 +176,7 @@ final class Providers {
                         hangs.get() ? 0 : TURN_WAIT.toMillis(), TimeUnit.MILLISECONDS)) {
                     hangs.set(true);
                     throw new KeySourceException(
-                            "Too many sign-ins are waiting for its signing keys");
+                            "Too many sign-ins are waiting for the identity provider's signing keys");
                 }
             } catch (InterruptedException e) {
                 Thread.currentThread().interrupt();
@@ -314,7 +314,7 @@ final class Providers {
         String audience = given.audience().orElse(url);
         if (List.of(given.clientId(), url + "/mcp", "").contains(audience)) {
             throw Call.invalid(
-                    "The audience must differ from both the MCP audience and the client id");
+                    "The audience must differ from both the MCP audience (the public URL followed by /mcp) and the client id, and must not be empty");
         }
         return new SignIn.Provider(
                 given.issuer(),

@@ -267,11 +267,11 @@ final class TokenResource {
     private Scope memoryScope(Principal principal, CreateToken requested, String graph) {
         if (requested.graphs().isPresent() || requested.queries().isPresent()) {
             throw Call.invalid(
-                    "A token that is limited to a memory cannot also list graphs or queries: leave them out");
+                    "A token that is limited to a memory (--memory) cannot also list graphs or queries: leave them out");
         }
         if (right(requested) == AccessLevel.ADMINISTER) {
             throw Call.invalid(
-                    "A token that is limited to a memory must have the right 'write', or 'read' to only recall");
+                    "A token that is limited to a memory (--memory) must have the right 'write' or 'read', not 'administer'");
         }
         return new Scope(
                 Optional.of(new TreeSet<>(List.of(fleet.id(principal, graph)))),
@@ -330,7 +330,7 @@ final class TokenResource {
     /** The queries need not exist yet. */
     private static void checkQueries(CreateToken requested, List<String> names) {
         if (requested.graphs().isEmpty()) {
-            throw Call.invalid("A token that is limited to queries must name their graphs");
+            throw Call.invalid("A token that is limited to queries must name their graphs: set 'graphs' as well as 'queries'");
         }
         if (right(requested) == AccessLevel.ADMINISTER) {
             throw Call.invalid(

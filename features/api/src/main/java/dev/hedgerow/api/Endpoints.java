@@ -66,7 +66,7 @@ public final class Endpoints {
             try {
                 endpoints.put(constant.getName(), (Endpoint<?, ?>) constant.get(null));
             } catch (IllegalAccessException e) {
-                throw new IllegalArgumentException(group + " is not public", e);
+                throw new IllegalArgumentException("Internal error, please report it: " + group + " is not public", e);
             }
         }
         return endpoints;

@@ -181,7 +181,7 @@ final class BackupWriter {
         if (!sizes.entrySet().containsAll(used.entrySet())) {
             throw HedgerowException.of(
                     Failure.UNAVAILABLE,
-                    "Chunks in %s have disappeared or changed during the backup: try again"
+                    "Backup files in %s have disappeared or changed during the backup: try again"
                             .formatted(chunks.location()));
         }
         series.put(

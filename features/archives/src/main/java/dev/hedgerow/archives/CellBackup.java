@@ -154,7 +154,7 @@ public final class CellBackup implements OperationType<CellBackup.Request> {
         } catch (IOException e) {
             throw HedgerowException.ofFile(
                     e,
-                    "Cannot back up the cell: failed to read its checkpoint from the server's disk");
+                    "Cannot back up the cell: failed to read the snapshot of its data from the server's disk");
         }
         return writer.finish(
                 store.expiryTime(),

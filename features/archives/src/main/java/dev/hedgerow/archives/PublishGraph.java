@@ -64,7 +64,7 @@ record PublishGraph(Core core, ExportGraph export)
                             if (Publisher.record(tx, graph.value(), to, known) > LOCATIONS_MAX) {
                                 throw HedgerowException.of(
                                         Failure.LIMIT_EXCEEDED,
-                                        "The graph has reached its limit of %d publication locations: publish to one of them"
+                                        "The graph has reached its limit of %d publication locations: publish to a location that it already uses"
                                                 .formatted(LOCATIONS_MAX));
                             }
                             body.everyMs()

@@ -137,7 +137,7 @@ final class Publisher {
         if (core.egress().archive().isReadOnly()) {
             throw HedgerowException.of(
                     Failure.WRONG_STATE,
-                    "Cannot publish from a restored copy of a cell: the original cell may still be publishing");
+                    "Cannot publish from a restored copy of a cell: the original cell may still be publishing. Publish from the original");
         }
         Optional<byte[]> found = location.find(Manifest.FILE, Manifest.BYTES_MAX);
         Optional<Manifest> before = found.flatMap(Publisher::parse);

@@ -109,7 +109,7 @@ record WebhookPart(Operations operations, Outbox events, Secrets secrets, Allowe
                             > Webhook.TENANT_MAX) {
                 throw HedgerowException.of(
                         Failure.ALREADY_EXISTS,
-                        "The destination cell already has a webhook '%s', or has reached its webhook limit: delete one"
+                        "The destination cell already has a webhook '%s', or has reached its webhook limit: delete that webhook there (or any, if at the limit), and move the graph again"
                                 .formatted(webhook.name()));
             }
             sealed.add(

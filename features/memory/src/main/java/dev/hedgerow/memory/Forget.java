@@ -92,7 +92,7 @@ final class Forget extends MemoryWrite {
         if (EntityNames.isCut(named, stored)) {
             throw HedgerowException.of(
                     Failure.LIMIT_EXCEEDED,
-                    "SAME_AS joins too many other names to these entities; nothing was changed. Forget fewer at a time, or some of these links first");
+                    "SAME_AS joins too many other names to these entities; nothing was changed. Forget fewer entities at a time, or first forget some of their SAME_AS links");
         }
         List<String> similar =
                 new EntityNames(attempt.view())

@@ -116,7 +116,7 @@ abstract sealed class MemoryWrite permits Remember, Forget {
             if (view.memory().isBound()) {
                 throw HedgerowException.of(
                         Failure.FORBIDDEN,
-                        "A token that is bound to a scope cannot %s. Nothing was changed"
+                        "A token that is bound to a scope cannot %s. Nothing was changed; ask the user for a token without a scope"
                                 .formatted(action));
             }
         }

@@ -154,7 +154,7 @@ final class Relocation implements OperationType<Relocation.Request> {
                                     moved.get(),
                                     total,
                                     failed.isEmpty()
-                                            ? "They are being created or moved"
+                                            ? "They are being created or moved: try again when that has finished"
                                             : String.join("; ", failed.values())));
         }
         return new Report(moved.get());

@@ -93,7 +93,7 @@ public final class Promotions implements OperationType<Promotions.Request> {
                                                 .orElseThrow(() ->
                                                         HedgerowException.of(
                                                                 Failure.FORBIDDEN,
-                                                                "Cannot promote the release: the user %s, who queued the promotion, was deleted"
+                                                                "Cannot promote the release: the user %s, who queued the promotion, was deleted. Request the promotion again as another user"
                                                                         .formatted(user)))),
                         Stream.of(
                                 Principal.ofServer(

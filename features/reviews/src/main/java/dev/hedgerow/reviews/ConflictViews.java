@@ -163,7 +163,7 @@ public final class ConflictViews {
             case "base" -> new MergeRequest.Resolution.Base();
             default ->
                     throw Call.invalid(
-                            "A resolution must either take ours, theirs or base, or give a value");
+                            "A conflict resolution must either set 'take' to 'ours', 'theirs' or 'base', or give a 'value'");
         };
     }
 }

@@ -54,7 +54,7 @@ final class DecisionCodec {
                     default ->
                             throw HedgerowException.of(
                                     Failure.CORRUPT,
-                                    "The stored resolution of the conflict %s is corrupt"
+                                    "The stored resolution of the conflict %s is corrupt; check the disk, and restore the data from a backup"
                                             .formatted(conflict));
                 };
         return new Decision(

@@ -132,8 +132,8 @@ record ForeignCommits(Core core) {
                 && !isChosen) {
             throw HedgerowException.of(
                     Failure.WRONG_STATE,
-                    ("The branch %s belongs to %s, so the token of %s may merge only its original parent into"
-                                    + " it, or main if that has become its parent: cherry-pick the commits you need from %s")
+                    ("The branch %s belongs to %s, so the token of %s may merge only the branch's original parent into"
+                                    + " it (or main, if main is now the parent): cherry-pick the commits you need from %s")
                             .formatted(into.name(), into.actor(), principal.actor(), from));
         }
     }

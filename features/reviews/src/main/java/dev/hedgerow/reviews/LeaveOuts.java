@@ -334,7 +334,7 @@ final class LeaveOuts {
         if (without.size() > 2 * SKIPPED_MAX) {
             throw wrongState(
                     review,
-                    "would lose more than %,d rows: reject the review, or request changes"
+                    "would have more than %,d rows left out: reject the review, or request changes"
                             .formatted(SKIPPED_MAX));
         }
         return review.covering(new MergeRequest.Part(review.commit(), without));
@@ -494,7 +494,7 @@ final class LeaveOuts {
                         && nodes.stream().anyMatch(node -> RowViews.find(view, node).isPresent())) {
                     throw wrongState(
                             review,
-                            "shares a selected node with %s, where it would be erased too: leave it out without erasing it"
+                            "shares a selected node with the branch %s, where it would be erased too: leave the node out without erasing it"
                                     .formatted(other.name()));
                 }
             }
@@ -556,7 +556,7 @@ final class LeaveOuts {
             throw wrongState(
                     review,
                     "has types or properties that differ from the merge base or the merge result:"
-                            + " change it with Cypher");
+                            + " undo the unwanted changes on that branch with Cypher");
         }
     }
 

@@ -52,7 +52,7 @@ record Rejections(Core core, Events events, ChangeInterpreter interpreter) {
             throw HedgerowException.of(
                     Failure.FORBIDDEN,
                     ("%s may not close review %s, because its facts would stay pending without a review:"
-                                    + " forget them instead")
+                                    + " forget them instead, with the memory tool 'forget'")
                             .formatted(principal.actor(), review.id()));
         }
         var _ =

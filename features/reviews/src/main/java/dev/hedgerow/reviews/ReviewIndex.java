@@ -424,7 +424,7 @@ record ReviewIndex(
         if (!missing.isEmpty()) {
             throw HedgerowException.of(
                     Failure.NOT_FOUND,
-                    "The review has no row or group '%.40s': read it again"
+                    "The review has no row or group '%.40s': read it again to get the current ids"
                             .formatted(missing.iterator().next()));
         }
         return found;

@@ -172,7 +172,7 @@ record RowReverts(
                         });
         throw HedgerowException.of(
                 Failure.PRECONDITION_FAILED,
-                "The branch %s has changed the selected data again since it was proposed, so nothing was undone. The review %s has the new version now: read it again"
+                "The branch %s has changed the selected data again since it was proposed, so nothing was undone. The review %s now includes those changes: read it again"
                         .formatted(review.from(), review.id()));
     }
 

@@ -163,7 +163,7 @@ final class RuleResource {
     private static String name(@Nullable String name) {
         if (name == null || name.isEmpty() || name.length() > NAME_MAX) {
             throw Call.invalid(
-                    "A name in a rule must be 1 to %d characters long".formatted(NAME_MAX));
+                    "A branch name, prefix, label or property name in a rule must be 1 to %d characters long".formatted(NAME_MAX));
         }
         return name;
     }
@@ -202,8 +202,8 @@ final class RuleResource {
                 || updates.values().stream().anyMatch(List::isEmpty)
                 || updates.values().stream().mapToInt(List::size).sum() > NAMES_MAX) {
             throw Call.invalid(
-                    ("A merge rule must list at most %d types to attach and as many properties to update,"
-                                    + " with at least one property for each label to update")
+                    ("A merge rule must list at most %d types in 'attach' and as many properties in 'updates',"
+                                    + " with at least one property for each label in 'updates'")
                             .formatted(NAMES_MAX));
         }
         Optional<List<String>> labels = given.labels().map(RuleResource::names);
@@ -270,7 +270,7 @@ final class RuleResource {
         if (all.merges().size() + all.lifetimes().size() + all.captions().size() > ENTRIES_MAX) {
             throw HedgerowException.of(
                     Failure.LIMIT_EXCEEDED,
-                    "A graph must have at most %,d rules: remove some".formatted(ENTRIES_MAX));
+                    "A graph must have at most %,d rules (automatic merges, branch lifetimes and captions together): remove some".formatted(ENTRIES_MAX));
         }
         return all;
     }

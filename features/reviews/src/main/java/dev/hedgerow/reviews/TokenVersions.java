@@ -48,7 +48,7 @@ record TokenVersions(
         if (!Authorizer.allows(principal.outsideQueries(), Privilege.READ, graph.entry())) {
             throw HedgerowException.of(
                     Failure.FORBIDDEN,
-                    "The token of %s may not read other versions of %s: it is limited to stored queries"
+                    "The token of %s may not read other branches or the history of the graph %s: it is limited to stored queries"
                             .formatted(principal.actor(), graph.entry().name()));
         }
     }

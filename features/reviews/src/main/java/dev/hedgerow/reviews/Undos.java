@@ -57,7 +57,7 @@ record Undos(Core core, ReviewResource reviews) {
                         .orElseThrow(() ->
                                 HedgerowException.of(
                                         Failure.WRONG_STATE,
-                                        "Cannot undo the review %s: it has no merge commit"
+                                        "Cannot undo the review %s: it has no merge commit. Only a review that was merged can be undone"
                                                 .formatted(id)));
         review.requireSameTarget(open, merge);
         List<Commit> last = open.log(new ViewAddress.AtCommit(merge), Optional.empty(), 2);

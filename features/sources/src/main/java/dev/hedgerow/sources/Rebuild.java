@@ -367,7 +367,7 @@ final class Rebuild {
             case MergeOutcome.Rejected _, MergeOutcome.Conflicts _ ->
                     throw HedgerowException.of(
                             Failure.MERGE_CONFLICT,
-                            "The snapshot conflicts with new commits on main; another snapshot will be taken");
+                            "The data read from the source conflicts with new commits on main; the source will be read again");
         };
     }
 

@@ -116,7 +116,7 @@ record SourcePart(Core core) implements GraphPart, GraphPart.State, GraphPart.Ne
         if (SourceContext.isTable(settings.address())) {
             throw HedgerowException.of(
                     Failure.WRONG_STATE,
-                    "Cannot move the graph %s: it follows %s, and tables stay in their cell. Remove the source first"
+                    "Cannot move the graph %s: its source is the table %s, and tables cannot move to another cell. Remove the source first"
                             .formatted(graph, settings.address()));
         }
         String password =

@@ -60,7 +60,7 @@ record TableConnector(Store store, String table) implements Connector.Followable
                         new Violation(
                                 table,
                                 "it has no stream with new images",
-                                "enable one, or use the mode 'refresh'"));
+                                "enable one with the view type NEW_IMAGE or NEW_AND_OLD_IMAGES, or use the mode 'refresh'"));
             }
             return tables.stream().allMatch(each -> ValueMap.setOf(each.key()).equals(key))
                             && tenant.stream().allMatch(each -> key.contains(each.column()))

@@ -41,7 +41,7 @@ final class TableStream implements ChangeLog {
     private HedgerowException ended() {
         return HedgerowException.of(
                 Failure.WRONG_STATE,
-                "The stream of the table %s was closed: enable one with new images"
+                "The stream of the table %s was closed: enable one with new images (view type NEW_IMAGE or NEW_AND_OLD_IMAGES)"
                         .formatted(table));
     }
 

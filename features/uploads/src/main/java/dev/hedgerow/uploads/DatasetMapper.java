@@ -482,7 +482,7 @@ final class DatasetMapper implements TargetGraph {
                 refusals.add(
                         new Violation(
                                 table.name(),
-                                "'%s' holds the references for %s, whose description no longer names that column"
+                                "an earlier import used the column '%s' for the relationship type %s, whose description no longer names that column"
                                         .formatted(column.name(), edge),
                                 "restore its @description(\"column %s\"), or drop the relationship type"
                                         .formatted(column.name())));

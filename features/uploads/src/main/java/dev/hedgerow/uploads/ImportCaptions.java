@@ -60,7 +60,7 @@ record ImportCaptions(Map<String, String> proposed, Map<String, String> chosen) 
         var all = new HashSet<>(stored.keySet());
         if (all.addAll(chosen.keySet()) && all.size() > CAPTIONS_MAX) {
             throw Call.invalid(
-                    "A graph must have at most %d captions, but would have %d after this import"
+                    "A graph must have at most %d captions, but would have %d after this import: choose fewer captions (the properties shown as display names)"
                             .formatted(CAPTIONS_MAX, all.size()));
         }
         var proposed = new TreeMap<String, String>();
@@ -98,7 +98,7 @@ record ImportCaptions(Map<String, String> proposed, Map<String, String> chosen) 
                         .toList();
         if (!known.contains(property)) {
             throw Call.invalid(
-                    "The caption of '%s' must be a property of an imported type %s, got '%s'"
+                    "The caption of '%s' must be one of the properties imported for that type, %s, got '%s'"
                             .formatted(type, known, property));
         }
     }

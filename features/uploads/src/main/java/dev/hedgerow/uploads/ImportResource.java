@@ -440,7 +440,7 @@ final class ImportResource {
                                 choice.columns())
                         .anyMatch(Optional::isPresent)) {
             throw Call.invalid(
-                    "Cannot map the archive %s as a whole: set the type, key and columns by the name of a file in it"
+                    "Cannot map the archive %s as a whole: set the type, key and columns separately for each file in the archive, using that file's name"
                             .formatted(name));
         }
     }

@@ -66,7 +66,7 @@ public final class FileSnapshot implements AutoCloseable {
             folder = Files.createTempDirectory(Files.createDirectories(temporary), "source");
         } catch (IOException e) {
             throw HedgerowException.ofFile(
-                    e, "The files of %s cannot be copied".formatted(location));
+                    e, "The files of %s cannot be copied to the server's temporary directory".formatted(location));
         }
         claim = DiskClaim.of(ResourceAccount.current().owner(), folder);
         try {
@@ -84,7 +84,7 @@ public final class FileSnapshot implements AutoCloseable {
             return found;
         } catch (IOException e) {
             throw HedgerowException.ofFile(
-                    e, "The files of %s cannot be copied".formatted(location));
+                    e, "The files of %s cannot be copied to the server's temporary directory".formatted(location));
         }
     }
 
@@ -157,7 +157,7 @@ public final class FileSnapshot implements AutoCloseable {
             RowProblem first = found.losses().getFirst();
             throw HedgerowException.of(
                     Failure.ROWS_INVALID,
-                    "%s, such as %s: correct the file. The files of a subdirectory are numbered in the order of their names"
+                    "%s, such as %s: correct the file. A file in a subdirectory is identified here by a number, assigned in file name order"
                             .formatted(described(first), first.examples()));
         }
         found.problems().forEach(each -> notes.add(described(each)));

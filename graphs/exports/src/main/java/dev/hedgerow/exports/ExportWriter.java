@@ -245,7 +245,7 @@ public final class ExportWriter {
             try {
                 emit(name, part.finish());
             } catch (IOException e) {
-                throw HedgerowException.ofFile(e, "Cannot encode " + name);
+                throw HedgerowException.ofFile(e, "Cannot write the export file " + name);
             }
             account.release(MEMORY_FACTOR * covered);
             covered = 0;

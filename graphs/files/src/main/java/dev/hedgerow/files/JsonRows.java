@@ -148,7 +148,7 @@ public final class JsonRows {
                             "unknown field '" + field + "'",
                             "the fields are "
                                     + String.join(", ", known)
-                                    + "; properties belong in data");
+                                    + "; properties belong in \"data\"");
                 }
             }
         }

@@ -156,7 +156,7 @@ public sealed interface Change {
                             Optional.ofNullable((Edge) before),
                             Optional.ofNullable((Edge) after));
             case null, default ->
-                    throw new IllegalArgumentException("expected a node or a relationship");
+                    throw new IllegalArgumentException("Internal error: a change has neither a node nor a relationship; report this as a bug");
         };
     }
 

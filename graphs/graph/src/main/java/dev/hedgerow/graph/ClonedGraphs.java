@@ -89,7 +89,7 @@ public final class ClonedGraphs {
                                 .orElseThrow(() ->
                                         HedgerowException.of(
                                                 Failure.BEHIND,
-                                                "The clone '%s' has not pulled the commit %s of its origin: try again, or ask the origin"
+                                                "The clone '%s' has not pulled the commit %s of its origin: try again, or send the request to the origin server"
                                                         .formatted(graph.entry().name(), origin))))
                 .map(at -> graph.commit(new ViewAddress.AtTimestamp(Branch.MAIN, at)));
     }

@@ -88,7 +88,7 @@ public record Feed(long epoch, CommitTimestamp head, List<Part> parts, Position 
             if (commit.isEmpty()) {
                 throw HedgerowException.of(
                         Failure.INVALID_REQUEST,
-                        "A feed position must be a commit id or the 'next' of a page, got '%.100s'"
+                        "A feed position must be a commit id or the 'next' value of the previous page, got '%.100s'"
                                 .formatted(text));
             }
             return new Position(

@@ -196,7 +196,7 @@ class SchemaMergeTest {
 
         assertThatThrownBy(() -> merge("dev", MAIN))
                 .hasMessageContaining("'dev' and 'main' both renamed Person.mail")
-                .hasMessageContaining("on the first, rename email to post");
+                .hasMessageContaining("on the first branch, rename email to post");
         test.migrate("dev", person(renamed.formatted("post", "email")));
         test.migrate("dev", person(renamed.formatted("post", "mail")));
         merge("dev", MAIN);

@@ -171,7 +171,7 @@ final class GraphFiles {
         List<Cell> cells = cells(row, role);
         if (cells.size() != 1) {
             throw new IllegalArgumentException(
-                    "expected one %s, got %d".formatted(what, cells.size()));
+                    "expected one %s value in the row, got %d".formatted(what, cells.size()));
         }
         return cells.getFirst();
     }
@@ -313,7 +313,7 @@ final class GraphFiles {
         Cell id = only(row, Role.ID, "id");
         List<String> all = labels(file, row, id.column().space());
         if (!labelOf(id).equals(all.getFirst())) {
-            throw new IllegalArgumentException("a node with another label has the same id");
+            throw new IllegalArgumentException("a node with another label has the same id: make the ids unique across labels");
         }
         if (all.size() > 1) {
             values.put(unused("labels"), all);

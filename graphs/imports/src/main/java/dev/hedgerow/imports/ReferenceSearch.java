@@ -276,7 +276,7 @@ final class ReferenceSearch {
                     chosen,
                     (column.isComposite()
                                     ? "name one of the types %s"
-                                    : "name one of the types with a key of one column, %s, or a new type with a capital letter. For a composite key, join the columns as in a+b")
+                                    : "name one of the types with a key of one column, %s, or a new type whose name begins with a capital letter. For a composite key, join the columns as in a+b")
                             .formatted(nodes.stream().map(each -> each.type).distinct().toList()));
         }
         TableDraft target = found.getLast();

@@ -138,7 +138,7 @@ final class SchemaExtension {
                             layout.table(),
                             column,
                             chosen,
-                            "name one node type with a key, or a new type with a capital letter");
+                            "name one node type with a key, or a new type whose name begins with a capital letter");
                 }
                 NodeType target = found.getFirst();
                 Optional<String> by =

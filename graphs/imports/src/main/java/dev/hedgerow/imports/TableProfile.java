@@ -235,7 +235,7 @@ final class TableProfile {
                                 this,
                                 name,
                                 target,
-                                "a composite reference must name only a file or type, got "
+                                "a composite reference (a+b) must name only a file or type, without a column or brackets, got "
                                         + target.text());
                     }
                 });

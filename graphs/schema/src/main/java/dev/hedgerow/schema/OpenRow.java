@@ -396,7 +396,7 @@ public record OpenRow(
                     new Violation(
                             place,
                             "invalid identity " + identity,
-                            "write its parts as :Label and .property"));
+                            "write each element of 'identity' as ':Label' or '.property'"));
         }
         constraints.forEach(rule -> rule.violation(this, place).ifPresent(violations::add));
         return violations;

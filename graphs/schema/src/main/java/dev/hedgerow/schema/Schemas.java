@@ -212,7 +212,7 @@ public final class Schemas {
                 (text, _, _) -> {
                     throw HedgerowException.of(
                             Failure.SCHEMA_INVALID,
-                            "No query engine is available to evaluate the expression " + text);
+                            "Internal error, report it as a bug: no query engine is available to evaluate the expression " + text);
                 };
 
         /**

@@ -321,7 +321,7 @@ public final class Main {
             stopped.await();
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
-            throw HedgerowException.causedBy(e, Failure.CANCELLED, "The server was interrupted");
+            throw HedgerowException.causedBy(e, Failure.CANCELLED, "The server was interrupted and is stopping: start it again");
         }
     }
 

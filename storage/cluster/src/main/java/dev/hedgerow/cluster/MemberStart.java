@@ -282,7 +282,7 @@ final class MemberStart {
         if (!known.equals(settings.address())) {
             throw HedgerowException.of(
                     Failure.WRONG_STATE,
-                    "%s has moved to %s. If that was interrupted, repeat it with --cluster-address; otherwise %s is an old copy and cannot be used"
+                    "The member %s has moved to %s. If the address change was interrupted, start with the new address in --cluster-address; otherwise %s is an old copy and cannot be used"
                             .formatted(settings.self(), known, data));
         }
     }

@@ -125,7 +125,7 @@ final class StoreCopies {
         if (copy == null) {
             throw HedgerowException.of(
                     Failure.NOT_FOUND,
-                    "This server has no copy of the store for %s; restart that member to request a new copy"
+                    "The database copy that the member %1$s was downloading is no longer available; restart %1$s to request a new copy"
                             .formatted(member));
         }
         copy.renew();
@@ -162,7 +162,7 @@ final class StoreCopies {
                 throw HedgerowException.causedBy(
                         made.exceptionNow(),
                         Failure.UNAVAILABLE,
-                        "The other server could not make a copy: %s"
+                        "The other server could not make a copy of its database for this member: %s"
                                 .formatted(made.exceptionNow().getMessage()));
             }
             return made.isDone() ? Optional.of(made.join()) : Optional.empty();
@@ -231,7 +231,7 @@ final class StoreCopies {
         Path file = copy.resolve(request.file()).normalize();
         if (!file.startsWith(copy)) {
             throw HedgerowException.of(
-                    Failure.INVALID_REQUEST, "%s is not a file of the copy".formatted(file));
+                    Failure.INVALID_REQUEST, "Internal error, please report it: a member requested %s, which is outside the database copy prepared for it".formatted(file));
         }
         try (var channel = FileChannel.open(file)) {
             long left = channel.size() - request.offset();
@@ -289,7 +289,7 @@ final class StoreCopies {
             if (!file.startsWith(target)) {
                 throw HedgerowException.of(
                         Failure.CORRUPT,
-                        "Cannot copy the store: %s sent a file path outside of the copy"
+                        "Cannot copy the database: the member %s sent a file path outside of the copy. Please report this internal error"
                                 .formatted(source));
             }
             DurableFiles.make(file.resolveSibling(""));
@@ -299,7 +299,7 @@ final class StoreCopies {
                     if (part.length == 0) {
                         throw HedgerowException.of(
                                 Failure.CORRUPT,
-                                "Cannot copy the store: the file %s from %s is shorter than expected"
+                                "Cannot copy the database: the file %s from the member %s is shorter than expected; check that member's disk"
                                         .formatted(name, source));
                     }
                     out.write(part);

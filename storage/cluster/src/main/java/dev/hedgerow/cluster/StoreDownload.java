@@ -126,7 +126,7 @@ record StoreDownload(
             if (copied.get(number) < own.get(number)) {
                 throw HedgerowException.of(
                         Failure.NOT_READY,
-                        "Cannot copy the store from a member that is behind: %s has applied entry %d of group %d, and this server needs entry %d"
+                        "Cannot copy the store from a member that is behind: %s has applied entry %d of group %d, and this server needs entry %d; try again when that member has caught up"
                                 .formatted(member, copied.get(number), number, own.get(number)));
             }
         }

@@ -91,7 +91,7 @@ final class LogSegments {
         long first = firstIndexIn(folder).orElse(0);
         if (first > applied + 1) {
             throw CommitMark.corrupt(
-                    "The store has the entries up to %d, and the log in %s begins at %d: files of one of them are missing or old"
+                    "The database has applied Raft log entries up to %d, but the log in %s begins at %d: database or log files are missing or old"
                             .formatted(applied, folder, first));
         }
     }

@@ -28,7 +28,7 @@ public record RaftGroupOptions(
     public RaftGroupOptions {
         addresses = Map.copyOf(addresses);
         if (!addresses.containsKey(self)) {
-            throw new IllegalArgumentException("%s has no address".formatted(self));
+            throw new IllegalArgumentException("The cluster's member list has no address for this server (%s)".formatted(self));
         }
     }
 

@@ -110,7 +110,7 @@ final class RatisSettings {
         if (!holds) {
             throw HedgerowException.of(
                     Failure.INTERNAL,
-                    "Apache Ratis must %s, and its settings say otherwise: use the libraries of the distribution"
+                    "The Raft library Apache Ratis must %s, but is not configured to: use the unmodified libraries shipped with Hedgerow"
                             .formatted(duty));
         }
     }

@@ -203,7 +203,7 @@ final class RatisStateMachine extends BaseStateMachine {
         long now = term.getAsLong();
         if (EntryParts.term(part) != now) {
             throw new StateMachineException(
-                    "The entry belongs to term %d, but the current term is %d"
+                    "A leader election interrupted the write: its log entry belongs to term %d, but the current term is %d"
                             .formatted(EntryParts.term(part), now),
                     null,
                     false);

@@ -74,7 +74,7 @@ public final class StoppedGroups implements RaftGroups {
             public byte[] request(
                     InstanceId member, String service, byte[] request, Duration timeout) {
                 throw HedgerowException.of(
-                        Failure.UNAVAILABLE, "%s is not a member any more".formatted(member));
+                        Failure.UNAVAILABLE, "Cannot contact the server %s: recovery runs without the other cluster members".formatted(member));
             }
         };
     }

@@ -77,7 +77,7 @@ public final class Backups {
             return backup;
         } catch (IOException e) {
             throw HedgerowException.causedBy(
-                    e, Failure.INPUT_OUTPUT, "The backup in %s failed".formatted(folder));
+                    e, Failure.INPUT_OUTPUT, "The backup in %s failed with an I/O error; check the directory's permissions and free disk space".formatted(folder));
         }
     }
 

@@ -45,7 +45,7 @@ public final class NamedFields {
         for (int i = 0; i < row.size(); i += 2) {
             if (!(row.get(i) instanceof String) || i + 1 == row.size()) {
                 throw HedgerowException.of(
-                        Failure.CORRUPT, "A stored record must consist of named fields");
+                        Failure.CORRUPT, "The stored data is corrupt: a record must consist of named fields");
             }
         }
         return new NamedFields(row);
@@ -126,7 +126,7 @@ public final class NamedFields {
         if (value != null && !type.isInstance(value)) {
             throw HedgerowException.of(
                     Failure.CORRUPT,
-                    "The stored field '%s' must be of type %s"
+                    "The stored data is corrupt: the field '%s' must be of type %s"
                             .formatted(name, type.getSimpleName()));
         }
         return Optional.ofNullable(type.cast(value));
@@ -137,7 +137,7 @@ public final class NamedFields {
                 .orElseThrow(() ->
                         HedgerowException.of(
                                 Failure.CORRUPT,
-                                "A stored record lacks the field '%s'".formatted(name)));
+                                "The stored data is corrupt: a record lacks the field '%s'".formatted(name)));
     }
 
     public String string(String name) {

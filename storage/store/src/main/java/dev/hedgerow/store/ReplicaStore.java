@@ -142,7 +142,7 @@ final class ReplicaStore implements Store {
         if (!replica.state().hasOneGroup()) {
             throw HedgerowException.of(
                     Failure.WRONG_STATE,
-                    "This store is a replica of several Raft groups; start its server as a member, or restore a backup");
+                    "This data belongs to a cluster member with several Raft groups and cannot run standalone; start its server as a member, or restore a backup");
         }
         state.time().startAlone(replica.visible().instant());
         var log = new LocalLog(replica, state.environment().clock());
@@ -259,7 +259,7 @@ final class ReplicaStore implements Store {
     private HedgerowException inFuture(CommitTimestamp at) {
         return HedgerowException.of(
                 Failure.INVALID_REQUEST,
-                "%s is in the future; the newest commit is %s".formatted(at, lastCommitted()));
+                "The requested commit %s is in the future; the newest commit is %s".formatted(at, lastCommitted()));
     }
 
     @Override

@@ -60,7 +60,7 @@ public record StoreOptions(Duration retention, Duration pace, long loadPartBytes
     public StoreOptions {
         if (retention.isNegative() || !pace.isPositive() || loadPartBytes < 1) {
             throw new IllegalArgumentException(
-                    "invalid store options: retention %s, pace %s, parts of %d bytes"
+                    "Internal error, please report it: invalid store options: retention %s, pace %s, parts of %d bytes"
                             .formatted(retention, pace, loadPartBytes));
         }
     }

@@ -20,7 +20,7 @@ public record TransactionOptions(
     public TransactionOptions {
         if (timeout.compareTo(TIMEOUT_MAX) > 0 || attempts < 1) {
             throw new IllegalArgumentException(
-                    "invalid transaction options: timeout %s, attempts %d"
+                    "Internal error, please report it: invalid transaction options: timeout %s, attempts %d"
                             .formatted(timeout, attempts));
         }
     }

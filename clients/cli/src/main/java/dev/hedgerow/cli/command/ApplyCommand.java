@@ -62,7 +62,7 @@ public final class ApplyCommand {
                 bytes += Files.size(each);
                 if (bytes > BYTES_MAX) {
                     throw UsageErrors.of(
-                            "The directory is too large (the size limit was reached at %s): remove everything but migrations and queries"
+                            "The directory is too large (the 16 MiB limit was reached at %s): remove everything but migrations and queries"
                                     .formatted(each));
                 }
                 if (Files.isDirectory(each)) {

@@ -182,7 +182,7 @@ public final class ReviewCommands implements PlainCommand.Group {
                         .orElseThrow(() ->
                                 HedgerowException.of(
                                         Failure.OVERLOADED,
-                                        "The server is too busy to compute the merge of %s: try again"
+                                        "The server is too busy to compute the merge of review %s: try again"
                                                 .formatted(id)));
         if (effect.violations().stream().anyMatch(each -> WHOLE_MERGE.contains(each.place()))) {
             effect.violations().forEach(each -> session.print(each.problem()));

@@ -174,7 +174,7 @@ final class DemoFleet implements DemoServers {
         if (!heads(client).equals(before)) {
             throw HedgerowException.of(
                     Failure.CORRUPT,
-                    "The demo failed: the graphs changed when the server was replaced");
+                    "The demo failed: the graphs changed when the server was replaced. This is an internal error: please report it");
         }
         out.line(
                 "replaced in %s; all %d graphs have their last commits"

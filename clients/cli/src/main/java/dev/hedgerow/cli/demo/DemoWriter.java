@@ -77,7 +77,7 @@ final class DemoWriter {
         if (found != acknowledged.get()) {
             throw HedgerowException.of(
                     Failure.CORRUPT,
-                    "The demo failed: %d writes were acknowledged, but the last write in the graph is number %d"
+                    "The demo failed: %d writes were acknowledged, but the last write in the graph is number %d. This is an internal error: please report it"
                             .formatted(acknowledged.get(), found));
         }
         out.line(

@@ -71,7 +71,7 @@ final class SingleServer implements DemoServers {
         if (!before.commit().equals(after.commit()) || !before.counts().equals(after.counts())) {
             throw HedgerowException.of(
                     Failure.CORRUPT,
-                    "The demo failed: the graph changed when the server was killed and restarted");
+                    "The demo failed: the graph changed when the server was killed and restarted. This is an internal error: please report it");
         }
     }
 

@@ -131,7 +131,7 @@ public final class GraphConversion {
                 });
         if (nodes.isEmpty()) {
             throw UsageErrors.of(
-                    "The graph has no nodes at %s, so there is no schema to propose"
+                    "The graph has no nodes at commit %s, so there is no schema to propose"
                             .formatted(commit));
         }
         var text = new StringBuilder();

@@ -276,7 +276,7 @@ final class Neo4jImport {
             default ->
                     throw ClientException.local(
                             Failure.ROWS_INVALID,
-                            "Cannot store a property of type %s in an open graph; nothing was written"
+                            "Cannot store a property of type %s in an open graph; nothing was written. Convert or remove such properties in Neo4j, then import again"
                                     .formatted(value.getClass().getSimpleName()));
         };
     }

@@ -52,7 +52,7 @@ public final class StoredCommands {
                     || mutation
                     || description.isPresent()) {
                 throw UsageErrors.of(
-                        "Only --edition can be used with a .gq file, which declares its own queries");
+                        "Only --edition can be used with a .gq file, which declares its own queries: omit the query text and the other query options");
             }
             return add(address, file.get());
         }

@@ -33,7 +33,7 @@ public final class Versions implements IVersionProvider {
         if (path.isEmpty()) {
             throw HedgerowException.of(
                     Failure.INVALID_REQUEST,
-                    "This command starts a server and must be run by bin/hedgerow");
+                    "This command starts a server and must be run by bin/hedgerow, the launcher script: use that script instead of starting Java directly");
         }
         return Path.of(path);
     }

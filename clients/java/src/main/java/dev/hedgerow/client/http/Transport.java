@@ -251,7 +251,7 @@ public final class Transport {
                 }
             } catch (InterruptedException e) {
                 Thread.currentThread().interrupt();
-                throw ClientException.local(Failure.CANCELLED, "The call was interrupted", e);
+                throw ClientException.local(Failure.CANCELLED, "The call was interrupted (Thread.interrupt) while waiting for the server, so the request may or may not have taken effect", e);
             }
             unknown = failure.code().equals(Failure.OUTCOME_UNKNOWN.code()) ? failure : unknown;
             current = (server + 1) % address.urls().size();

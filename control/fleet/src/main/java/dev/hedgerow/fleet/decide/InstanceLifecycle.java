@@ -71,7 +71,7 @@ public final class InstanceLifecycle {
         if (row.epoch() < claim.epoch()) {
             throw HedgerowException.of(
                     Failure.STALE_EPOCH,
-                    "The store is older than its data directory: it is at epoch %d of the volume %s, but the directory is at epoch %d. Put the newer store back, or use 'hedgerow backup restore' with a new directory"
+                    "The store is older than its data directory, as if its files were replaced by an old copy: it records attachment number %d of the volume %s, but the directory records number %d. Put the newer store back, or use 'hedgerow backup restore' with a new directory"
                             .formatted(row.epoch(), row.id(), claim.epoch()));
         }
         InstanceId holder = row.instance().orElse(server.id());
@@ -93,7 +93,7 @@ public final class InstanceLifecycle {
         if (before.state() == InstanceState.RETIRED) {
             throw HedgerowException.of(
                     Failure.WRONG_STATE,
-                    "instance %s is retired; join under a new id".formatted(before.id()));
+                    "instance %s is retired and cannot rejoin; start the server with an empty data directory to join under a new id".formatted(before.id()));
         }
         return new Instance(
                 before.id(), spec, before.state(), before.epoch() + 1, incarnation, now);

@@ -39,7 +39,7 @@ public final class InstanceRows {
         if (row.epoch() != server.epoch()) {
             throw HedgerowException.of(
                     Failure.STALE_EPOCH,
-                    "instance %s uses the stale epoch %d, and has since rejoined with epoch %d; stop this process"
+                    "instance %s was started again, so this process is stale (its start number is %d, the current one is %d); stop this process"
                             .formatted(server.id(), server.epoch(), row.epoch()));
         }
         return row;

@@ -40,7 +40,7 @@ public final class VolumeRows {
                         HedgerowException.of(
                                 Failure.CORRUPT,
                                 ("%s names volume %s, which is not in the "
-                                                + "registry; restore it from a backup")
+                                                + "registry. The store is damaged; restore it from a backup")
                                         .formatted(by, id)));
     }
 

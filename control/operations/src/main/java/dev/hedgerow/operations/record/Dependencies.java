@@ -55,7 +55,7 @@ public final class Dependencies {
             if (dependents(reader, id).size() == Limits.DEPENDENCIES_MAX) {
                 throw HedgerowException.of(
                         Failure.LIMIT_EXCEEDED,
-                        "Too many operations (%d) are waiting for %s; wait for one of them instead"
+                        "Too many operations (%d) are waiting for %s; make the new operation depend on one of those instead, or try again later"
                                 .formatted(Limits.DEPENDENCIES_MAX, id));
             }
         }

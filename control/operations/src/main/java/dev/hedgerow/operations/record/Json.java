@@ -42,7 +42,7 @@ public final class Json {
             return (ObjectNode) MAPPER.readTree(json);
         } catch (JacksonException | ClassCastException e) {
             throw HedgerowException.corrupt(
-                    e, "A stored operation record is corrupt: expected a JSON object");
+                    e, "A stored operation record is corrupt: expected a JSON object. This is an internal error: please report it");
         }
     }
 
@@ -65,7 +65,7 @@ public final class Json {
             throw HedgerowException.causedBy(
                     e,
                     Failure.CORRUPT,
-                    "The stored %s cannot be read as %s: %s"
+                    "The stored %s cannot be read as %s: %s. The record is damaged, or another Hedgerow release wrote it: please report this error"
                             .formatted(what, type.getSimpleName(), e.getOriginalMessage()));
         }
     }

@@ -155,7 +155,7 @@ public final class OperationCodec {
             throw HedgerowException.causedBy(
                     e,
                     Failure.CORRUPT,
-                    "The record of operation %s cannot be read; a newer version may have written it"
+                    "The record of operation %s cannot be read; a newer version may have written it. Upgrade Hedgerow on this server, or report this error if it is up to date"
                             .formatted(id));
         }
     }

@@ -67,7 +67,7 @@ public final class TargetQueues {
         if (preemptible(reader, target).size() == Limits.PREEMPTIBLE_MAX) {
             throw HedgerowException.of(
                     Failure.OVERLOADED,
-                    "Cannot queue more than %d operations of restricted callers for %s: try again when some have finished"
+                    "Cannot queue more than %d operations from callers with restricted permissions for %s: try again when some have finished"
                             .formatted(Limits.PREEMPTIBLE_MAX, target));
         }
     }

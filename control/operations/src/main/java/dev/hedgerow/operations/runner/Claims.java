@@ -172,7 +172,7 @@ public final class Claims {
     static HedgerowException stale(Claim claim) {
         return HedgerowException.of(
                 Failure.STALE_EPOCH,
-                "Operation %s was taken over: worker %s no longer holds its lease with epoch %d"
+                "Operation %s was taken over: worker %s no longer holds its lease (number %d) and has stopped working on it. See its state with 'hedgerow operation show %1$s'"
                         .formatted(claim.id(), claim.lease().worker(), claim.lease().epoch()),
                 Map.of("operation", claim.id().value(), "epoch", claim.lease().epoch()));
     }

@@ -324,7 +324,7 @@ final class WorkerSteps implements Steps {
             case RELEASED ->
                     HedgerowException.of(
                             Failure.SHUTTING_DOWN,
-                            "Operation %s will continue elsewhere or after the restart"
+                            "Operation %s will continue on another server or after the restart, because this server has stopped running it: see 'hedgerow operation show %1$s'"
                                     .formatted(id()));
         };
     }

@@ -128,7 +128,7 @@ final class EdgeSink implements ColumnSink {
     public void endRow() {
         if (source < 0 || target < 0) {
             throw HedgerowException.corrupt(
-                    "A stored %s relationship refers to a node that does not exist"
+                    "A stored %s relationship refers to a node that does not exist. The graph's data is inconsistent: please report this internal error"
                             .formatted(type.name()));
         }
         sorted &= lastSource <= source;

@@ -86,7 +86,7 @@ public final class OpenScan {
         int row = only >= 0 ? only : nodes.find(id);
         if (row < 0) {
             throw HedgerowException.corrupt(
-                    "A stored relationship refers to the node %s, which does not exist"
+                    "A stored relationship refers to the node %s, which does not exist. The graph's data is inconsistent: please report this internal error"
                             .formatted(id));
         }
         return row;

@@ -119,7 +119,7 @@ public final class WritableOpenGraph implements WritableTables {
                         ? data.tables().table(isNode).code((int) number) < 0
                         : changed.isDeleted())) {
             throw CypherError.DELETED_ENTITY_ACCESS.of(
-                    "The %s %s was deleted by this query."
+                    "The %s %s was deleted by this query. Read or change it before the DELETE."
                             .formatted(
                                     isNode ? "node" : "relationship", writer.id(isNode, number)));
         }

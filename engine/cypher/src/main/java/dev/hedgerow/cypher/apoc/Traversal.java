@@ -168,7 +168,7 @@ final class Traversal {
                         .toList();
         if (steps.isEmpty() || all.length > STEPS_MAX) {
             throw call.failure(
-                    "A sequence must contain both label and relationship filters, and at most %d in total."
+                    "A 'sequence' must contain both label and relationship filters, and a comma-separated list can have at most %d filters."
                             .formatted(STEPS_MAX));
         }
         return steps;

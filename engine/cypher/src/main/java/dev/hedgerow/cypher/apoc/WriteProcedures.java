@@ -306,7 +306,7 @@ final class WriteProcedures {
                 .forEach((name, value) -> {
                     if (value == null || value.equals(Double.NaN)) {
                         throw call.failure(
-                                "Cannot merge on the property '%s' with the value %s."
+                                "Cannot merge on the property '%s' with the value %s: identifying properties must not be null or NaN."
                                         .formatted(name, value));
                     }
                     identity.put(name, call.execution().writer().asStored(value));

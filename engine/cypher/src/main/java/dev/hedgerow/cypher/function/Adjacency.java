@@ -46,7 +46,7 @@ public final class Adjacency {
     public static Adjacency parse(String filter, Direction direction, CallContext context) {
         if (filter.contains(",")) {
             throw CypherError.UNSUPPORTED.of(
-                    "This relationship filter cannot be a sequence. Separate its types with |.");
+                    "This relationship filter cannot be a sequence. Separate its types with | instead of commas, as in 'KNOWS|LIKES'.");
         }
         var directions = new HashMap<String, Direction>();
         for (String part : filter.split("\\|", -1)) {

@@ -238,14 +238,14 @@ public final class ListFunctions {
             if (!(each instanceof Long)) {
                 throw CypherError.INVALID_ARGUMENT_TYPE.of(
                         CypherError.Type.ARGUMENT,
-                        "range needs integers, not %s.".formatted(ValueFormat.described(each)));
+                        "range() needs integers, not %s.".formatted(ValueFormat.described(each)));
             }
         }
         long first = integer("range", arguments[0]);
         long last = integer("range", arguments[1]);
         long step = arguments.length > 2 ? integer("range", arguments[2]) : 1;
         if (step == 0) {
-            throw CypherError.NUMBER_OUT_OF_RANGE.of("The step of range cannot be 0.");
+            throw CypherError.NUMBER_OUT_OF_RANGE.of("The step of range() cannot be 0.");
         }
         if (step > 0 ? first > last : first < last) {
             return List.of();
@@ -253,7 +253,7 @@ public final class ListFunctions {
         double size = Math.floor(((double) last - first) / step) + 1;
         if (size > Integer.MAX_VALUE) {
             throw CypherError.NUMBER_OUT_OF_RANGE.of(
-                    "range(%d, %d) would produce too many elements.".formatted(first, last));
+                    "range(%d, %d) would produce too many elements: the limit is 2,147,483,647.".formatted(first, last));
         }
         return new RangeList(first, step, (int) ((last - first) / step + 1), context.budget());
     }

@@ -127,7 +127,7 @@ final class CypherProjection implements Accumulator {
         if (!settings.name().equals(name) || !Objects.equals(settings.given(), given)) {
             throw settings.config()
                     .failure(
-                            "The name and the configuration must be the same in all rows. For several projections, group by the name.");
+                            "The projection's name and configuration must be the same in all rows. For several projections, group by the name.");
         }
         return settings;
     }

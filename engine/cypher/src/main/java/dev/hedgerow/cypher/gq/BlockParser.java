@@ -97,7 +97,7 @@ final class BlockParser {
         }
         Syntax.Block block = block();
         if (!ValueParser.isAny(tokens.peek(), ValueParser.COMPARISONS)) {
-            throw tokens.expected("a comparison after the block");
+            throw tokens.expected("a comparison after the block (such as '> 2')");
         }
         return new Syntax.Aggregate(function, argument, block, tokens.next(), values.value());
     }

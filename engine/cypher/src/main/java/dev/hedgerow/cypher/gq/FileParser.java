@@ -108,7 +108,7 @@ final class FileParser {
 
     private Syntax.Parameter parameter() {
         if (tokens.peek().text().startsWith("#")) {
-            throw tokens.expected("a parameter with a name");
+            throw tokens.expected("a parameter with a name (such as $name)");
         }
         Token variable = tokens.expect(Kind.VARIABLE, "a parameter such as $name");
         tokens.expect(":");
@@ -212,7 +212,7 @@ final class FileParser {
     private List<Syntax.SortKey> order() {
         tokens.expect("{");
         if (tokens.peek().is("}")) {
-            throw tokens.expected("an order key");
+            throw tokens.expected("an order key (such as $p.name)");
         }
         return values.until("}", this::sortKey);
     }

@@ -41,7 +41,7 @@ public final class GqFile {
         if (!vocabulary.isClosed()) {
             throw CypherError.UNSUPPORTED.at(
                     query.start(),
-                    "A .gq query needs a graph with a schema, and this one is open. Use Cypher, or 'hedgerow graph convert'.");
+                    "A .gq query needs a graph with a schema, and this graph has none. Use Cypher, or create a copy with a schema using 'hedgerow graph convert'.");
         }
         var context = new Context(vocabulary, query.parameters(), budget);
         return Ast.query(

@@ -123,7 +123,7 @@ final class ReadTranslator {
             throw call.at()
                     .error(
                             CypherError.UNSUPPORTED,
-                            "%s is a filter, which belongs in 'match'. 'bm25' gives a score.",
+                            "%s is a filter, which belongs in 'match'. To get a relevance score, use 'bm25'.",
                             call.at());
         }
         if (!ValueTranslator.AGGREGATES.contains(call.at().text())) {

@@ -104,7 +104,7 @@ final class TypeInference {
             Token unknown = scope.find(triple.from()) == null ? triple.from() : triple.to();
             throw unknown.error(
                     CypherError.UNDEFINED_VARIABLE,
-                    "'*' needs the types of both ends. Add a clause such as %s: Type",
+                    "The relationship wildcard '*' needs the types of both ends. Add a clause such as %s: Type",
                     unknown);
         }
         List<Option> options = options(triple, triple.types().getFirst());
@@ -192,9 +192,9 @@ final class TypeInference {
             throw triple.from()
                     .error(
                             CypherError.VARIABLE_TYPE_CONFLICT,
-                            "%s the same type at both ends, not %s and %s.",
+                            "%s the same node type at both ends, not %s and %s.",
                             triple.undirected()
-                                    ? "An undirected triple needs"
+                                    ? "An undirected relationship pattern needs"
                                     : "Several hops need",
                             from.typeName(),
                             to.typeName());
@@ -223,7 +223,7 @@ final class TypeInference {
                 throw triple.from()
                         .error(
                                 CypherError.UNSUPPORTED,
-                                "%s connects these types in both directions, so it needs a triple of its own.",
+                                "%s connects these types in both directions, so it cannot be combined with other relationship types. Match it in a clause of its own.",
                                 option.pair().name());
             }
         }

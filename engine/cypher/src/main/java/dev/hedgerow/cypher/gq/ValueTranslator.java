@@ -231,7 +231,7 @@ final class ValueTranslator {
             if (!other.isCompatible(type)) {
                 throw name.error(
                         CypherError.INVALID_ARGUMENT_TYPE,
-                        "%s is %s in %s, but %s in %s. Use one triple for each.",
+                        "The property %s is %s in %s, but %s in %s. Match each relationship type in a clause of its own.",
                         name,
                         type,
                         entity.type().name(),

@@ -218,7 +218,7 @@ final class DefinitionBuilder {
         if (context.commandNodePattern() != null ? saysRelationship : saysNode) {
             throw CypherError.UNEXPECTED_SYNTAX.at(
                     SourcePositions.of(type),
-                    "NODE needs a node pattern, and RELATIONSHIP a relationship pattern.");
+                    "A NODE constraint needs a node pattern, as in FOR (n:Label), and a RELATIONSHIP constraint a relationship pattern, as in FOR ()-[r:TYPE]-().");
         }
         checkOptions(context.commandOptions(), kind);
         SchemaRule rule =

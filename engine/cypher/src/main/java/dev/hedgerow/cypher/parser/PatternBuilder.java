@@ -67,7 +67,7 @@ final class PatternBuilder {
         if (patterns.size() > 1
                 && patterns.stream().anyMatch(each -> each.isSelected() && !each.isSimple())) {
             throw SourcePositions.unsupported(
-                    context, "Give the pattern with the selector a MATCH of its own.");
+                    context, "Give the pattern with the selector (such as ANY or SHORTEST) a MATCH of its own.");
         }
         return patterns;
     }
@@ -86,14 +86,14 @@ final class PatternBuilder {
         if (!plain) {
             throw SourcePositions.unsupported(
                     context,
-                    "Selectors, path modes, groups and WHERE in patterns are allowed only in MATCH.");
+                    "Selectors (such as SHORTEST), path modes (such as ACYCLIC), parenthesized paths and WHERE in patterns are allowed only in MATCH.");
         }
         return pattern(context, Mode.TRAIL);
     }
 
     Pattern inserted(InsertPatternContext context) {
         if (context.symbolicNameString() != null) {
-            throw SourcePositions.unsupported(context, "Use CREATE to name a path.");
+            throw SourcePositions.unsupported(context, "Use CREATE to name a path: INSERT accepts no path variable.");
         }
         var nodes = new ArrayList<NodePattern>();
         for (InsertNodePatternContext node : context.insertNodePattern()) {
@@ -161,7 +161,7 @@ final class PatternBuilder {
         AnonymousPatternContext pattern = context.anonymousPattern();
         if (pattern.shortestPathPattern() != null) {
             if (prefix != null || matchMode == Mode.WALK) {
-                throw SourcePositions.unsupported(context, "Use SHORTEST instead of the function.");
+                throw SourcePositions.unsupported(context, "Use SHORTEST instead of the function shortestPath() or allShortestPaths(), as in MATCH p = SHORTEST 1 (a)-->{1,5}(b).");
             }
             return shortest(path, pattern.shortestPathPattern());
         }
@@ -292,7 +292,7 @@ final class PatternBuilder {
         PatternElementContext element = inner.anonymousPattern().patternElement();
         if (inner.pathPatternPrefix() != null || element == null) {
             throw SourcePositions.unsupported(
-                    inner, "Write selectors and path modes before the parentheses.");
+                    inner, "Write selectors and path modes before the parentheses, as in MATCH SHORTEST 1 ((a)-->+(b)).");
         }
         Pattern chain =
                 chain(
@@ -417,7 +417,7 @@ final class PatternBuilder {
         } catch (NumberFormatException _) {
             throw CypherError.INTEGER_OVERFLOW.at(
                     SourcePositions.of(token),
-                    "'%s' is too large here.".formatted(token.getText()));
+                    "'%s' is too large for a path length or count.".formatted(token.getText()));
         }
     }
 

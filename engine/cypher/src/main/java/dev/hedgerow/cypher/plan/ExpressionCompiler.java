@@ -156,7 +156,7 @@ final class ExpressionCompiler {
             case PatternComprehension list -> subqueries.compile(list, scope, reads);
             case Subquery subquery -> subquery(subquery, scope, reads);
             case CountAll _ ->
-                    throw CypherError.INVALID_AGGREGATION.of("count(*) cannot be used here.");
+                    throw CypherError.INVALID_AGGREGATION.of("count(*) cannot be used here. Compute it in WITH or RETURN.");
         };
     }
 

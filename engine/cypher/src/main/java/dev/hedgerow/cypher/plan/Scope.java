@@ -103,7 +103,7 @@ final class Scope {
         Slot slot = slots.getOrDefault(name, imports.get(name));
         if (slot == null && ungrouped.contains(name)) {
             throw CypherError.AMBIGUOUS_AGGREGATION_EXPRESSION.of(
-                    "'%s' is used next to an aggregate, so it must also be a grouping key."
+                    "'%s' is used next to an aggregate, so it must also be a grouping key. Add it as a separate column of the WITH or RETURN."
                             .formatted(name));
         }
         return slot;

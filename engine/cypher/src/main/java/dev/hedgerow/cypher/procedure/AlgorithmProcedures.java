@@ -125,7 +125,7 @@ final class AlgorithmProcedures {
         }
         if (weights.containsKey(-1) || weights.values().stream().allMatch(weight -> weight == 0)) {
             throw call.failure(
-                    "'sources' needs a node with a weight above 0, and 'labels' must include each of its nodes.");
+                    "'sources' needs a node with a weight above 0, and every source node must have a label listed in 'labels', if that option is set.");
         }
         return weights;
     }

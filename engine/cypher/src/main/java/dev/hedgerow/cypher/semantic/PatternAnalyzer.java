@@ -146,7 +146,7 @@ final class PatternAnalyzer {
             if (mustExist && !name.startsWith(" ")) {
                 throw CypherError.UNDEFINED_VARIABLE.at(
                         position,
-                        "The variable '%s' is not defined. A condition cannot introduce it."
+                        "The variable '%s' is not defined. A condition cannot introduce it. Bind it in MATCH, or use EXISTS { … }."
                                 .formatted(name));
             }
             variables.put(name, type);

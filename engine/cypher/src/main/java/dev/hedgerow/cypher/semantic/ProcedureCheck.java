@@ -56,7 +56,7 @@ final class ProcedureCheck {
         if (procedure.mode() == Procedure.Mode.DBMS) {
             throw CypherError.INVALID_CLAUSE_COMPOSITION.at(
                     position,
-                    "%s must be a statement of its own: only YIELD and a RETURN of its columns can follow it, and it cannot be in a string."
+                    "%s must be a statement of its own: only YIELD and a RETURN of its columns can follow it, and it cannot be in a query passed as a string."
                             .formatted(call.name()));
         }
         modes.add(procedure.mode());

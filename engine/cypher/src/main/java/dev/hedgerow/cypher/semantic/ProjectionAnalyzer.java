@@ -124,7 +124,7 @@ final class ProjectionAnalyzer {
         if (!grouped && Aggregates.isIn(renamed)) {
             throw CypherError.INVALID_AGGREGATION.at(
                     ExpressionPositions.of(expression),
-                    "ORDER BY can only use aggregates if the projection has some.");
+                    "ORDER BY can only use aggregates if its WITH or RETURN also does. Add the aggregate there as a column.");
         }
         Expression rest =
                 ExpressionTree.replace(
@@ -167,7 +167,7 @@ final class ProjectionAnalyzer {
                             if (each instanceof Variable(String name, var position)) {
                                 throw CypherError.AMBIGUOUS_AGGREGATION_EXPRESSION.at(
                                         position,
-                                        "'%s' is used next to an aggregate, so it must also be a grouping key."
+                                        "'%s' is used next to an aggregate, so it must also be a grouping key. Add it as a separate column of the WITH or RETURN."
                                                 .formatted(name));
                             }
                             return null;

@@ -89,7 +89,7 @@ final class FieldNames {
             for (int i = 1; i < order.size(); i++) {
                 if (fields.containsKey(order.get(i)) && !fields.containsKey(order.get(i - 1))) {
                     throw TemporalType.invalid(
-                            "The field %s needs the field %s."
+                            "The date or time field '%s' also needs the field '%s'."
                                     .formatted(order.get(i), order.get(i - 1)));
                 }
             }

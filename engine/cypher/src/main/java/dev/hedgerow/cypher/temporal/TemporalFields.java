@@ -59,7 +59,7 @@ public final class TemporalFields {
                             .count()
                     > 1) {
                 throw TemporalType.invalid(
-                        "A Unix time cannot be combined with another temporal value.");
+                        "A Unix time cannot be combined with another temporal value. Give only one of 'epochSeconds', 'epochMillis', 'datetime', 'date' and 'time'.");
             }
             fields.put(
                     "datetime",
@@ -126,7 +126,7 @@ public final class TemporalFields {
                             : zone == null ? ZoneOffset.UTC : zone);
         } catch (DateTimeException e) {
             throw TemporalType.invalid(
-                    "The fields are not valid: " + String.valueOf(e.getMessage()));
+                    "The date or time fields are not valid: " + String.valueOf(e.getMessage()));
         }
     }
 
@@ -144,7 +144,7 @@ public final class TemporalFields {
                                 != null;
         if (!fits) {
             throw TemporalType.invalid(
-                    "The field '%s' must be a temporal value that includes this component."
+                    "The field '%1$s' must be a temporal value that includes a %1$s."
                             .formatted(name));
         }
         return value;

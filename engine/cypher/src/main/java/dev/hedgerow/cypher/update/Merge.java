@@ -155,7 +155,7 @@ public record Merge(
                     .forEach((name, value) -> {
                         if (value == null || value.equals(Double.NaN)) {
                             throw CypherError.MERGE_READ_OWN_WRITES.of(
-                                    "MERGE cannot search for the property '%s' with the value %s."
+                                    "MERGE cannot search for the property '%s' with the value %s, which never matches. Filter out such rows, or use SET after the MERGE."
                                             .formatted(name, value));
                         }
                     });

@@ -87,7 +87,7 @@ public final class PropertyMaps {
                 };
         if (!storable) {
             throw CypherError.INVALID_PROPERTY_TYPE.of(
-                    "The property '%s' cannot be %s."
+                    "The property '%s' cannot be %s. This graph cannot store such a value in a property."
                             .formatted(name, ValueFormat.described(value)));
         }
         if (!(value instanceof List<?> list) || list instanceof FloatList) {

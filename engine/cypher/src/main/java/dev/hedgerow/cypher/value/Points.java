@@ -52,7 +52,7 @@ public final class Points {
                 || given.size() > 3
                 || !given.stream().allMatch(Double::isFinite)) {
             throw invalid(
-                    "the coordinates must be finite and match the coordinate reference system.");
+                    "the coordinates must be finite and match the SRID: 2 numbers for 4326 or 7203, and 3 for 4979 or 9157.");
         }
         if (!point.isGeographic()) {
             return point;
@@ -95,7 +95,7 @@ public final class Points {
         }
         if (known == null) {
             throw invalid(
-                    "expected either a crs or an srid out of %s.".formatted(new TreeMap<>(SRIDS)));
+                    "expected either 'crs' or 'srid', not both, with one of these values (crs=srid): %s.".formatted(new TreeMap<>(SRIDS)));
         }
         return known;
     }

@@ -304,7 +304,7 @@ public final class ApplySchema implements OperationType<ApplySchema.Request> {
             if (!request.planned().contains(step)) {
                 throw HedgerowException.of(
                         Failure.SCHEMA_INVALID,
-                        "The schema of '%s' has changed since this request, which would now %s: plan again"
+                        "The schema of '%s' has changed since this change was planned, which adds the unplanned step '%s': plan again"
                                 .formatted(request.branch(), step));
             }
         }

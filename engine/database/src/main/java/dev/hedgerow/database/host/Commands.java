@@ -178,7 +178,7 @@ public final class Commands {
         }
         throw HedgerowException.of(
                 Failure.INVALID_REQUEST,
-                "Cannot create or drop '%s': it names a past version. Use GRAPH or GRAPH@BRANCH"
+                "Cannot create or drop '%s': the name refers to a point in history, not a branch. Use GRAPH or GRAPH@BRANCH"
                         .formatted(address));
     }
 }

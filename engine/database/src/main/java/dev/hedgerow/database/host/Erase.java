@@ -229,7 +229,7 @@ public final class Erase implements OperationType<Erase.Request> {
         if (!isWaitingForMembers.compareAndSet(false, true)) {
             throw HedgerowException.of(
                     Failure.LOCKED,
-                    "Another erasure is cleaning the files; this one continues later");
+                    "Another erasure is cleaning the files; this erasure continues later automatically");
         }
         try {
             finish(request, erasure, removed, remaining, steps);

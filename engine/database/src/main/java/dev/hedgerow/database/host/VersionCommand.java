@@ -43,7 +43,7 @@ final class VersionCommand {
         this.actor = call.access().origin().actor();
         if (!(call.at() instanceof ViewAddress.Head(String name))) {
             throw invalid(
-                    "The session must be on a branch, but '%s' is not a branch."
+                    "The session must be on a branch, but '%s' is not a branch. Call the procedure on a branch."
                             .formatted(call.at()));
         }
         this.branch = name;

@@ -208,7 +208,7 @@ final class TokenCache {
             throw HedgerowException.of(
                     Failure.UNAVAILABLE,
                     "The token cannot be checked: this server has not cached it, or has had no contact with"
-                            + " the control cell for longer than token-cache-grace. "
+                            + " the control cell for longer than the setting 'token-cache-grace' allows. Try again later. "
                             + e.getMessage());
         } finally {
             misses.release();

@@ -88,7 +88,7 @@ final class SourceTree {
         if (files.size() > FILES_MAX || bytes > BYTES_MAX) {
             throw HedgerowException.of(
                     Failure.LIMIT_EXCEEDED,
-                    "The directory must have at most %,d files with %,d bytes, got %,d with %,d"
+                    "The directory must have at most %,d files and %,d bytes in total, got %,d files and %,d bytes"
                             .formatted(FILES_MAX, BYTES_MAX, files.size(), bytes));
         }
         // A checkout on Windows must have the same checksums.
@@ -171,7 +171,7 @@ final class SourceTree {
                     defaults.put(
                             parameter.group(1), JSON.readValue(parameter.group(3), Object.class));
                 } catch (JacksonException _) {
-                    throw Call.invalid("A default must be JSON, got '%.100s'".formatted(comment));
+                    throw Call.invalid("A default must be JSON in an '@param' line (put strings in double quotes), got '%.100s'".formatted(comment));
                 }
             }
         }

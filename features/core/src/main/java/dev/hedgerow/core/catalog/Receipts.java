@@ -69,7 +69,7 @@ final class Receipts {
         }
         throw HedgerowException.of(
                 Failure.TOKEN_REUSED,
-                "The request has failed in %d cells: send it with a new idempotency key"
+                "Requests with this idempotency key have failed in %d cells, which is the limit: send the request with a new idempotency key"
                         .formatted(CELLS_MAX));
     }
 }

@@ -140,11 +140,11 @@ public final class SchemaResource {
                     .ifPresent(additions::add);
             if (additions.size() != (body.schema().isPresent() ? 0 : 1)) {
                 throw Call.invalid(
-                        "The request must have exactly one of schema, addProperty and addRelationship");
+                        "The request must have exactly one of the fields 'schema', 'addProperty' and 'addRelationship'");
             }
             if (!additions.isEmpty() && body.allowDataLoss().orElse(false)) {
                 throw Call.invalid(
-                        "allowDataLoss cannot be combined with addProperty or addRelationship: leave it out");
+                        "'allowDataLoss' cannot be combined with 'addProperty' or 'addRelationship': remove 'allowDataLoss'");
             }
             return new Change(
                     Parameters.branch(body.on()),
@@ -174,7 +174,7 @@ public final class SchemaResource {
             if (ifVersion.orElse(version) != version) {
                 throw HedgerowException.of(
                         Failure.PRECONDITION_FAILED,
-                        "The schema of '%s' has version %d, not %d: plan again"
+                        "The schema of '%s' has version %d, not %d as 'ifVersion' requires: plan again against the current schema"
                                 .formatted(branch, version, ifVersion.orElseThrow()));
             }
             return new Change(

@@ -384,15 +384,15 @@ public final class LoadResource {
 
     private Inputs form(Call call, LoadInGraph request) {
         if (request.fromClone()) {
-            throw Call.invalid("The body of a load with fromClone must be NDJSON, got a form");
+            throw Call.invalid("The body of a load with 'fromClone' must be NDJSON, got a form");
         }
         Form form = call.form("file");
         try {
             for (String name : form.names()) {
                 if (!FIELDS.contains(name)) {
                     throw Call.invalid(
-                            ("Unknown form field '%s': fields are on, message, mode, dryRun, nulls, timeZone, node,"
-                                            + " edge, rows, columns, export, by, file")
+                            ("Unknown form field '%s': fields are 'on', 'message', 'mode', 'dryRun', 'nulls', 'timeZone', 'node',"
+                                            + " 'edge', 'rows', 'columns', 'export', 'by', 'file'")
                                     .formatted(name));
                 }
             }

@@ -41,7 +41,7 @@ final class RowChanges {
                         new Violation(
                                 place.toString(),
                                 "the update or deletion of matching rows is incomplete",
-                                "it must have \"op\": \"update\" with \"data\", or \"delete\"; a \"type\" or \"edge\";"
+                                "it must have \"op\": \"update\" with \"data\", or \"op\": \"delete\"; a \"type\" or \"edge\";"
                                         + " and an object \"where\"")));
     }
 

@@ -102,7 +102,7 @@ record Patch(Optional<String> schema, List<String> lines) {
                     && !added.property().filler().equals(added.property().defaultValue())) {
                 throw HedgerowException.of(
                         Failure.SCHEMA_INVALID,
-                        "Cannot push '%s', because its default has changed before a merge: add it on a new branch"
+                        "Cannot push '%s', because its default has changed since the property was added: add the property with its final default on a new branch, and push that branch"
                                 .formatted(step));
             }
         }

@@ -245,7 +245,7 @@ final class Pull {
             throw HedgerowException.of(
                     Failure.HISTORY_GONE,
                     "Cannot pull incrementally: a schema change in the origin converted values that its"
-                            + " log does not list");
+                            + " log does not list, so the clone needs a full copy of the origin");
         }
         if (++commits % REPORTED_COMMITS == 0) {
             progress.report(commits, 0, "commits", "");

@@ -94,7 +94,7 @@ final class Push {
             if (!Collections.disjoint(other.sources(), sources)
                     || other.last().map(Round::commit).filter(merged::contains).isPresent()) {
                 throw cannot(
-                        "it has commits that were pushed with '%s'. %s"
+                        "it has commits that were already pushed with the branch '%s'. %s"
                                 .formatted(other.branch(), continuation(local.created())));
             }
         }

@@ -70,7 +70,7 @@ final class PgOutput {
             default ->
                     throw HedgerowException.of(
                             Failure.INPUT_OUTPUT,
-                            "PostgreSQL has sent a replication message of the unknown kind "
+                            "Cannot follow the source; report this as a bug, with your PostgreSQL version: PostgreSQL has sent a replication message of the unknown kind "
                                     + kind);
         }
         return Optional.empty();

@@ -98,7 +98,7 @@ public final class ColumnLinesSource extends BatchSource {
                 || !(json.get(isOfEdges ? "edge" : "type") instanceof String type)
                 || !(json.get("columns") instanceof Map<?, ?> columns)) {
             throw new IllegalArgumentException(
-                    "expected rows and columns, with type, or with edge, from and to");
+                    "expected exactly the fields 'type', 'rows' and 'columns' for nodes, or 'edge', 'from', 'to', 'rows' and 'columns' for relationships; 'type' and 'edge' must be strings, and 'columns' an object");
         }
         if (!(json.get("rows") instanceof Long size) || size < 1 || size > RowBatch.ROWS) {
             throw new IllegalArgumentException("'rows' must be between 1 and " + RowBatch.ROWS);
@@ -122,7 +122,7 @@ public final class ColumnLinesSource extends BatchSource {
     private List<RawVector> end(String name, @Nullable Object json, int rows) {
         if (!(json instanceof List<?> key) || key.isEmpty()) {
             throw new IllegalArgumentException(
-                    "'%s' must be a list with a column for each part of the key".formatted(name));
+                    "'%s' must be a list with a column for each part of the node's key".formatted(name));
         }
         return key.stream().map(column -> vector(name, column, rows)).toList();
     }

@@ -85,7 +85,7 @@ public final class StagedDump extends StagedGraph {
         Duration ahead = Duration.between(context.store().time(), upTo.instant().plusMillis(2));
         if (ahead.compareTo(AHEAD_MAX) > 0) {
             throw input.refusal(
-                    "its timestamp %s is later than this server's time".formatted(upTo.instant()));
+                    "its timestamp %s is later than this server's time (check the clocks of this server and the one that wrote the dump)".formatted(upTo.instant()));
         }
         if (ahead.isPositive()) {
             context.environment().clock().sleep(ahead);
@@ -121,7 +121,7 @@ public final class StagedDump extends StagedGraph {
             }
         }
         if (created == null || scope == null) {
-            throw input.refusal("the branch main or the retention setting is missing");
+            throw input.refusal("the branch 'main' or the retention setting is missing");
         }
         if (!hasHashKey) {
             throw input.refusal("it lacks the hash key of the graph");

@@ -42,7 +42,7 @@ public abstract class StagedGraph implements AutoCloseable {
         if (tx.get(GraphKeys.unlisted(id())).isEmpty()) {
             throw HedgerowException.of(
                     Failure.UNAVAILABLE,
-                    "Creation of graph %s was aborted because its operation lost its lease: try again"
+                    "Creation of graph %s was aborted because it stalled and the server removed the unfinished graph: try again"
                             .formatted(id()));
         }
         tx.delete(GraphKeys.unlisted(id()));

@@ -184,7 +184,7 @@ final class ImportMappings implements AutoCloseable {
                         : HedgerowException.causedBy(
                                 e,
                                 Failure.HISTORY_GONE,
-                                "Cannot read the baseline of dataset '%s': its first commit is older than the retention. Remove it with 'hedgerow graph dataset delete'"
+                                "Cannot compare with the first import of dataset '%s': that commit is older than the history retention period. Remove the import record with 'hedgerow graph dataset delete' (its rows stay), then import again"
                                         .formatted(dataset));
             }
         }

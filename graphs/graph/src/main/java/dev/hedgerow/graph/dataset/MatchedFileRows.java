@@ -159,7 +159,7 @@ final class MatchedFileRows implements FileRows {
         if (!open.isOpen()) {
             throw HedgerowException.of(
                     Failure.INVALID_REQUEST,
-                    "Cannot import files that were read for an open graph into a typed one: import them again");
+                    "Cannot import the files: they were prepared for an open graph, but the target graph has a typed schema. Run the import again");
         }
         nodes = datasets.rows.of(open.nodes().getFirst());
         relationships = datasets.rows.of(open.edges().getFirst());

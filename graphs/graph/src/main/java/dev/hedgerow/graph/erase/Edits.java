@@ -70,7 +70,7 @@ final class Edits {
         if (ErasedRows.edits(tx, graph.id()) != fence) {
             throw HedgerowException.of(
                     Failure.TRANSACTION_CONFLICT,
-                    "Another worker rewrote the history concurrently: try again");
+                    "Another erasure task rewrote the graph's history concurrently: try again");
         }
         ErasedRows.setEdits(tx, graph.id(), fence + 1);
         pending.forEach(edit -> edit.accept(tx));

@@ -467,7 +467,7 @@ final class TableLoad implements AutoCloseable {
                                 Optional.ofNullable(importedNodeKeys.get(label)).filter(isColumn));
         if (given.isEmpty() && unique.size() > 1 && !unique.contains(DEFAULT_KEY)) {
             throw withoutKey(
-                    "The key is ambiguous, because %s are unique for %s"
+                    "The key is ambiguous, because the properties %s are unique for %s"
                             .formatted(String.join(" and ", unique), label),
                     label);
         }
@@ -505,7 +505,7 @@ final class TableLoad implements AutoCloseable {
             if (label.key().isEmpty()
                     && (mode == LoadRequest.Mode.REPLACE || mode == LoadRequest.Mode.SYNC)) {
                 throw withoutKey(
-                        "The nodes %s have no key, so they can only be added"
+                        "The nodes with the label %s have no key, so they can only be added, not replaced or synced"
                                 .formatted(label.name()),
                         label.name());
             }

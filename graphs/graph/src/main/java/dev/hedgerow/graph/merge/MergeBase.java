@@ -88,7 +88,7 @@ public final class MergeBase {
     private static HedgerowException gone() {
         return HedgerowException.of(
                 Failure.HISTORY_GONE,
-                "The merge base of the two branches is older than the retention, because one of them"
+                "The merge base of the two branches is older than the retention period, because one of them"
                         + " was created from an earlier commit. Merge its parent branch into it first.");
     }
 

@@ -239,7 +239,7 @@ final class ThreeWaySchema {
         if (!our.equals(old) && !their.equals(old) && !our.equals(their)) {
             throw new BothChanged(
                     "renamed " + owner + old,
-                    "on the first, rename %s to %s with @rename_from(\"%s\"). Next, apply the schema of the second to it"
+                    "on the first branch, rename %s to %s with @rename_from(\"%s\"). Next, apply the schema of the second branch to the first"
                             .formatted(their, our, their));
         }
     }

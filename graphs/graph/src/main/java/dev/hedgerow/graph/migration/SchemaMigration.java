@@ -117,7 +117,7 @@ public final class SchemaMigration {
         if (ifVersion.isPresent() && ifVersion.get() != version) {
             throw HedgerowException.of(
                     Failure.PRECONDITION_FAILED,
-                    "The branch '%s' is at schema version %d, expected %d: plan again"
+                    "The branch '%s' is at schema version %d, expected %d: review the change against the current schema with 'hedgerow schema plan', then apply it again"
                             .formatted(name, version, ifVersion.get()));
         }
         Schemas.Plan plan = plan(tx, branch, requested);

@@ -94,7 +94,7 @@ public final class Ancestry {
         if (base.branch() >= forked.branch()) {
             throw HedgerowException.of(
                     Failure.CORRUPT,
-                    "The branch '%s' is older than its base: restore the graph %s from a backup"
+                    "Stored data is corrupt: the branch '%s' is recorded as older than the branch it was created from; restore the graph %s from a backup"
                             .formatted(forked.name(), graph));
         }
         return base;

@@ -276,7 +276,7 @@ public final class CommitCodec {
             case null -> storedChunks(reader, space, stamp(entry.key()), first);
             default ->
                     throw HedgerowException.corrupt(
-                            "The log entry %s is damaged".formatted(entry.key()));
+                            "The commit log entry %s is damaged".formatted(entry.key()));
         };
     }
 

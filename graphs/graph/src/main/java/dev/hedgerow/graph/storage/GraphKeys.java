@@ -213,7 +213,7 @@ public final class GraphKeys {
             var _ = scope(reader, graph);
             throw HedgerowException.of(
                     Failure.CORRUPT,
-                    "The graph %s has no key for id(): fork it, or restore a backup"
+                    "The graph %s has no key for id(), so it cannot compute numeric ids: fork the graph and use the fork, or restore a backup"
                             .formatted(graph));
         }
         return new HashKey(row.get().tuple().number(0), row.get().tuple().number(1));

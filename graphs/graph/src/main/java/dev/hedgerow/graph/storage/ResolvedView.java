@@ -169,7 +169,7 @@ public record ResolvedView(BranchRecord branch, CommitTimestamp at) {
                                     .orElseThrow(() ->
                                             HedgerowException.of(
                                                     Failure.COMMIT_NOT_FOUND,
-                                                    "The clone has no commit up to %s: choose a later time, or ask the origin"
+                                                    "The clone has no commit up to %s: choose a later time, or send the request to its origin server"
                                                             .formatted(at.time()))));
                 }
                 checkExists(now, graph, stamp);

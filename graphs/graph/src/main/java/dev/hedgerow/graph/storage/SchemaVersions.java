@@ -183,7 +183,7 @@ public final class SchemaVersions {
                 .map(Entry::tuple)
                 .orElseThrow(() ->
                         HedgerowException.corrupt(
-                                "The graph %s has no schema version %d"
+                                "Stored data is corrupt: the graph %s has no schema version %d"
                                         .formatted(version.graph(), version.number())));
     }
 

@@ -198,7 +198,7 @@ public final class ActorIds implements AutoCloseable {
                     if (derived.size() == DERIVED_MAX) {
                         throw HedgerowException.of(
                                 Failure.LIMIT_EXCEEDED,
-                                "A load from a clone can insert at most %,d nodes with derived ids: split it"
+                                "A load from a clone can insert at most %,d nodes whose ids are derived from their values, as by MERGE: split it into smaller loads"
                                         .formatted(DERIVED_MAX));
                     }
                     ResourceAccount.current().reserve(ID_BYTES);

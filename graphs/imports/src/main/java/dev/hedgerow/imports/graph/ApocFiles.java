@@ -54,7 +54,7 @@ public final class ApocFiles {
                             entity.text("label"),
                             entity.object("end").id("id"),
                             entity.object("properties").values());
-            default -> throw new IllegalArgumentException("expected the type node or relationship");
+            default -> throw new IllegalArgumentException("the field 'type' must be 'node' or 'relationship'");
         }
     }
 

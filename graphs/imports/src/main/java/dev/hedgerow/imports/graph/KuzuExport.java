@@ -107,7 +107,7 @@ public final class KuzuExport {
         byName.values().stream()
                 .findAny()
                 .ifPresent(file -> {
-                    throw file.invalid(1, "copy.cypher does not name this file");
+                    throw file.invalid(1, "copy.cypher does not name this file: leave the file out, or export the Kuzu database again");
                 });
     }
 
@@ -174,7 +174,7 @@ public final class KuzuExport {
         GraphFile file = load.matches() ? files.remove(load.group(3)) : null;
         if (file == null) {
             throw new IllegalArgumentException(
-                    "expected COPY TABLE FROM \"FILE\", as Kuzu exports it, with another file of the import");
+                    "expected COPY TABLE FROM \"FILE\", as Kuzu exports it, where FILE is among the imported files and is named only once");
         }
         Table table = table(name(load.group(1)));
         List<String> columns =
@@ -200,7 +200,7 @@ public final class KuzuExport {
                         : List.of();
         if (options.containsKey("quote") || options.containsKey("escape")) {
             throw new IllegalArgumentException(
-                    "export the database without the options quote and escape");
+                    "the CSV options 'quote' and 'escape' are not supported: export the Kuzu database without them");
         }
         if (load.group(3).endsWith(".parquet")) {
             sink.begin(file)

@@ -87,7 +87,7 @@ public final class Ldbc {
                         .toArray();
         if (words.size() != 3 || ends.length == 0) {
             throw new IllegalArgumentException(
-                    "expected a file such as person_0_0.csv with the column id, or person_knows_person_0_0.csv with Person.id");
+                    "expected a file such as person_0_0.csv with the column 'id', or person_knows_person_0_0.csv with the column 'Person.id'");
         }
         String from = id(words.getFirst(), fields.get(ends[0]));
         int last = ends[Math.min(1, ends.length - 1)];

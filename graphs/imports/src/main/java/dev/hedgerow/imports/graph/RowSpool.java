@@ -216,7 +216,7 @@ final class RowSpool implements AutoCloseable {
         }
 
         private static HedgerowException failed(IOException e) {
-            return HedgerowException.ofFile(e, "The converted rows cannot be read");
+            return HedgerowException.ofFile(e, "Cannot read the import's temporary file of converted rows");
         }
     }
 

@@ -222,7 +222,7 @@ public final class SchemaCodec {
             if (other != null) {
                 throw HedgerowException.of(
                         failure,
-                        "The parts of a schema must have different numbers, got %d for both %s and %s"
+                        "The parts of a schema must have different numbers, got %d for both %s and %s. Hedgerow assigns these numbers, so this is an internal error or damaged data: report it"
                                 .formatted(
                                         number.applyAsInt(part),
                                         name.apply(other),

@@ -317,7 +317,7 @@ public final class Session implements Runnable {
             }
             default ->
                     throw Status.violation(
-                            "%s is not allowed outside a transaction".formatted(request));
+                            "The Bolt message %s is not allowed outside a transaction".formatted(request));
         }
     }
 
@@ -491,7 +491,7 @@ public final class Session implements Runnable {
                 };
         if (!isAllowed) {
             throw Status.violation(
-                    "%s is not allowed before the end of the %s"
+                    "The Bolt message %s is not allowed before the end of the current %s"
                             .formatted(request, isAutoCommit ? "result" : "transaction"));
         }
         enter(open.handle(request));

@@ -120,7 +120,7 @@ final class WriteTools {
         if (call.optional("take").or(() -> call.optional("message")).isPresent()) {
             throw HedgerowException.of(
                     Failure.INVALID_REQUEST,
-                    "A dry run shows conflicts unresolved: remove 'take' and 'message'");
+                    "A dry run does not resolve conflicts or commit: remove the arguments 'take' and 'message'");
         }
         var body =
                 new History.DryRunPick(

@@ -95,7 +95,7 @@ public final class RestContext {
         }
         if (!undeclared.isEmpty()) {
             throw new IllegalArgumentException(
-                    "These routes declare no privilege, or nothing about the audit log: "
+                    "Internal error, please report it: these routes declare no privilege, or nothing about the audit log: "
                             + undeclared);
         }
         assert routes.keySet().equals(Set.copyOf(endpoints())) : "an endpoint has no route";

@@ -71,7 +71,7 @@ final class Connection implements AutoCloseable {
         String name = subject.startsWith(SUBJECT) ? subject.substring(SUBJECT.length()) : "";
         if (!InstanceId.matches(name) || !PROTOCOL.equals(socket.getApplicationProtocol())) {
             throw new ProtocolException(
-                    "%s does not speak the protocol %s".formatted(subject, PROTOCOL));
+                    "The peer %s does not speak the protocol %s; check that it is a cluster member running a compatible release".formatted(subject, PROTOCOL));
         }
         peer =
                 new Peer(
@@ -80,7 +80,7 @@ final class Connection implements AutoCloseable {
                                 (X509Certificate) socket.getSession().getPeerCertificates()[0]));
         if (hasReplacedKey()) {
             throw new ProtocolException(
-                    "%s has replaced this certificate with a newer one, so it is no longer accepted"
+                    "The member %s presented a certificate that was replaced with a newer one; check whether it runs from an old copy of its data directory"
                             .formatted(name));
         }
         return new InstanceId(name);
@@ -107,7 +107,7 @@ final class Connection implements AutoCloseable {
         int length = in.readInt();
         if (length < 0 || length > FRAME_BYTES_MAX) {
             throw new ProtocolException(
-                    "A message has %d bytes, and the limit is %d"
+                    "Invalid message from another cluster member: its length is %d bytes, and the limit is %d"
                             .formatted(length, FRAME_BYTES_MAX));
         }
         var message = new byte[length];

@@ -98,7 +98,7 @@ public final class TransactionAttempt implements Transaction, AutoCloseable {
         if (at.isAfter(stamp())) {
             throw HedgerowException.of(
                     Failure.INVALID_REQUEST,
-                    "Cannot read at %s, which is after the transaction's snapshot %s"
+                    "Cannot read at the commit %s, which is newer than the transaction's snapshot %s; choose an earlier commit"
                             .formatted(at, stamp()));
         }
         return past.computeIfAbsent(new RangeAt(keys, at), readers::at);
@@ -243,7 +243,7 @@ public final class TransactionAttempt implements Transaction, AutoCloseable {
     @Override
     public void publish(BulkLoad load) {
         if (!(load instanceof ActiveBulkLoad open)) {
-            throw new IllegalArgumentException("not a load of this store: " + load);
+            throw new IllegalArgumentException("Internal error, please report it: not a load of this store: " + load);
         }
         open.publish(this);
     }

@@ -57,7 +57,7 @@ public final class GroupReads {
         if (!replica.progress().await(isComplete, deadline)) {
             throw HedgerowException.of(
                     Failure.NOT_READY,
-                    "This server does not know the outcome of a transaction across groups yet; try again");
+                    "This server is still waiting for the outcome of another transaction across Raft groups; try again");
         }
     }
 

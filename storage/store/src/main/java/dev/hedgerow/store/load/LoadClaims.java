@@ -112,7 +112,7 @@ public final class LoadClaims {
         if (load.published().isPresent()) {
             if (!claims.containsKey(load.begun())) {
                 throw HedgerowException.of(
-                        Failure.WRONG_STATE, "The bulk load was already published or aborted");
+                        Failure.WRONG_STATE, "The bulk load was already published or aborted; check whether its data is present before you load it again");
             }
             return;
         }
@@ -135,7 +135,7 @@ public final class LoadClaims {
         if (!claims.containsKey(begun)) {
             throw HedgerowException.of(
                     Failure.WRONG_STATE,
-                    "The bulk load is no longer active: it was already published or aborted, and accepts no more rows");
+                    "The bulk load is no longer active: it was already published or aborted, and accepts no more rows. Check whether its data is present before you load it again");
         }
     }
 

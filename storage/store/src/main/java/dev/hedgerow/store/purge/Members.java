@@ -47,7 +47,7 @@ public interface Members {
 
             @Override
             public byte[] request(InstanceId member, byte[] request) {
-                throw new IllegalArgumentException("%s is not a member".formatted(member));
+                throw new IllegalArgumentException("Internal error, please report it: a standalone server tried to contact the member %s".formatted(member));
             }
 
             @Override

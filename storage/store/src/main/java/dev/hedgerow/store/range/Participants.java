@@ -128,7 +128,7 @@ public final class Participants {
                         new Verdict.Failed(
                                 HedgerowException.of(
                                         Failure.WRONG_STATE,
-                                        "The group of a written key depends on its commit timestamp; move all keys with its prefix to one group")));
+                                        "Cannot write a key that contains its commit timestamp while its prefix is split across Raft groups; move those ranges to one group with 'hedgerow cluster move'")));
     }
 
     /** The lowest group. It gets the transaction record, so the system group never has intents. */

@@ -155,7 +155,7 @@ public final class RangeCatalog {
         if (merged.size() > RANGES_MAX) {
             throw HedgerowException.of(
                     Failure.LIMIT_EXCEEDED,
-                    "The store would have more than %d ranges; move some back to group 0"
+                    "The store would have more than %d ranges; move some back with 'hedgerow cluster move --range KEY --group 0'"
                             .formatted(RANGES_MAX));
         }
         return new RangeCatalog(merged);

@@ -63,7 +63,7 @@ public final class ReplicaTransfers implements Transfers {
                 .flatMap(keys -> catalog.route(keys).stream())
                 .anyMatch(part -> part.group() != RaftGroups.SYSTEM)) {
             throw HedgerowException.of(
-                    Failure.WRONG_STATE, "Only keys of Raft group 0 can move to another store");
+                    Failure.WRONG_STATE, "Cannot transfer data that is outside Raft group 0: first move it back with 'hedgerow cluster move --range KEY --group 0'");
         }
         Fences.put(tx, extent, isHidden);
     }

@@ -209,7 +209,7 @@ final class Delta {
     private static HedgerowException corrupt(byte[] version) {
         return HedgerowException.of(
                 Failure.CORRUPT,
-                "A version of %s does not fit the older one that it refers to; restore a backup"
+                "The stored history of the key %s is corrupt; restore a backup"
                         .formatted(StorageFormat.key(version)));
     }
 }

@@ -46,7 +46,7 @@ public final class ProtectedTimestamps {
         if (at.isAfter(tx.stamp())) {
             throw HedgerowException.of(
                     Failure.INVALID_REQUEST,
-                    "%s is not in the past and cannot be protected".formatted(at));
+                    "Cannot retain the data as of the commit %s, which is in the future; choose an existing commit".formatted(at));
         }
         if (!isReadable(tx, read, () -> oldest(tx))) {
             throw expired(at);
@@ -152,7 +152,7 @@ public final class ProtectedTimestamps {
     public static HedgerowException expired(CommitTimestamp at) {
         return HedgerowException.of(
                 Failure.HISTORY_GONE,
-                "The state at %s is no longer retained; read a newer one, or protect timestamps that are needed for longer"
+                "The data as of the commit %s is no longer retained; read a newer commit"
                         .formatted(at));
     }
 

@@ -443,7 +443,7 @@ final class FactReviewTest extends MemoryFixture {
                                 List.of(Map.of("type", "Node", "data", twin)))));
 
         assertThat(memory.read(robin.propose()).leaveOut("PIN is", true).body())
-                .contains("shares a selected node with agent/wren");
+                .contains("shares a selected node with the branch agent/wren");
     }
 
     @Test

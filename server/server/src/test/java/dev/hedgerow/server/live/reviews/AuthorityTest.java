@@ -336,7 +336,7 @@ final class AuthorityTest {
                 .isEqualTo("forbidden");
         ok(post(seven, "/merge", Map.of("from", "main", "into", "agent/7")));
         assertThat(post(seven, "/merge", Map.of("from", "fix", "into", "agent/7")).body())
-                .contains("may merge only its original parent");
+                .contains("may merge only the branch's original parent");
     }
 
     @Test

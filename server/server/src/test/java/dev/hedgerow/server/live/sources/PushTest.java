@@ -197,7 +197,7 @@ final class PushTest {
         assertThat(pair.push("a", Map.of("replace", true)).body()).contains("is merged", later);
         ok(local.delete(pair.path("/branches/a")));
         for (String branch : List.of("fork", "merger")) {
-            assertThat(pair.push(branch, Map.of()).body()).contains("pushed with 'a'");
+            assertThat(pair.push(branch, Map.of()).body()).contains("pushed with the branch 'a'");
         }
         pair.pulled();
         pair.branch("a", "CREATE (:Item {k: 5})");
