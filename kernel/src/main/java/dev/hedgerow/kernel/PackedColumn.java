@@ -203,7 +203,8 @@ public final class PackedColumn {
                                     "the 'type' of a packed column must be 'integer', 'float', 'date', 'micros' or 'nanos'");
                 };
         if (json.containsKey("zone") && !List.of(Type.MICROS, Type.NANOS).contains(type)) {
-            throw new IllegalArgumentException("only a column of type 'micros' or 'nanos' may have the field 'zone'");
+            throw new IllegalArgumentException(
+                    "only a column of type 'micros' or 'nanos' may have the field 'zone'");
         }
         byte[] data = bytes(json, "data", (long) Long.BYTES * rows);
         var numbers = new long[rows];

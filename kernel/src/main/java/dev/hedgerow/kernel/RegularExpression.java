@@ -172,7 +172,8 @@ public final class RegularExpression implements HeapSize {
                 continue;
             }
             if (i == replacement.length()) {
-                throw new IllegalArgumentException("the replacement ends with an unescaped " + next);
+                throw new IllegalArgumentException(
+                        "the replacement ends with an unescaped " + next);
             }
             if (next == '\\') {
                 result.accept(String.valueOf(replacement.charAt(i++)));

@@ -65,7 +65,10 @@ public final class Task<T> {
             return outcome.get();
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
-            throw HedgerowException.causedBy(e, Failure.CANCELLED, "The wait was interrupted before a background task finished, for example by a cancellation or shutdown: check whether the request took effect before you repeat it");
+            throw HedgerowException.causedBy(
+                    e,
+                    Failure.CANCELLED,
+                    "The wait was interrupted before a background task finished, for example by a cancellation or shutdown: check whether the request took effect before you repeat it");
         } catch (ExecutionException e) {
             throw e.getCause() instanceof HedgerowException failure
                     ? HedgerowException.causedBy(

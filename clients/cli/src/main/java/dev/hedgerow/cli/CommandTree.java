@@ -154,7 +154,10 @@ final class CommandTree {
             case "token" -> new TokenCommands(session);
             case "use" -> new UseCommands(session);
             case "webhook" -> new WebhookCommands(session);
-            default -> throw new IllegalArgumentException("Internal error, please report it: no class implements the command " + name);
+            default ->
+                    throw new IllegalArgumentException(
+                            "Internal error, please report it: no class implements the command "
+                                    + name);
         };
     }
 

@@ -65,7 +65,8 @@ public final class HedgerowClient implements AutoCloseable {
         if (!endpoint.uploads().isEmpty()
                 || !endpoint.responses().getFirst().mediaType().equals(Endpoint.JSON)) {
             throw new IllegalArgumentException(
-                    endpoint + " takes an upload, or does not answer with JSON, so call() cannot send it: use the client's dedicated method for this endpoint");
+                    endpoint
+                            + " takes an upload, or does not answer with JSON, so call() cannot send it: use the client's dedicated method for this endpoint");
         }
         return transport.call(endpoint, request);
     }

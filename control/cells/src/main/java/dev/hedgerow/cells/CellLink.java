@@ -312,7 +312,8 @@ public final class CellLink {
         if (handler == null) {
             throw HedgerowException.of(
                     Failure.UNAVAILABLE,
-                    "A server of cell %d does not support the call '%s'. It may be starting, or run another Hedgerow release: try again, then compare the releases".formatted(self, method));
+                    "A server of cell %d does not support the call '%s'. It may be starting, or run another Hedgerow release: try again, then compare the releases"
+                            .formatted(self, method));
         }
         return handler.apply(request);
     }

@@ -482,7 +482,8 @@ public final class Placements {
         if (!find(reader, graph).equals(seen)) {
             throw HedgerowException.of(
                     Failure.PRECONDITION_FAILED,
-                    "The fleet registry's entry for the graph %s has changed concurrently; try again".formatted(graph));
+                    "The fleet registry's entry for the graph %s has changed concurrently; try again"
+                            .formatted(graph));
         }
     }
 

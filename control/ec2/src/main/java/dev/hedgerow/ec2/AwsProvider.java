@@ -344,7 +344,10 @@ final class AwsProvider implements Provider {
         }
         Machine holder = only(found, machine);
         if (!holder.isStopped()) {
-            throw HedgerowException.of(Failure.LOCKED, holder.handle() + " is still running, so its volume cannot be detached: stop that EC2 instance first");
+            throw HedgerowException.of(
+                    Failure.LOCKED,
+                    holder.handle()
+                            + " is still running, so its volume cannot be detached: stop that EC2 instance first");
         }
         VolumeAttachment at = attachment(volume).orElseThrow();
         if (at.state() == VolumeAttachmentState.ATTACHED) {

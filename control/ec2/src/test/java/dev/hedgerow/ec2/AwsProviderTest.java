@@ -167,7 +167,8 @@ class AwsProviderTest {
         complete(() -> aws.stop(old, false));
         complete(() -> aws.detach(volume, old));
         assertThatThrownBy(() -> aws.attach(volume, far, 2)).hasMessageContaining("ZoneMismatch");
-        assertThatThrownBy(() -> aws.attach(volume, old, 1)).hasMessageContaining("(attachment number 2)");
+        assertThatThrownBy(() -> aws.attach(volume, old, 1))
+                .hasMessageContaining("(attachment number 2)");
         complete(() -> aws.attach(volume, spare, 2));
         assertThat(aws.detach(volume, old)).isTrue();
         assertThat(aws.disksOf(old)).isEmpty();

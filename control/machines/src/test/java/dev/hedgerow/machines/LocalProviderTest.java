@@ -54,7 +54,8 @@ class LocalProviderTest {
         provider().detach(volume, first);
         assertThat(provider().disksOf(second)).hasSize(1);
         provider().detach(volume, second);
-        assertThatThrownBy(() -> give(volume, first, 1)).hasMessageContaining("(attachment number 2)");
+        assertThatThrownBy(() -> give(volume, first, 1))
+                .hasMessageContaining("(attachment number 2)");
     }
 
     @Test

@@ -91,7 +91,10 @@ record Message(String root, long epoch, Body body) {
             case "STAGE" ->
                     new Stage(fields.number(0), fields.number(1), new Manifest(fields.tuple(2)));
             case "ACTIVATE" -> new Activate(fields.stamp(0));
-            default -> throw new IllegalArgumentException("Internal error while moving a graph, please report it: unknown message " + type);
+            default ->
+                    throw new IllegalArgumentException(
+                            "Internal error while moving a graph, please report it: unknown message "
+                                    + type);
         };
     }
 
@@ -116,7 +119,10 @@ record Message(String root, long epoch, Body body) {
             case "completed" -> new MoveStatus.Completed();
             case "aborted" ->
                     new MoveStatus.Aborted(Failure.valueOf(answer.string(1)), answer.string(2));
-            default -> throw new IllegalArgumentException("Internal error while moving a graph, please report it: unknown status " + answer);
+            default ->
+                    throw new IllegalArgumentException(
+                            "Internal error while moving a graph, please report it: unknown status "
+                                    + answer);
         };
     }
 }

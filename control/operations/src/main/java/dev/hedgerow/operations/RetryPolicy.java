@@ -25,7 +25,8 @@ public record RetryPolicy(int attempts, Duration first, Duration max, Set<Failur
     public RetryPolicy {
         if (attempts < 1 || attempts > ATTEMPTS_MAX || first.isNegative()) {
             throw new IllegalArgumentException(
-                    "Internal error, please report it: invalid retry policy: %d attempts, first wait %s".formatted(attempts, first));
+                    "Internal error, please report it: invalid retry policy: %d attempts, first wait %s"
+                            .formatted(attempts, first));
         }
         finals = Set.copyOf(finals);
     }

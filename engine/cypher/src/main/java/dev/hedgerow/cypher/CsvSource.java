@@ -13,7 +13,9 @@ public interface CsvSource {
     /** Allows no URL. */
     CsvSource NONE =
             (_, _, _) -> {
-                throw HedgerowException.of(Failure.FORBIDDEN, "LOAD CSV is not allowed here. Send it as an ordinary query to a server that allows file access.");
+                throw HedgerowException.of(
+                        Failure.FORBIDDEN,
+                        "LOAD CSV is not allowed here. Send it as an ordinary query to a server that allows file access.");
             };
 
     /**
@@ -23,7 +25,9 @@ public interface CsvSource {
 
     /** The content of a file, for another format than CSV. It fails like {@link #open}. */
     default InputStream bytes(String url, ResourceAccount account) {
-        throw HedgerowException.of(Failure.FORBIDDEN, "Queries cannot read files here. Send an ordinary query to a server that allows file access.");
+        throw HedgerowException.of(
+                Failure.FORBIDDEN,
+                "Queries cannot read files here. Send an ordinary query to a server that allows file access.");
     }
 
     /** The records of one file. */

@@ -155,7 +155,9 @@ public final class Cypher {
                 || only.items().size() != 1
                 || only.all()
                 || only.distinct()) {
-            throw CypherError.UNSUPPORTED.at(Position.START, "Expected a single expression. Remove any clauses, DISTINCT, '*' or further comma-separated items.");
+            throw CypherError.UNSUPPORTED.at(
+                    Position.START,
+                    "Expected a single expression. Remove any clauses, DISTINCT, '*' or further comma-separated items.");
         }
         Expression parsed = only.items().getFirst().expression();
         if (ExpressionTree.contains(parsed, Cypher::isImpure)) {

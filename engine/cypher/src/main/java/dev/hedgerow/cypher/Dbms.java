@@ -61,7 +61,9 @@ public interface Dbms {
 
     /** The next page of the graph's reviews, newest first; empty at the end. */
     default List<Review> reviews(Optional<String> before) {
-        throw HedgerowException.of(Failure.FORBIDDEN, "A check or comparison cannot read reviews. Read them in a separate query.");
+        throw HedgerowException.of(
+                Failure.FORBIDDEN,
+                "A check or comparison cannot read reviews. Read them in a separate query.");
     }
 
     /** The caller's projections for the graph and view of the statement. */

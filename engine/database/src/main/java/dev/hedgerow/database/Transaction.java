@@ -90,9 +90,11 @@ public final class Transaction implements AutoCloseable {
             QueryStream.Summary summary =
                     transaction.read(
                             statement,
-                            page ->
-                                    page.forEach(row ->
-                                            send(() -> values.get().row(columns, row), rows)));
+                            page -> {
+                                for (List<@Nullable Object> row : page) {
+                                    send(() -> values.get().row(columns, row), rows);
+                                }
+                            });
             return result(columns, stream, summary);
         });
     }

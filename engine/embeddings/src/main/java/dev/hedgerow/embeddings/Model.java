@@ -73,7 +73,9 @@ public final class Model {
      */
     public List<float[]> embed(List<String> input, Purpose purpose, ResourceAccount account) {
         if (input.size() > BATCH_MAX) {
-            throw new IllegalArgumentException("Internal error, please report it: too many texts in one embedding batch: " + input.size());
+            throw new IllegalArgumentException(
+                    "Internal error, please report it: too many texts in one embedding batch: "
+                            + input.size());
         }
         List<String> bounded = input.stream().map(this::bounded).toList();
         List<float[]> vectors = counted(() -> validated(provider.embed(bounded, purpose, account)));

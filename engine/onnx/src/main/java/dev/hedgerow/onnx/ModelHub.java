@@ -162,7 +162,8 @@ final class ModelHub {
             stalled = clock.deadline(STALL_MAX);
         } else if (stalled.passed(clock)) {
             throw new ProviderFailure(
-                    Failure.UNAVAILABLE, "the model hub has stopped sending " + name + ". Try again.");
+                    Failure.UNAVAILABLE,
+                    "the model hub has stopped sending " + name + ". Try again.");
         }
         long total = expectedBytes;
         try (var claim = DiskClaim.shared(file)) {

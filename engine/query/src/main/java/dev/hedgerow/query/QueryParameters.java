@@ -160,7 +160,8 @@ public final class QueryParameters {
     /** A column has a value for each row, so the size of the request bounds their number. */
     private ColumnRows rows(@Nullable Object json) {
         if (!allowsRows) {
-            throw invalid("A parameter with a declared type cannot use the '$rows' format: send it as a list of maps.");
+            throw invalid(
+                    "A parameter with a declared type cannot use the '$rows' format: send it as a list of maps.");
         }
         if (!(json instanceof Map<?, ?> table)
                 || table.size() != 2

@@ -191,7 +191,8 @@ record OidcSignIn(Core core, Providers providers, Accounts accounts) {
                 || claims.getSubject() == null
                 || claims.getExpirationTime() == null
                 || claims.getIssueTime() == null) {
-            throw invalid("it is an ID token, or lacks one of the claims 'sub', 'exp' and 'iat'; send an access token with all three");
+            throw invalid(
+                    "it is an ID token, or lacks one of the claims 'sub', 'exp' and 'iat'; send an access token with all three");
         }
         Instant issued = claims.getIssueTime().toInstant();
         if (issued.isAfter(accounts.now().plus(SKEW_MAX))) {

@@ -66,7 +66,9 @@ final class ProviderClient implements HTTPRequestSender, ResourceRetriever {
                     new HTTPResponse(call.send(request.getMethod().name(), url, HEADERS, body));
             byte[] received = call.body().readNBytes(BYTES_MAX + 1);
             if (received.length > BYTES_MAX) {
-                throw new IOException("the response from %s is too large (over %,d bytes)".formatted(url, BYTES_MAX));
+                throw new IOException(
+                        "the response from %s is too large (over %,d bytes)"
+                                .formatted(url, BYTES_MAX));
             }
             response.setHeader("Content-Type", "application/json");
             response.setBody(new String(received, StandardCharsets.UTF_8));

@@ -330,7 +330,8 @@ final class TokenResource {
     /** The queries need not exist yet. */
     private static void checkQueries(CreateToken requested, List<String> names) {
         if (requested.graphs().isEmpty()) {
-            throw Call.invalid("A token that is limited to queries must name their graphs: set 'graphs' as well as 'queries'");
+            throw Call.invalid(
+                    "A token that is limited to queries must name their graphs: set 'graphs' as well as 'queries'");
         }
         if (right(requested) == AccessLevel.ADMINISTER) {
             throw Call.invalid(

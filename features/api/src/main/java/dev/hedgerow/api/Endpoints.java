@@ -66,7 +66,8 @@ public final class Endpoints {
             try {
                 endpoints.put(constant.getName(), (Endpoint<?, ?>) constant.get(null));
             } catch (IllegalAccessException e) {
-                throw new IllegalArgumentException("Internal error, please report it: " + group + " is not public", e);
+                throw new IllegalArgumentException(
+                        "Internal error, please report it: " + group + " is not public", e);
             }
         }
         return endpoints;

@@ -117,7 +117,8 @@ public final class RequestFormat<Q> {
         try {
             return new Group(type.getConstructor(types), members);
         } catch (NoSuchMethodException e) {
-            throw new IllegalArgumentException("Internal error, please report it: " + type + " is not a public record", e);
+            throw new IllegalArgumentException(
+                    "Internal error, please report it: " + type + " is not a public record", e);
         }
     }
 

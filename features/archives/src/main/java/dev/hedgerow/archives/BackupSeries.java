@@ -86,7 +86,9 @@ record BackupSeries(Egress.Archive archive, String directory) {
     public static BackupSeries ofGraph(Egress.Archive archive, String tenant, String name) {
         if (!name.matches("[A-Za-z][A-Za-z0-9._/-]{0,99}")) {
             throw HedgerowException.of(
-                    Failure.INVALID_REQUEST, "Invalid graph name '%.100s': use up to 100 letters, digits, '.', '_', '/' and '-', beginning with a letter".formatted(name));
+                    Failure.INVALID_REQUEST,
+                    "Invalid graph name '%.100s': use up to 100 letters, digits, '.', '_', '/' and '-', beginning with a letter"
+                            .formatted(name));
         }
         return new BackupSeries(archive, "graphs/%s/%s".formatted(escaped(tenant), escaped(name)));
     }

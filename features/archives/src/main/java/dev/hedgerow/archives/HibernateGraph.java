@@ -186,7 +186,8 @@ record HibernateGraph(Core core, Hibernation hibernation)
                     if (sums.size() + 1 >= Location.FILES_MAX) {
                         throw awake(
                                 graph,
-                                "it exceeds the size limit of %,d archive files, so it stays awake".formatted(sums.size()));
+                                "it exceeds the size limit of %,d archive files, so it stays awake"
+                                        .formatted(sums.size()));
                     }
                     var _ = files.write(String.valueOf(sums.size()), page);
                     sums.add(ArchiveFiles.sha256(page));

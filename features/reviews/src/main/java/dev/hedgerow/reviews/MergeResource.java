@@ -309,7 +309,8 @@ final class MergeResource {
                                                                     .equals(each.property())));
             if (all && !isListed) {
                 throw Call.invalid(
-                        "Cannot resolve %s: the merge has no such conflict. Preview the merge to list its current conflicts".formatted(id));
+                        "Cannot resolve %s: the merge has no such conflict. Preview the merge to list its current conflicts"
+                                .formatted(id));
             }
             resolutions.put(id, ConflictViews.choice(each.take(), each.value()));
         }

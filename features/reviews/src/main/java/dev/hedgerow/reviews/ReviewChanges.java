@@ -654,6 +654,7 @@ final class ReviewChanges {
                 .orElseThrow(() ->
                         HedgerowException.of(
                                 Failure.NOT_FOUND,
-                                "The review has no group '%.40s': read it again to get the current group ids".formatted(id)));
+                                "The review has no group '%.40s': read it again to get the current group ids"
+                                        .formatted(id)));
     }
 }

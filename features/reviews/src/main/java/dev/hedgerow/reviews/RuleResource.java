@@ -163,7 +163,8 @@ final class RuleResource {
     private static String name(@Nullable String name) {
         if (name == null || name.isEmpty() || name.length() > NAME_MAX) {
             throw Call.invalid(
-                    "A branch name, prefix, label or property name in a rule must be 1 to %d characters long".formatted(NAME_MAX));
+                    "A branch name, prefix, label or property name in a rule must be 1 to %d characters long"
+                            .formatted(NAME_MAX));
         }
         return name;
     }
@@ -270,7 +271,8 @@ final class RuleResource {
         if (all.merges().size() + all.lifetimes().size() + all.captions().size() > ENTRIES_MAX) {
             throw HedgerowException.of(
                     Failure.LIMIT_EXCEEDED,
-                    "A graph must have at most %,d rules (automatic merges, branch lifetimes and captions together): remove some".formatted(ENTRIES_MAX));
+                    "A graph must have at most %,d rules (automatic merges, branch lifetimes and captions together): remove some"
+                            .formatted(ENTRIES_MAX));
         }
         return all;
     }

@@ -66,7 +66,9 @@ public final class FileSnapshot implements AutoCloseable {
             folder = Files.createTempDirectory(Files.createDirectories(temporary), "source");
         } catch (IOException e) {
             throw HedgerowException.ofFile(
-                    e, "The files of %s cannot be copied to the server's temporary directory".formatted(location));
+                    e,
+                    "The files of %s cannot be copied to the server's temporary directory"
+                            .formatted(location));
         }
         claim = DiskClaim.of(ResourceAccount.current().owner(), folder);
         try {
@@ -84,7 +86,9 @@ public final class FileSnapshot implements AutoCloseable {
             return found;
         } catch (IOException e) {
             throw HedgerowException.ofFile(
-                    e, "The files of %s cannot be copied to the server's temporary directory".formatted(location));
+                    e,
+                    "The files of %s cannot be copied to the server's temporary directory"
+                            .formatted(location));
         }
     }
 

@@ -73,7 +73,9 @@ public final class ExportReader {
                 .sorted()
                 .toList()
                 .equals(types().map(EntityType::name).sorted().toList())) {
-            throw Manifest.damaged(Manifest.FILE, "the tables that it lists do not match the types in the export's schema");
+            throw Manifest.damaged(
+                    Manifest.FILE,
+                    "the tables that it lists do not match the types in the export's schema");
         }
     }
 

@@ -69,7 +69,8 @@ public record Manifest(
 
         public File {
             if (!NAME.matcher(name).matches() || bytes < 0 || sha256.length() != 64) {
-                throw new IllegalArgumentException("invalid file entry in the export manifest: copy or export the graph again");
+                throw new IllegalArgumentException(
+                        "invalid file entry in the export manifest: copy or export the graph again");
             }
         }
 
@@ -121,7 +122,8 @@ public record Manifest(
             Objects.requireNonNull(head);
             log = List.copyOf(log);
             if (!folder.matches("snapshots/[\\w-]{1,100}/")) {
-                throw new IllegalArgumentException("invalid snapshot directory in the publication's manifest: publish the graph again");
+                throw new IllegalArgumentException(
+                        "invalid snapshot directory in the publication's manifest: publish the graph again");
             }
         }
     }

@@ -156,7 +156,8 @@ public sealed interface Change {
                             Optional.ofNullable((Edge) before),
                             Optional.ofNullable((Edge) after));
             case null, default ->
-                    throw new IllegalArgumentException("Internal error: a change has neither a node nor a relationship; report this as a bug");
+                    throw new IllegalArgumentException(
+                            "Internal error: a change has neither a node nor a relationship; report this as a bug");
         };
     }
 

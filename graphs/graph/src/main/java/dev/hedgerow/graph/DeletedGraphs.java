@@ -114,7 +114,9 @@ public final class DeletedGraphs {
         Key mark = GraphKeys.deleted(deleted.tenant(), deleted.id());
         if (tx.get(mark).isEmpty()) {
             throw HedgerowException.of(
-                    Failure.GRAPH_NOT_FOUND, "Unknown deleted graph %s: 'hedgerow graph list --deleted' lists the graphs that can still be restored".formatted(deleted.id()));
+                    Failure.GRAPH_NOT_FOUND,
+                    "Unknown deleted graph %s: 'hedgerow graph list --deleted' lists the graphs that can still be restored"
+                            .formatted(deleted.id()));
         }
         tx.delete(mark);
     }

@@ -313,7 +313,8 @@ final class GraphFiles {
         Cell id = only(row, Role.ID, "id");
         List<String> all = labels(file, row, id.column().space());
         if (!labelOf(id).equals(all.getFirst())) {
-            throw new IllegalArgumentException("a node with another label has the same id: make the ids unique across labels");
+            throw new IllegalArgumentException(
+                    "a node with another label has the same id: make the ids unique across labels");
         }
         if (all.size() > 1) {
             values.put(unused("labels"), all);

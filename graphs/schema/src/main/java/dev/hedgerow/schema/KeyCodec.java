@@ -24,7 +24,8 @@ public final class KeyCodec {
     public static Tuple encode(List<Property> properties, List<Object> values) {
         if (properties.size() != values.size()) {
             throw new IllegalArgumentException(
-                    "Internal error: a key has %d values for %d properties; report this as a bug".formatted(values.size(), properties.size()));
+                    "Internal error: a key has %d values for %d properties; report this as a bug"
+                            .formatted(values.size(), properties.size()));
         }
         if (values.size() == 1) {
             return Tuple.of(element(values.getFirst()));

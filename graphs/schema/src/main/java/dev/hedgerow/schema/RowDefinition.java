@@ -166,7 +166,8 @@ public final class RowDefinition {
     public Property property(int number) {
         Property property = byNumber.get(number);
         if (property == null) {
-            throw new IllegalArgumentException("Internal error, report it as a bug: no property has the number " + number);
+            throw new IllegalArgumentException(
+                    "Internal error, report it as a bug: no property has the number " + number);
         }
         return property;
     }

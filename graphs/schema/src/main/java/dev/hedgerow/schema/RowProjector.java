@@ -240,7 +240,8 @@ public final class RowProjector {
         KeyPart(int column, List<Property> properties, boolean only) {
             if (only && properties.size() != 1) {
                 throw new IllegalArgumentException(
-                        "Internal error, report it as a bug: expected exactly one key property, got " + properties);
+                        "Internal error, report it as a bug: expected exactly one key property, got "
+                                + properties);
             }
             this.column = column;
             this.properties = properties;

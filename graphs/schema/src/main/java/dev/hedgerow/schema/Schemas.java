@@ -212,7 +212,8 @@ public final class Schemas {
                 (text, _, _) -> {
                     throw HedgerowException.of(
                             Failure.SCHEMA_INVALID,
-                            "Internal error, report it as a bug: no query engine is available to evaluate the expression " + text);
+                            "Internal error, report it as a bug: no query engine is available to evaluate the expression "
+                                    + text);
                 };
 
         /**

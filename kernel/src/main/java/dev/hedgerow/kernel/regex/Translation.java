@@ -177,7 +177,9 @@ public final class Translation {
             case '^' ->
                     has(Pattern.MULTILINE) ? anchor("(?m:^)", Caveat.LINES) : anchor("\\A", null);
             case '$' -> has(Pattern.MULTILINE) ? anchor("(?m:$)", Caveat.LINES) : end();
-            case '{' -> throw unsupported("a quantifier without an operand ('{' with nothing before it to repeat)");
+            case '{' ->
+                    throw unsupported(
+                            "a quantifier without an operand ('{' with nothing before it to repeat)");
             case '\\' -> escape(start);
             case '[' -> {
                 at = classEnd(start);

@@ -110,7 +110,9 @@ public final class LocalRequests {
                 switch (reply) {
                     case Reply.Bytes whole -> whole.bytes();
                     case Reply.Relay relay -> relay.readAll();
-                    default -> throw new IllegalArgumentException("Internal error, please report it: expected a complete response, got a stream");
+                    default ->
+                            throw new IllegalArgumentException(
+                                    "Internal error, please report it: expected a complete response, got a stream");
                 };
         if (reply.status() >= 400) {
             throw Problems.parse(body);
@@ -164,7 +166,8 @@ public final class LocalRequests {
 
         @Override
         public Form form(String filePart) {
-            throw new IllegalArgumentException("Internal error, please report it: an in-process request cannot be read as a form");
+            throw new IllegalArgumentException(
+                    "Internal error, please report it: an in-process request cannot be read as a form");
         }
     }
 }

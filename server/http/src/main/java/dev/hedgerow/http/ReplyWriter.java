@@ -62,7 +62,8 @@ final class ReplyWriter {
             case Reply.Json body -> later(body, body.type(), json.bytes(body.value()), callback);
             case Reply.Bytes body -> later(body, body.type(), body.bytes(), callback);
             case Reply.Lines _, Reply.Relay _, Reply.Archive _, Reply.Events _, Reply.Committed _ ->
-                    throw new IllegalArgumentException("Internal error, please report it: a probe cannot return a stream");
+                    throw new IllegalArgumentException(
+                            "Internal error, please report it: a probe cannot return a stream");
         }
     }
 

@@ -321,7 +321,10 @@ public final class Main {
             stopped.await();
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
-            throw HedgerowException.causedBy(e, Failure.CANCELLED, "The server was interrupted and is stopping: start it again");
+            throw HedgerowException.causedBy(
+                    e,
+                    Failure.CANCELLED,
+                    "The server was interrupted and is stopping: start it again");
         }
     }
 

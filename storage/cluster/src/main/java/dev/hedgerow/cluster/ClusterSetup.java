@@ -258,7 +258,10 @@ public final class ClusterSetup {
                         LogListener.NONE);
         try (var log = groups.system()) {
             groups.listen();
-            var failure = HedgerowException.of(Failure.UNAVAILABLE, "Cannot join the cluster: no member is known. Pass the address of a running member with --join");
+            var failure =
+                    HedgerowException.of(
+                            Failure.UNAVAILABLE,
+                            "Cannot join the cluster: no member is known. Pass the address of a running member with --join");
             for (String member : settings.members().keySet()) {
                 try {
                     groups.requireReachableFrom(new InstanceId(member));
@@ -322,7 +325,10 @@ public final class ClusterSetup {
                             .formatted(member));
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
-            throw HedgerowException.causedBy(e, Failure.CANCELLED, "The server was interrupted while joining the cluster: repeat the command");
+            throw HedgerowException.causedBy(
+                    e,
+                    Failure.CANCELLED,
+                    "The server was interrupted while joining the cluster: repeat the command");
         }
     }
 

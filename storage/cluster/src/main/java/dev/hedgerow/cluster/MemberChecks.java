@@ -113,7 +113,8 @@ final class MemberChecks extends ForwardingStore {
                     failed.accept(
                             HedgerowException.of(
                                     Failure.DISK_FULL,
-                                    "There is no space left for %s: free disk space, and start the server again".formatted(data)));
+                                    "There is no space left for %s: free disk space, and start the server again"
+                                            .formatted(data)));
                     return;
                 }
             } catch (HedgerowException e) {

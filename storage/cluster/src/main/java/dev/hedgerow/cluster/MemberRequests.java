@@ -120,7 +120,8 @@ final class MemberRequests {
         if (request.kind() == Kind.CAN_LEAD) {
             if (!records.store().hasRoom()) {
                 throw HedgerowException.of(
-                        Failure.DISK_FULL, "The disk of the member %s is full: free disk space there".formatted(self));
+                        Failure.DISK_FULL,
+                        "The disk of the member %s is full: free disk space there".formatted(self));
             }
             Optional<HedgerowException> stall = groups.stall();
             if (stall.isPresent()) {

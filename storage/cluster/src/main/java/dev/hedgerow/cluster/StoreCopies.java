@@ -231,7 +231,9 @@ final class StoreCopies {
         Path file = copy.resolve(request.file()).normalize();
         if (!file.startsWith(copy)) {
             throw HedgerowException.of(
-                    Failure.INVALID_REQUEST, "Internal error, please report it: a member requested %s, which is outside the database copy prepared for it".formatted(file));
+                    Failure.INVALID_REQUEST,
+                    "Internal error, please report it: a member requested %s, which is outside the database copy prepared for it"
+                            .formatted(file));
         }
         try (var channel = FileChannel.open(file)) {
             long left = channel.size() - request.offset();

@@ -115,7 +115,8 @@ final class StoreCopiesTest {
         nanos.addAndGet(StoreCopies.IDLE_MAX.plusSeconds(1).toNanos());
 
         until(this::hasNoCopy);
-        assertThatThrownBy(() -> request(Kind.CONTENT)).hasMessageContaining("was downloading is no longer available");
+        assertThatThrownBy(() -> request(Kind.CONTENT))
+                .hasMessageContaining("was downloading is no longer available");
     }
 
     /** DISK_FULL would make the other server blame its own disk. */

@@ -28,7 +28,10 @@ public final class Ports {
             }
             return server.getLocalPort();
         } catch (IOException e) {
-            throw HedgerowException.causedBy(e, Failure.INPUT_OUTPUT, "Cannot find a free TCP port on this machine: check its limits on open files and sockets");
+            throw HedgerowException.causedBy(
+                    e,
+                    Failure.INPUT_OUTPUT,
+                    "Cannot find a free TCP port on this machine: check its limits on open files and sockets");
         }
     }
 }

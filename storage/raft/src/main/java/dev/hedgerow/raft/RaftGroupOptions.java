@@ -28,7 +28,9 @@ public record RaftGroupOptions(
     public RaftGroupOptions {
         addresses = Map.copyOf(addresses);
         if (!addresses.containsKey(self)) {
-            throw new IllegalArgumentException("The cluster's member list has no address for this server (%s)".formatted(self));
+            throw new IllegalArgumentException(
+                    "The cluster's member list has no address for this server (%s)"
+                            .formatted(self));
         }
     }
 

@@ -455,7 +455,9 @@ public final class RatisLog implements ReplicatedLog {
                 started.close();
             } catch (IOException e) {
                 throw HedgerowException.causedBy(
-                        e, Failure.INPUT_OUTPUT, "The Raft log could not be closed during shutdown; check the disk");
+                        e,
+                        Failure.INPUT_OUTPUT,
+                        "The Raft log could not be closed during shutdown; check the disk");
             }
         }
     }

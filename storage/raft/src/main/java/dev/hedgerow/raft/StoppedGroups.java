@@ -74,7 +74,9 @@ public final class StoppedGroups implements RaftGroups {
             public byte[] request(
                     InstanceId member, String service, byte[] request, Duration timeout) {
                 throw HedgerowException.of(
-                        Failure.UNAVAILABLE, "Cannot contact the server %s: recovery runs without the other cluster members".formatted(member));
+                        Failure.UNAVAILABLE,
+                        "Cannot contact the server %s: recovery runs without the other cluster members"
+                                .formatted(member));
             }
         };
     }

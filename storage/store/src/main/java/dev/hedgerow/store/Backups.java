@@ -77,7 +77,10 @@ public final class Backups {
             return backup;
         } catch (IOException e) {
             throw HedgerowException.causedBy(
-                    e, Failure.INPUT_OUTPUT, "The backup in %s failed with an I/O error; check the directory's permissions and free disk space".formatted(folder));
+                    e,
+                    Failure.INPUT_OUTPUT,
+                    "The backup in %s failed with an I/O error; check the directory's permissions and free disk space"
+                            .formatted(folder));
         }
     }
 

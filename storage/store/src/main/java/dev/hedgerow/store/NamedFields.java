@@ -45,7 +45,8 @@ public final class NamedFields {
         for (int i = 0; i < row.size(); i += 2) {
             if (!(row.get(i) instanceof String) || i + 1 == row.size()) {
                 throw HedgerowException.of(
-                        Failure.CORRUPT, "The stored data is corrupt: a record must consist of named fields");
+                        Failure.CORRUPT,
+                        "The stored data is corrupt: a record must consist of named fields");
             }
         }
         return new NamedFields(row);
@@ -137,7 +138,8 @@ public final class NamedFields {
                 .orElseThrow(() ->
                         HedgerowException.of(
                                 Failure.CORRUPT,
-                                "The stored data is corrupt: a record lacks the field '%s'".formatted(name)));
+                                "The stored data is corrupt: a record lacks the field '%s'"
+                                        .formatted(name)));
     }
 
     public String string(String name) {

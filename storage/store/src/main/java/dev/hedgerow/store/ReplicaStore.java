@@ -259,7 +259,8 @@ final class ReplicaStore implements Store {
     private HedgerowException inFuture(CommitTimestamp at) {
         return HedgerowException.of(
                 Failure.INVALID_REQUEST,
-                "The requested commit %s is in the future; the newest commit is %s".formatted(at, lastCommitted()));
+                "The requested commit %s is in the future; the newest commit is %s"
+                        .formatted(at, lastCommitted()));
     }
 
     @Override

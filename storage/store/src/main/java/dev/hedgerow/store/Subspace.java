@@ -11,7 +11,8 @@ public record Subspace(int number, String name) {
     public Subspace {
         if (number < 1 || number > 0xffff) {
             throw new IllegalArgumentException(
-                    "Internal error, please report it: a subspace number must be between 1 and 65535, got " + number);
+                    "Internal error, please report it: a subspace number must be between 1 and 65535, got "
+                            + number);
         }
     }
 

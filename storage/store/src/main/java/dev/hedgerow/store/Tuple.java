@@ -70,7 +70,8 @@ public final class Tuple implements Comparable<Tuple> {
                     case CommitTimestamp _, CommitStamp _ -> element;
                     default ->
                             throw new IllegalArgumentException(
-                                    "Internal error, please report it: not a tuple element: " + element.getClass());
+                                    "Internal error, please report it: not a tuple element: "
+                                            + element.getClass());
                 };
     }
 
@@ -143,7 +144,9 @@ public final class Tuple implements Comparable<Tuple> {
         var encoder = new TupleEncoder();
         encoder.tuple(this);
         if (!encoder.stampOffsets().isEmpty()) {
-            throw new IllegalArgumentException("Internal error, please report it: a commit stamp is only known at commit: " + this);
+            throw new IllegalArgumentException(
+                    "Internal error, please report it: a commit stamp is only known at commit: "
+                            + this);
         }
         return encoder.bytes();
     }

@@ -177,7 +177,8 @@ public final class TupleEncoder {
             put(negative ? BIG_NEGATIVE : BIG_POSITIVE);
             put(negative ? ~magnitude.length : magnitude.length);
         } else {
-            throw new IllegalArgumentException("The integer is too large to store: the limit is 255 bytes");
+            throw new IllegalArgumentException(
+                    "The integer is too large to store: the limit is 255 bytes");
         }
         for (byte b : magnitude) {
             put(negative ? ~b : b);

@@ -13,7 +13,9 @@ public final class LauncherCommands {
     /** Fails such a command if it reaches this program. */
     @SuppressWarnings("DoNotCallSuggester") // failing is its purpose
     static int needsLauncher(String command) {
-        throw UsageErrors.of("'%s' must be run by bin/hedgerow, the launcher script: use that script instead of starting Java directly".formatted(command));
+        throw UsageErrors.of(
+                "'%s' must be run by bin/hedgerow, the launcher script: use that script instead of starting Java directly"
+                        .formatted(command));
     }
 
     @Command(name = "up")

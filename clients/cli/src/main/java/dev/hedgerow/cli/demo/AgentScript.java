@@ -64,7 +64,8 @@ final class AgentScript {
     private static void require(boolean holds) {
         if (!holds) {
             throw HedgerowException.of(
-                    Failure.INTERNAL, "The demo failed: a step returned an unexpected result. This is an internal error: please report it");
+                    Failure.INTERNAL,
+                    "The demo failed: a step returned an unexpected result. This is an internal error: please report it");
         }
     }
 

@@ -286,7 +286,10 @@ final class ProposalText {
                     rows
                             + " without a direction; each relationship is stored once, so match it with -[]-";
             case MARKUP -> rows + " with nested XML, such as a drawing, which is left out";
-            default -> throw new IllegalArgumentException("Internal error, please report it: no description for the import problem " + kind);
+            default ->
+                    throw new IllegalArgumentException(
+                            "Internal error, please report it: no description for the import problem "
+                                    + kind);
         };
     }
 

@@ -54,7 +54,8 @@ public final class HelpLayout {
 
             'hedgerow help --all' lists all commands, and 'hedgerow help COMMAND' explains one.
             'hedgerow help PAGE' prints a page of the documentation:
-            """;
+            """
+                    .formatted(String.join(", ", Previews.COMMANDS));
 
     /**
      * A heading of the overview with its commands.
@@ -221,7 +222,7 @@ public final class HelpLayout {
                 text.append("  %-14s %s%n".formatted(name, summary));
             }
         }
-        text.append(FIRST_STEPS.formatted(String.join(", ", Previews.COMMANDS)));
+        text.append(FIRST_STEPS);
         String pages = String.join(" ", HelpPages.names());
         return text.append(pages.replaceAll("(.{1,90})( |$)", "  $1\n")).toString();
     }

@@ -250,8 +250,7 @@ public final class Transport {
                     throw failure;
                 }
             } catch (InterruptedException e) {
-                Thread.currentThread().interrupt();
-                throw ClientException.local(Failure.CANCELLED, "The call was interrupted (Thread.interrupt) while waiting for the server, so the request may or may not have taken effect", e);
+                throw interrupted(e);
             }
             unknown = failure.code().equals(Failure.OUTCOME_UNKNOWN.code()) ? failure : unknown;
             current = (server + 1) % address.urls().size();
@@ -269,6 +268,14 @@ public final class Transport {
                 pause = pause.compareTo(LONGEST_PAUSE) > 0 ? LONGEST_PAUSE : pause;
             }
         }
+    }
+
+    private static ClientException interrupted(InterruptedException cause) {
+        Thread.currentThread().interrupt();
+        return ClientException.local(
+                Failure.CANCELLED,
+                "The call was interrupted while waiting for the server, so the request may or may not have taken effect",
+                cause);
     }
 
     private Duration limit(ClientException failure) {

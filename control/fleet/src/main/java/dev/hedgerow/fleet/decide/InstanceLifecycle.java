@@ -93,7 +93,8 @@ public final class InstanceLifecycle {
         if (before.state() == InstanceState.RETIRED) {
             throw HedgerowException.of(
                     Failure.WRONG_STATE,
-                    "instance %s is retired and cannot rejoin; start the server with an empty data directory to join under a new id".formatted(before.id()));
+                    "instance %s is retired and cannot rejoin; start the server with a new data directory to join under a new id"
+                            .formatted(before.id()));
         }
         return new Instance(
                 before.id(), spec, before.state(), before.epoch() + 1, incarnation, now);

@@ -42,7 +42,8 @@ public final class Json {
             return (ObjectNode) MAPPER.readTree(json);
         } catch (JacksonException | ClassCastException e) {
             throw HedgerowException.corrupt(
-                    e, "A stored operation record is corrupt: expected a JSON object. This is an internal error: please report it");
+                    e,
+                    "A stored operation record is corrupt: expected a JSON object. This is an internal error: please report it");
         }
     }
 

@@ -17,7 +17,9 @@ public final class Types {
         for (OperationType<?> type : types) {
             Limits.name("operation kind", type.kind(), Limits.KIND_CHARS_MAX);
             if (byKind.put(type.kind(), type) != null) {
-                throw new IllegalArgumentException("Internal error, please report it: duplicate operation type " + type.kind());
+                throw new IllegalArgumentException(
+                        "Internal error, please report it: duplicate operation type "
+                                + type.kind());
             }
         }
     }

@@ -135,7 +135,8 @@ final class OpenEditor {
         int target = nodes.find(id(edge.to()));
         if (source < 0 || target < 0) {
             throw HedgerowException.corrupt(
-                    "The stored %s refers to a node that does not exist. The graph's data is inconsistent: please report this internal error".formatted(edge.entity()));
+                    "The stored %s refers to a node that does not exist. The graph's data is inconsistent: please report this internal error"
+                            .formatted(edge.entity()));
         }
         put(false, row, change, source, target);
     }

@@ -170,7 +170,8 @@ public final class WritableGraph implements WritableTables {
     TablePatch readable(boolean isNode, long number) {
         if (!finished && !exists(isNode, number)) {
             throw CypherError.DELETED_ENTITY_ACCESS.of(
-                    "%s was deleted by this query. Read or change it before the DELETE.".formatted(key(isNode, number)));
+                    "%s was deleted by this query. Read or change it before the DELETE."
+                            .formatted(key(isNode, number)));
         }
         return pending.table(isNode, number);
     }

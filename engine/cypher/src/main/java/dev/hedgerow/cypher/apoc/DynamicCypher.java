@@ -101,7 +101,8 @@ final class DynamicCypher {
     private static void cases(Call call, boolean mayWrite) {
         List<?> pairs = call.list(0);
         if (pairs.size() % 2 != 0) {
-            throw call.failure("'conditionals' needs a query after each condition, as in [condition1, query1, condition2, query2].");
+            throw call.failure(
+                    "'conditionals' needs a query after each condition, as in [condition1, query1, condition2, query2].");
         }
         int chosen = 0;
         while (chosen < pairs.size()

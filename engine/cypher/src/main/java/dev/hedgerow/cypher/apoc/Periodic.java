@@ -269,7 +269,8 @@ final class Periodic {
     private static void repeat(Call call) {
         String statement = call.get(String.class, 0);
         if (!Keywords.lower(statement).contains("limit")) {
-            throw call.failure("The statement must contain a `limit`. Add a LIMIT clause to set the size of each batch.");
+            throw call.failure(
+                    "The statement must contain a `limit`. Add a LIMIT clause to set the size of each batch.");
         }
         BatchRunner batching = BatchRunner.of(call.execution());
         Clock clock = call.execution().context().clock();

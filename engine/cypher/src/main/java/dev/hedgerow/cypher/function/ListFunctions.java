@@ -253,7 +253,8 @@ public final class ListFunctions {
         double size = Math.floor(((double) last - first) / step) + 1;
         if (size > Integer.MAX_VALUE) {
             throw CypherError.NUMBER_OUT_OF_RANGE.of(
-                    "range(%d, %d) would produce too many elements: the limit is 2,147,483,647.".formatted(first, last));
+                    "range(%d, %d) would produce too many elements: the limit is 2,147,483,647."
+                            .formatted(first, last));
         }
         return new RangeList(first, step, (int) ((last - first) / step + 1), context.budget());
     }

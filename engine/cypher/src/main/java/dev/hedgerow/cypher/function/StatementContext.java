@@ -71,7 +71,8 @@ public final class StatementContext {
     public StatementContext nested() {
         if (depth == DEPTH_MAX) {
             throw CypherError.UNSUPPORTED.of(
-                    "Queries passed as strings, as to apoc.cypher.run, are nested more than %d levels deep.".formatted(DEPTH_MAX));
+                    "Queries passed as strings, as to apoc.cypher.run, are nested more than %d levels deep."
+                            .formatted(DEPTH_MAX));
         }
         return new StatementContext(text, dbms, history, queries, budget, this);
     }

@@ -49,7 +49,9 @@ record Type(Kind kind, String name, @Nullable Type element, boolean nullable) {
                     case "Blob" -> Kind.BLOB;
                     case "Json" -> Kind.JSON;
                     case "Vector" -> Kind.VECTOR;
-                    default -> throw new IllegalArgumentException("Internal error, please report it: unknown type: " + text);
+                    default ->
+                            throw new IllegalArgumentException(
+                                    "Internal error, please report it: unknown type: " + text);
                 };
         return new Type(kind, text, null, false);
     }

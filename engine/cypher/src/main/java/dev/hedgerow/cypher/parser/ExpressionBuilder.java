@@ -273,7 +273,8 @@ final class ExpressionBuilder {
         if (context.postFix().size() > OPERANDS_MAX) {
             throw CypherError.UNEXPECTED_SYNTAX.at(
                     SourcePositions.of(context),
-                    "The expression has more than %,d indexes or property accesses in a row, as in a[0].b. Split it with WITH.".formatted(OPERANDS_MAX));
+                    "The expression has more than %,d indexes or property accesses in a row, as in a[0].b. Split it with WITH."
+                            .formatted(OPERANDS_MAX));
         }
         for (PostFixContext postfix : context.postFix()) {
             Position position = SourcePositions.of(postfix);

@@ -67,7 +67,8 @@ final class PatternBuilder {
         if (patterns.size() > 1
                 && patterns.stream().anyMatch(each -> each.isSelected() && !each.isSimple())) {
             throw SourcePositions.unsupported(
-                    context, "Give the pattern with the selector (such as ANY or SHORTEST) a MATCH of its own.");
+                    context,
+                    "Give the pattern with the selector (such as ANY or SHORTEST) a MATCH of its own.");
         }
         return patterns;
     }
@@ -93,7 +94,8 @@ final class PatternBuilder {
 
     Pattern inserted(InsertPatternContext context) {
         if (context.symbolicNameString() != null) {
-            throw SourcePositions.unsupported(context, "Use CREATE to name a path: INSERT accepts no path variable.");
+            throw SourcePositions.unsupported(
+                    context, "Use CREATE to name a path: INSERT accepts no path variable.");
         }
         var nodes = new ArrayList<NodePattern>();
         for (InsertNodePatternContext node : context.insertNodePattern()) {
@@ -161,7 +163,9 @@ final class PatternBuilder {
         AnonymousPatternContext pattern = context.anonymousPattern();
         if (pattern.shortestPathPattern() != null) {
             if (prefix != null || matchMode == Mode.WALK) {
-                throw SourcePositions.unsupported(context, "Use SHORTEST instead of the function shortestPath() or allShortestPaths(), as in MATCH p = SHORTEST 1 (a)-->{1,5}(b).");
+                throw SourcePositions.unsupported(
+                        context,
+                        "Use SHORTEST instead of the function shortestPath() or allShortestPaths(), as in MATCH p = SHORTEST 1 (a)-->{1,5}(b).");
             }
             return shortest(path, pattern.shortestPathPattern());
         }
@@ -292,7 +296,8 @@ final class PatternBuilder {
         PatternElementContext element = inner.anonymousPattern().patternElement();
         if (inner.pathPatternPrefix() != null || element == null) {
             throw SourcePositions.unsupported(
-                    inner, "Write selectors and path modes before the parentheses, as in MATCH SHORTEST 1 ((a)-->+(b)).");
+                    inner,
+                    "Write selectors and path modes before the parentheses, as in MATCH SHORTEST 1 ((a)-->+(b)).");
         }
         Pattern chain =
                 chain(

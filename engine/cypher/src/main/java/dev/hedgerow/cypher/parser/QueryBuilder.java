@@ -45,7 +45,8 @@ final class QueryBuilder {
             if (next.parts().size() > 1
                     || (step.union() != null && step.union().singleQuery(0).LCURLY() != null)) {
                 throw SourcePositions.unsupported(
-                        step, "After NEXT, wrap a UNION or a query in braces in a subquery: CALL (*) { … }.");
+                        step,
+                        "After NEXT, wrap a UNION or a query in braces in a subquery: CALL (*) { … }.");
             }
             query =
                     single(

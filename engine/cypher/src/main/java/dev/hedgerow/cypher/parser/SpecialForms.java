@@ -170,7 +170,8 @@ final class SpecialForms {
                         .toList();
         if (ends.stream().anyMatch(each -> each.name().startsWith(" "))) {
             throw SourcePositions.unsupported(
-                    context, "Outside of MATCH, both end nodes must be bound variables. Find the two nodes with an earlier MATCH.");
+                    context,
+                    "Outside of MATCH, both end nodes must be bound variables. Find the two nodes with an earlier MATCH.");
         }
         var paths = new PatternComprehension(pattern, null, path);
         return unlessNull(
@@ -182,7 +183,8 @@ final class SpecialForms {
         if (parts.size() > ExpressionBuilder.OPERANDS_MAX) {
             throw SourcePositions.unsupported(
                     context,
-                    "The string has too many parts (more than %,d). Split it into several interpolated strings.".formatted(ExpressionBuilder.OPERANDS_MAX));
+                    "The string has too many parts (more than %,d). Split it into several interpolated strings."
+                            .formatted(ExpressionBuilder.OPERANDS_MAX));
         }
         Expression text = new Literal("");
         for (ParserRuleContext part : parts) {

@@ -28,7 +28,10 @@ final class TypeBuilder {
 
     private static CypherType part(TypePartContext context) {
         if (context.typeListSuffix().size() > SUFFIXES_MAX) {
-            throw SourcePositions.unsupported(context, "The type is nested too deeply: the limit is %d list levels.".formatted(SUFFIXES_MAX));
+            throw SourcePositions.unsupported(
+                    context,
+                    "The type is nested too deeply: the limit is %d list levels."
+                            .formatted(SUFFIXES_MAX));
         }
         CypherType type = name(context.typeName());
         type = context.typeNullability() == null ? type : type.notNull();

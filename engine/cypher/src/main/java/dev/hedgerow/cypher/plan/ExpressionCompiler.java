@@ -156,7 +156,8 @@ final class ExpressionCompiler {
             case PatternComprehension list -> subqueries.compile(list, scope, reads);
             case Subquery subquery -> subquery(subquery, scope, reads);
             case CountAll _ ->
-                    throw CypherError.INVALID_AGGREGATION.of("count(*) cannot be used here. Compute it in WITH or RETURN.");
+                    throw CypherError.INVALID_AGGREGATION.of(
+                            "count(*) cannot be used here. Compute it in WITH or RETURN.");
         };
     }
 

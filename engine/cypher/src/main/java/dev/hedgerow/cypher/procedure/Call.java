@@ -157,7 +157,13 @@ public final class Call {
     public <T> T typed(Class<T> type, String name, @Nullable Object value) {
         if (!type.isInstance(value)) {
             throw failure(
-                    "Wrong type for '%s': expected %s, got %s.".formatted(name, type.getSimpleName().replace("Long", "Integer").replace("Value", ""), ValueFormat.described(value)));
+                    "Wrong type for '%s': expected %s, got %s."
+                            .formatted(
+                                    name,
+                                    type.getSimpleName()
+                                            .replace("Long", "Integer")
+                                            .replace("Value", ""),
+                                    ValueFormat.described(value)));
         }
         return type.cast(value);
     }

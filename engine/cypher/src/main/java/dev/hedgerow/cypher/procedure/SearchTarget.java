@@ -87,7 +87,8 @@ record SearchTarget(Call call, IndexDefinition index, List<String> properties) {
         Call.Options target = call.options(0, "labels", "types", "properties", setting);
         boolean isOfNodes = target.values().get("types") == null;
         if (!isOfNodes && target.values().get("labels") != null) {
-            throw call.failure("A search target (the first argument) must have 'labels' or 'types', not both.");
+            throw call.failure(
+                    "A search target (the first argument) must have 'labels' or 'types', not both.");
         }
         List<String> labels = names(target, isOfNodes ? "labels" : "types", NAMES_MAX);
         List<String> properties =
@@ -121,7 +122,9 @@ record SearchTarget(Call call, IndexDefinition index, List<String> properties) {
         List<?> names = target.get(List.class, key, List.of());
         if (names.isEmpty() || names.size() > max) {
             throw target.call()
-                    .failure("The search target (the first argument) needs a list of 1 to %d names in '%s'.".formatted(max, key));
+                    .failure(
+                            "The search target (the first argument) needs a list of 1 to %d names in '%s'."
+                                    .formatted(max, key));
         }
         List<String> texts =
                 names.stream()

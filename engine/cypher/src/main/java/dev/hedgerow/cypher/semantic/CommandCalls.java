@@ -81,7 +81,8 @@ public final class CommandCalls {
                     || columns.put(each.variable().name(), each.column()) != null) {
                 throw CypherError.UNDEFINED_VARIABLE.at(
                         each.variable().position(),
-                        "Unknown or duplicate column in YIELD. The procedure yields %s.".formatted(outputs));
+                        "Unknown or duplicate column in YIELD. The procedure yields %s."
+                                .formatted(outputs));
             }
         }
         return columns;

@@ -153,7 +153,8 @@ final class ExpressionAnalyzer {
         check(quantifier.list(), variables);
         if (quantifier.where() == null) {
             throw CypherError.UNEXPECTED_SYNTAX.at(
-                    quantifier.variable().position(), "The predicate is missing. Add WHERE, as in all(x IN list WHERE x > 0).");
+                    quantifier.variable().position(),
+                    "The predicate is missing. Add WHERE, as in all(x IN list WHERE x > 0).");
         }
         refuseAggregates(quantifier.where());
         StaticType element = elementType(quantifier.list(), variables);

@@ -80,7 +80,8 @@ public final class Durations {
                     wholeSeconds.longValueExact(),
                     allSeconds.subtract(wholeSeconds).movePointRight(9).longValue());
         } catch (ArithmeticException _) {
-            throw CypherError.NUMBER_OUT_OF_RANGE.of("The duration is too long: its months, days and seconds must each fit in a 64-bit integer.");
+            throw CypherError.NUMBER_OUT_OF_RANGE.of(
+                    "The duration is too long: its months, days and seconds must each fit in a 64-bit integer.");
         }
     }
 
@@ -119,7 +120,9 @@ public final class Durations {
     /** Reads ISO 8601, like {@code P1Y2M3DT4H5M6.7S}. */
     public static DurationValue parse(String text) {
         if (text.length() > TEXT_MAX) {
-            throw TemporalType.invalid("The string is too long for a duration: the limit is %d characters.".formatted(TEXT_MAX));
+            throw TemporalType.invalid(
+                    "The string is too long for a duration: the limit is %d characters."
+                            .formatted(TEXT_MAX));
         }
         Matcher units = UNITS.matcher(text);
         if (units.matches() && text.length() > 2 && !text.toUpperCase(Locale.ROOT).endsWith("T")) {
@@ -199,7 +202,8 @@ public final class Durations {
                                 .plus(nanoseconds, ChronoUnit.NANOS);
             };
         } catch (DateTimeException | ArithmeticException _) {
-            throw CypherError.NUMBER_OUT_OF_RANGE.of("The date is out of range: the resulting year must be between -999,999,999 and 999,999,999.");
+            throw CypherError.NUMBER_OUT_OF_RANGE.of(
+                    "The date is out of range: the resulting year must be between -999,999,999 and 999,999,999.");
         }
     }
 

@@ -60,7 +60,8 @@ public final class TemporalParser {
         Matcher time = TIME.matcher(rest);
         if (!time.matches()
                 || (!type.hasZone() && (time.group(5) != null || time.group(6) != null))) {
-            throw new DateTimeException("the format is not supported (use ISO 8601, such as 2026-01-31 for a date or 12:30:00 for a time, without a time zone for local types)");
+            throw new DateTimeException(
+                    "the format is not supported (use ISO 8601, such as 2026-01-31 for a date or 12:30:00 for a time, without a time zone for local types)");
         }
         LocalTime local = time(time);
         ZoneOffset offset = time.group(5) == null ? null : offset(time.group(5));
@@ -85,7 +86,8 @@ public final class TemporalParser {
     private static LocalDate date(String text) {
         Matcher date = DATE.matcher(text);
         if (!date.matches()) {
-            throw new DateTimeException("the format is not supported (use ISO 8601, such as 2026-01-31 for a date or 12:30:00 for a time, without a time zone for local types)");
+            throw new DateTimeException(
+                    "the format is not supported (use ISO 8601, such as 2026-01-31 for a date or 12:30:00 for a time, without a time zone for local types)");
         }
         int year = Integer.parseInt(date.group(1));
         if (date.group(2) != null) {

@@ -42,10 +42,14 @@ public final class Truncation {
                     default -> false;
                 };
         if (belowDay && (time == null || !type.hasTime())) {
-            throw TemporalType.invalid("Cannot truncate a date to the unit '%s': use 'day' or a larger unit.".formatted(name));
+            throw TemporalType.invalid(
+                    "Cannot truncate a date to the unit '%s': use 'day' or a larger unit."
+                            .formatted(name));
         }
         if (!belowDay && !type.hasDate() && !name.equals("day")) {
-            throw TemporalType.invalid("Cannot truncate a time to the unit '%s': use 'day' or a smaller unit.".formatted(name));
+            throw TemporalType.invalid(
+                    "Cannot truncate a time to the unit '%s': use 'day' or a smaller unit."
+                            .formatted(name));
         }
         Temporal truncated =
                 type.of(
@@ -80,7 +84,10 @@ public final class Truncation {
             case "month" -> date.withDayOfMonth(1);
             case "week" -> date.with(ChronoField.DAY_OF_WEEK, 1);
             case "day" -> date;
-            default -> throw TemporalType.invalid("'%s' is not a unit of time. Use one such as 'year', 'month', 'day', 'hour' or 'second'.".formatted(unit));
+            default ->
+                    throw TemporalType.invalid(
+                            "'%s' is not a unit of time. Use one such as 'year', 'month', 'day', 'hour' or 'second'."
+                                    .formatted(unit));
         };
     }
 }

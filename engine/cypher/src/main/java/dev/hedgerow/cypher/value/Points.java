@@ -95,7 +95,8 @@ public final class Points {
         }
         if (known == null) {
             throw invalid(
-                    "expected either 'crs' or 'srid', not both, with one of these values (crs=srid): %s.".formatted(new TreeMap<>(SRIDS)));
+                    "expected either 'crs' or 'srid', not both, with one of these values (crs=srid): %s."
+                            .formatted(new TreeMap<>(SRIDS)));
         }
         return known;
     }

@@ -150,7 +150,9 @@ final class DataDirectory {
                 Cells.open(
                         store,
                         (_, _, _, _, _) -> {
-                            throw refused(data, "is open in embedded mode, which cannot reach the other cells of a fleet: connect to a server");
+                            throw refused(
+                                    data,
+                                    "is open in embedded mode, which cannot reach the other cells of a fleet: connect to a server");
                         },
                         GRAPHS,
                         environment);

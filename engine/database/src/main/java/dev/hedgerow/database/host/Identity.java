@@ -152,7 +152,10 @@ public record Identity(InstanceId instance, VolumeId volume, long incarnation, l
                             Long.parseLong(words[2]),
                             Long.parseLong(words[3])));
         } catch (IOException | RuntimeException e) {
-            throw HedgerowException.corrupt(e, "The file %s is corrupt or unreadable, so the data directory cannot be identified: check the file's permissions, or restore a backup".formatted(file));
+            throw HedgerowException.corrupt(
+                    e,
+                    "The file %s is corrupt or unreadable, so the data directory cannot be identified: check the file's permissions, or restore a backup"
+                            .formatted(file));
         }
     }
 

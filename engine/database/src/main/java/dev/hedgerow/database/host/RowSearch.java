@@ -272,7 +272,8 @@ public final class RowSearch {
         if (schema.node(name).isPresent() || schema.interfaceType(name).isPresent()) {
             throw HedgerowException.of(
                     Failure.INVALID_REQUEST,
-                    "'%s' is not a relationship type but a node type or interface: pass it as \"type\"".formatted(name));
+                    "'%s' is not a relationship type but a node type or interface: pass it as \"type\""
+                            .formatted(name));
         }
         List<String> names =
                 Stream.of(

@@ -34,7 +34,9 @@ record RuleEdit(@Nullable LabelRule added, String name, boolean isIndex, boolean
             case SchemaRule.Command.Drop(String name, boolean isIndex, boolean ifExists) ->
                     new RuleEdit(null, name, isIndex, ifExists);
             case SchemaRule.Command.OfDatabase _, SchemaRule.Command.Call _ ->
-                    throw new IllegalArgumentException("Internal error, please report it: expected an index or constraint command, got " + command);
+                    throw new IllegalArgumentException(
+                            "Internal error, please report it: expected an index or constraint command, got "
+                                    + command);
         };
     }
 

@@ -171,7 +171,9 @@ final class SourceTree {
                     defaults.put(
                             parameter.group(1), JSON.readValue(parameter.group(3), Object.class));
                 } catch (JacksonException _) {
-                    throw Call.invalid("A default must be JSON in an '@param' line (put strings in double quotes), got '%.100s'".formatted(comment));
+                    throw Call.invalid(
+                            "A default must be JSON in an '@param' line (put strings in double quotes), got '%.100s'"
+                                    .formatted(comment));
                 }
             }
         }

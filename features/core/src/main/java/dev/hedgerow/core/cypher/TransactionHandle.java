@@ -27,7 +27,9 @@ public record TransactionHandle(String random, String branch, String member) {
     static TransactionHandle parse(String text) {
         Matcher parts = FORM.matcher(text);
         if (!parts.matches() || parts.group(2).length() % 4 == 1) {
-            throw Call.invalid("Invalid transaction id '%.80s': use the id that was returned when the transaction began".formatted(text));
+            throw Call.invalid(
+                    "Invalid transaction id '%.80s': use the id that was returned when the transaction began"
+                            .formatted(text));
         }
         return new TransactionHandle(
                 parts.group(1),

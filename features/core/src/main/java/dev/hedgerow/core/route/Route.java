@@ -98,7 +98,9 @@ public record Route(
     /** For a setting that is in the body, and not in the path. */
     public <Q> Route announced(Class<Q> request, Function<Q, String> details) {
         if (request != endpoint.request()) {
-            throw new IllegalArgumentException("Internal error: the endpoint %s takes no request of %s; report this as a bug".formatted(endpoint, request));
+            throw new IllegalArgumentException(
+                    "Internal error: the endpoint %s takes no request of %s; report this as a bug"
+                            .formatted(endpoint, request));
         }
         return with(new Audit.Announced(each -> details.apply(request.cast(each))));
     }

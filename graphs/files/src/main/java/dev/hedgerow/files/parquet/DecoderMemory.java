@@ -36,7 +36,10 @@ final class DecoderMemory {
         } else if (encoding == Encoding.BIT_PACKED) {
             page.skipFully(Math.ceilDiv((long) values * width, Byte.SIZE));
         } else if (width > 0) {
-            throw new IOException("unsupported level encoding " + encoding + "; write the file again with default encodings");
+            throw new IOException(
+                    "unsupported level encoding "
+                            + encoding
+                            + "; write the file again with default encodings");
         }
         return 0;
     }
@@ -92,7 +95,11 @@ final class DecoderMemory {
                 reserve.accept(2 * longest);
                 deltas();
             }
-            default -> throw new IOException("unsupported encoding " + encoding + "; write the file again with default encodings");
+            default ->
+                    throw new IOException(
+                            "unsupported encoding "
+                                    + encoding
+                                    + "; write the file again with default encodings");
         }
     }
 

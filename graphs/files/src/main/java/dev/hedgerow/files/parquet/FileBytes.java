@@ -59,7 +59,8 @@ final class FileBytes extends InputStream {
     /** Reads exactly this many bytes. */
     byte[] next(int length) throws IOException {
         if (length < 0 || length > channel.size() - position) {
-            throw new EOFException("it ends in the middle of a page of data, so the file is truncated or damaged");
+            throw new EOFException(
+                    "it ends in the middle of a page of data, so the file is truncated or damaged");
         }
         var bytes = new byte[length];
         var _ = readNBytes(bytes, 0, length);

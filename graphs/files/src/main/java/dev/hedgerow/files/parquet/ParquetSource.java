@@ -202,7 +202,8 @@ public final class ParquetSource extends BatchSource {
         for (int i = 0; i < leaves.size(); i++) {
             ColumnChunk chunk = group.getColumns().get(i);
             if (chunk.isSetFile_path() && !chunk.getFile_path().isEmpty()) {
-                throw new IllegalArgumentException("its data is in other files, which is not supported: use the Parquet files that contain the data");
+                throw new IllegalArgumentException(
+                        "its data is in other files, which is not supported: use the Parquet files that contain the data");
             }
             boolean isFlat = leaves.get(i).getMaxRepetitionLevel() == 0;
             long values = chunk.getMeta_data().getNum_values();

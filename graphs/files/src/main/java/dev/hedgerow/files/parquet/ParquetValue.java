@@ -268,7 +268,8 @@ final class ParquetValue {
                         : field.element().getScale();
         if (scale < 0 || scale > DIGITS_MAX) {
             throw new IllegalArgumentException(
-                    "column '%s' has the unsupported scale %d (digits after the decimal point): write the column as strings or floats".formatted(field.name(), scale));
+                    "column '%s' has the unsupported scale %d (digits after the decimal point): write the column as strings or floats"
+                            .formatted(field.name(), scale));
         }
         return scale;
     }
@@ -276,7 +277,8 @@ final class ParquetValue {
     private static Object decimal(byte[] bytes, int scale) {
         if (bytes.length > DIGITS_MAX) {
             throw new IllegalArgumentException(
-                    "a decimal of %,d bytes is too large: write the column as strings or floats".formatted(bytes.length));
+                    "a decimal of %,d bytes is too large: write the column as strings or floats"
+                            .formatted(bytes.length));
         }
         var number = new BigInteger(bytes);
         if (scale > 0) {

@@ -122,7 +122,8 @@ public final class ColumnLinesSource extends BatchSource {
     private List<RawVector> end(String name, @Nullable Object json, int rows) {
         if (!(json instanceof List<?> key) || key.isEmpty()) {
             throw new IllegalArgumentException(
-                    "'%s' must be a list with a column for each part of the node's key".formatted(name));
+                    "'%s' must be a list with a column for each part of the node's key"
+                            .formatted(name));
         }
         return key.stream().map(column -> vector(name, column, rows)).toList();
     }

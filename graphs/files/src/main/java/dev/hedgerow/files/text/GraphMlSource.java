@@ -52,7 +52,8 @@ public final class GraphMlSource extends XmlSource {
     private void key() throws XMLStreamException {
         if (hasGraph || keys.size() == Csv.MAX_COLUMNS) {
             throw new XMLStreamException(
-                    "expected at most %d keys (<key> elements), all before the <graph> element".formatted(Csv.MAX_COLUMNS));
+                    "expected at most %d keys (<key> elements), all before the <graph> element"
+                            .formatted(Csv.MAX_COLUMNS));
         }
         String id = attribute("id", "");
         String domain = attribute("for", "all");

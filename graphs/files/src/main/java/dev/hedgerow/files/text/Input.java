@@ -89,7 +89,8 @@ public final class Input extends FilterInputStream {
     @Override
     public int read(byte[] bytes, int offset, int length) throws IOException {
         if (bytesRead() > limit) {
-            throw new IOException("an element is too long: shorten its values, or look for a quote or tag that is not closed");
+            throw new IOException(
+                    "an element is too long: shorten its values, or look for a quote or tag that is not closed");
         }
         int count = super.read(bytes, offset, length);
         if (count > 0) {

@@ -71,7 +71,8 @@ abstract class XmlSource extends DocumentSource {
         }
         if (names.size() > NAMES_MAX) {
             throw new XMLStreamException(
-                    "the XML has too many different names of elements, attributes and namespaces: the limit is " + NAMES_MAX);
+                    "the XML has too many different names of elements, attributes and namespaces: the limit is "
+                            + NAMES_MAX);
         }
         return event;
     }

@@ -85,7 +85,8 @@ public final class StagedDump extends StagedGraph {
         Duration ahead = Duration.between(context.store().time(), upTo.instant().plusMillis(2));
         if (ahead.compareTo(AHEAD_MAX) > 0) {
             throw input.refusal(
-                    "its timestamp %s is later than this server's time (check the clocks of this server and the one that wrote the dump)".formatted(upTo.instant()));
+                    "its timestamp %s is later than this server's time (check the clocks of this server and the one that wrote the dump)"
+                            .formatted(upTo.instant()));
         }
         if (ahead.isPositive()) {
             context.environment().clock().sleep(ahead);

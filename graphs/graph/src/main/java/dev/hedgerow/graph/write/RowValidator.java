@@ -185,7 +185,8 @@ public final class RowValidator {
         if (rowMapper.schema().isOpen()) {
             violations.add(
                     row.place().toString(),
-                    "the graph is open, so it has no %s type '%s'".formatted(kind, type),
+                    "unknown %s type '%s': the graph is open, so it declares no types"
+                            .formatted(kind, type),
                     "load a CSV or Parquet file with --node or --relationship, or write the rows with Cypher");
             return;
         }

@@ -60,7 +60,8 @@ final class Chunk {
         ByteBuffer header = header(source);
         int length = header.getInt(0);
         if (length < 0 || length > size) {
-            throw new IOException("the temporary file is damaged: check the disk, and import again");
+            throw new IOException(
+                    "the temporary file is damaged: check the disk, and import again");
         }
         at = 0;
         room(length);
@@ -84,7 +85,8 @@ final class Chunk {
     private static void fill(FileChannel source, ByteBuffer target) throws IOException {
         while (target.hasRemaining()) {
             if (source.read(target) < 0) {
-                throw new IOException("the temporary file is truncated: check the disk, and import again");
+                throw new IOException(
+                        "the temporary file is truncated: check the disk, and import again");
             }
         }
     }
@@ -231,7 +233,10 @@ final class Chunk {
                     putObject(member);
                 });
             }
-            default -> throw new IllegalArgumentException("Internal error, report it as a bug: an import cannot store a value of " + value.getClass());
+            default ->
+                    throw new IllegalArgumentException(
+                            "Internal error, report it as a bug: an import cannot store a value of "
+                                    + value.getClass());
         }
     }
 

@@ -54,7 +54,9 @@ public final class ApocFiles {
                             entity.text("label"),
                             entity.object("end").id("id"),
                             entity.object("properties").values());
-            default -> throw new IllegalArgumentException("the field 'type' must be 'node' or 'relationship'");
+            default ->
+                    throw new IllegalArgumentException(
+                            "the field 'type' must be 'node' or 'relationship'");
         }
     }
 

@@ -42,7 +42,8 @@ public final class Gml {
             if (!token().equals("graph")) {
                 var _ = value(0);
             } else if (hasGraph || !token().equals("[")) {
-                throw new IllegalArgumentException("expected one graph [ … ] block: a GML file must contain exactly one");
+                throw new IllegalArgumentException(
+                        "expected one graph [ … ] block: a GML file must contain exactly one");
             } else {
                 hasGraph = true;
                 graph(scope, sink);

@@ -107,7 +107,9 @@ public final class KuzuExport {
         byName.values().stream()
                 .findAny()
                 .ifPresent(file -> {
-                    throw file.invalid(1, "copy.cypher does not name this file: leave the file out, or export the Kuzu database again");
+                    throw file.invalid(
+                            1,
+                            "copy.cypher does not name this file: leave the file out, or export the Kuzu database again");
                 });
     }
 

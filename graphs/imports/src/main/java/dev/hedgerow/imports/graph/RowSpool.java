@@ -216,7 +216,8 @@ final class RowSpool implements AutoCloseable {
         }
 
         private static HedgerowException failed(IOException e) {
-            return HedgerowException.ofFile(e, "Cannot read the import's temporary file of converted rows");
+            return HedgerowException.ofFile(
+                    e, "Cannot read the import's temporary file of converted rows");
         }
     }
 

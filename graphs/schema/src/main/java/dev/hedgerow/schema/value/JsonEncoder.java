@@ -61,7 +61,8 @@ public final class JsonEncoder {
                     TaggedJson.write(value, safe);
             default ->
                     throw new IllegalArgumentException(
-                            "Internal error, report it as a bug: cannot write JSON for a value of " + value.getClass());
+                            "Internal error, report it as a bug: cannot write JSON for a value of "
+                                    + value.getClass());
         };
     }
 

@@ -91,7 +91,8 @@ final class OpenCodec {
             case Vector(float[] components) -> Tuple.of(VECTOR, TupleConverter.bytes(components));
             default ->
                     throw new IllegalArgumentException(
-                            "Internal error, report it as a bug: cannot store a value of " + value.getClass());
+                            "Internal error, report it as a bug: cannot store a value of "
+                                    + value.getClass());
         };
     }
 
@@ -136,7 +137,8 @@ final class OpenCodec {
             case VECTOR -> new Vector(TupleConverter.floats(tagged.bytes(1)));
             default ->
                     throw HedgerowException.corrupt(
-                            "A stored value is corrupt: it has the unknown tag " + tagged.number(0));
+                            "A stored value is corrupt: it has the unknown tag "
+                                    + tagged.number(0));
         };
     }
 }

@@ -210,7 +210,8 @@ public final class PropertyValidator {
             case BigInteger number -> new BigDecimal(number);
             default ->
                     throw new IllegalArgumentException(
-                            "Internal error, report it as a bug: a range check expected a number, got " + value.getClass());
+                            "Internal error, report it as a bug: a range check expected a number, got "
+                                    + value.getClass());
         };
     }
 }

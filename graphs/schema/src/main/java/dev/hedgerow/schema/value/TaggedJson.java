@@ -212,7 +212,8 @@ public final class TaggedJson {
 
     private static Object duration(List<Number> parts) {
         if (parts.size() != 4 || !parts.stream().allMatch(Long.class::isInstance)) {
-            throw new IllegalArgumentException("a duration must be a list of four integers: [months, days, seconds, nanoseconds]");
+            throw new IllegalArgumentException(
+                    "a duration must be a list of four integers: [months, days, seconds, nanoseconds]");
         }
         return new OpenValues.Period(
                 parts.get(0).longValue(),

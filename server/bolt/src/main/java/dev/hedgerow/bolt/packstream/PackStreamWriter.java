@@ -246,7 +246,8 @@ public final class PackStreamWriter {
             }
             default ->
                     throw new IllegalArgumentException(
-                            "Internal error, please report it: Bolt cannot encode a value of " + value.getClass());
+                            "Internal error, please report it: Bolt cannot encode a value of "
+                                    + value.getClass());
         }
     }
 

@@ -317,7 +317,8 @@ public final class Session implements Runnable {
             }
             default ->
                     throw Status.violation(
-                            "The Bolt message %s is not allowed outside a transaction".formatted(request));
+                            "The Bolt message %s is not allowed outside a transaction"
+                                    .formatted(request));
         }
     }
 

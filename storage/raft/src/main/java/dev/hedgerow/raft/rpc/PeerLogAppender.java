@@ -143,7 +143,9 @@ final class PeerLogAppender extends LogAppenderBase {
         long first = follower.getNextIndex();
         TermIndex previous = getPrevious(first);
         if (previous == null && first > RaftLog.LEAST_VALID_LOG_INDEX) {
-            throw new IOException("Cannot replicate to a lagging member: Raft log entry %d was already deleted".formatted(first - 1));
+            throw new IOException(
+                    "Cannot replicate to a lagging member: Raft log entry %d was already deleted"
+                            .formatted(first - 1));
         }
         List<LogEntryProto> entries = entriesFrom(first);
         AppendEntriesReplyProto reply = send(previous, entries);
@@ -168,7 +170,9 @@ final class PeerLogAppender extends LogAppenderBase {
                     getLeaderState().onFollowerSuccessAppendEntries(follower);
                 }
                 if (follower.getNextIndex() == first) {
-                    throw new IOException("A follower rejected Raft log entry %d; the leader will retry".formatted(first));
+                    throw new IOException(
+                            "A follower rejected Raft log entry %d; the leader will retry"
+                                    .formatted(first));
                 }
             }
             case NOT_LEADER, UNRECOGNIZED -> clock.sleep(RETRY);
@@ -182,7 +186,9 @@ final class PeerLogAppender extends LogAppenderBase {
         for (long index = first; index < end && bytes < REQUEST_BYTES; index++) {
             LogEntryProto entry = getRaftLog().get(index);
             if (entry == null) {
-                throw new IOException("Cannot replicate to a lagging member: Raft log entry %d was already deleted".formatted(index));
+                throw new IOException(
+                        "Cannot replicate to a lagging member: Raft log entry %d was already deleted"
+                                .formatted(index));
             }
             entries.add(entry);
             bytes += entry.getSerializedSize();

@@ -102,7 +102,8 @@ final class PeerRpc implements RaftServerRpc {
             try {
                 if (!turn.tryLock(TIMEOUT.toMillis(), TimeUnit.MILLISECONDS)) {
                     throw new IOException(
-                            "The member %s is still writing to its disk; check that disk if this persists".formatted(server.getId()));
+                            "The member %s is still writing to its disk; check that disk if this persists"
+                                    .formatted(server.getId()));
                 }
             } catch (InterruptedException e) {
                 Thread.currentThread().interrupt();
@@ -119,7 +120,9 @@ final class PeerRpc implements RaftServerRpc {
     private MessageLite append(byte[] message) throws IOException {
         if (context.hasFailed().getAsBoolean()) {
             // the entries of the failed write are still in memory, and Ratis would acknowledge them
-            throw new IOException("The Raft log of the member %s has failed; see that member's server log".formatted(server.getId()));
+            throw new IOException(
+                    "The Raft log of the member %s has failed; see that member's server log"
+                            .formatted(server.getId()));
         }
         try {
             return appendVerified(AppendEntriesRequestProto.parseFrom(message));

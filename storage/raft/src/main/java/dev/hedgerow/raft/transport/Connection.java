@@ -71,7 +71,8 @@ final class Connection implements AutoCloseable {
         String name = subject.startsWith(SUBJECT) ? subject.substring(SUBJECT.length()) : "";
         if (!InstanceId.matches(name) || !PROTOCOL.equals(socket.getApplicationProtocol())) {
             throw new ProtocolException(
-                    "The peer %s does not speak the protocol %s; check that it is a cluster member running a compatible release".formatted(subject, PROTOCOL));
+                    "The peer %s does not speak the protocol %s; check that it is a cluster member running a compatible release"
+                            .formatted(subject, PROTOCOL));
         }
         peer =
                 new Peer(

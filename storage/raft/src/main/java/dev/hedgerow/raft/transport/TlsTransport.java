@@ -172,7 +172,9 @@ public final class TlsTransport implements PeerTransport, AutoCloseable {
         Optional<String> address = addresses.apply(member);
         if (address.isEmpty()) {
             throw HedgerowException.of(
-                    Failure.UNAVAILABLE, "The address of the member %s is unknown; check that 'hedgerow cluster members' lists it".formatted(member));
+                    Failure.UNAVAILABLE,
+                    "The address of the member %s is unknown; check that 'hedgerow cluster members' lists it"
+                            .formatted(member));
         }
         Deadline deadline = environment.clock().deadline(timeout);
         try {

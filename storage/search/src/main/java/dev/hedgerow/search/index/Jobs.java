@@ -188,7 +188,8 @@ final class Jobs {
                 account.checkpoint();
                 if (job.isCancelled || job.index.isClosed()) {
                     throw HedgerowException.of(
-                            Failure.CANCELLED, "The search index build was cancelled because its result is no longer needed");
+                            Failure.CANCELLED,
+                            "The search index build was cancelled because its result is no longer needed");
                 }
             }
         };

@@ -183,7 +183,10 @@ public final class EntryBuilder {
         try {
             return counter.combine(current(key), operand);
         } catch (ArithmeticException e) {
-            throw HedgerowException.causedBy(e, Failure.LIMIT_EXCEEDED, "Cannot update a stored counter: it would overflow a 64-bit integer");
+            throw HedgerowException.causedBy(
+                    e,
+                    Failure.LIMIT_EXCEEDED,
+                    "Cannot update a stored counter: it would overflow a 64-bit integer");
         }
     }
 
@@ -209,7 +212,8 @@ public final class EntryBuilder {
     static long counterValue(byte[] value) {
         if (value.length != Long.BYTES) {
             throw HedgerowException.of(
-                    Failure.WRONG_STATE, "Internal error, please report it: cannot increment a value that is not a counter");
+                    Failure.WRONG_STATE,
+                    "Internal error, please report it: cannot increment a value that is not a counter");
         }
         return ByteBuffer.wrap(value).getLong();
     }

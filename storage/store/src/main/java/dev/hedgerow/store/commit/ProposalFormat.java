@@ -70,7 +70,10 @@ public final class ProposalFormat {
             case PREPARE -> new Proposal.Phase.Prepare(in.key());
             case RESOLVE -> new Proposal.Phase.Resolve(in.key(), Optional.of(in.stamp()));
             case ABORT -> new Proposal.Phase.Resolve(in.key(), Optional.empty());
-            default -> throw new IllegalArgumentException("Internal error, please report it: a commit request has the unknown phase " + kind);
+            default ->
+                    throw new IllegalArgumentException(
+                            "Internal error, please report it: a commit request has the unknown phase "
+                                    + kind);
         };
     }
 
@@ -164,7 +167,10 @@ public final class ProposalFormat {
                     case ADD -> Change.Counter.ADD;
                     case MAX -> Change.Counter.MAX;
                     case MIN -> Change.Counter.MIN;
-                    default -> throw new IllegalArgumentException("Internal error, please report it: a commit request has the unknown change type " + kind);
+                    default ->
+                            throw new IllegalArgumentException(
+                                    "Internal error, please report it: a commit request has the unknown change type "
+                                            + kind);
                 };
         return new Change.InPlace(counter, in.number(), limit);
     }

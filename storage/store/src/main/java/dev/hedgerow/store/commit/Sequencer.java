@@ -161,7 +161,10 @@ public final class Sequencer {
             Thread.currentThread().interrupt();
         } finally {
             if (refusing == null) {
-                refusing = HedgerowException.of(Failure.SHUTTING_DOWN, "The store is closed because the server is stopping or restarting; try again when it is running");
+                refusing =
+                        HedgerowException.of(
+                                Failure.SHUTTING_DOWN,
+                                "The store is closed because the server is stopping or restarting; try again when it is running");
             }
             locks.rejectAll();
             ended.countDown();

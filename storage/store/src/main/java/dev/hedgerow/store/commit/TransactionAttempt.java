@@ -243,7 +243,8 @@ public final class TransactionAttempt implements Transaction, AutoCloseable {
     @Override
     public void publish(BulkLoad load) {
         if (!(load instanceof ActiveBulkLoad open)) {
-            throw new IllegalArgumentException("Internal error, please report it: not a load of this store: " + load);
+            throw new IllegalArgumentException(
+                    "Internal error, please report it: not a load of this store: " + load);
         }
         open.publish(this);
     }

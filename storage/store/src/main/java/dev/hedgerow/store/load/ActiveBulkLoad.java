@@ -44,7 +44,8 @@ public final class ActiveBulkLoad implements BulkLoad {
         if (empty || ranges.size() > RANGES_MAX) {
             throw HedgerowException.of(
                     Failure.INVALID_REQUEST,
-                    "Internal error, please report it: a bulk load must have 1 to %d non-empty ranges".formatted(RANGES_MAX));
+                    "Internal error, please report it: a bulk load must have 1 to %d non-empty ranges"
+                            .formatted(RANGES_MAX));
         }
     }
 
@@ -72,7 +73,8 @@ public final class ActiveBulkLoad implements BulkLoad {
         if (!begun.isAfter(at)) {
             throw HedgerowException.of(
                     Failure.INVALID_REQUEST,
-                    "Cannot load the commit %s: it is dated after the load began. Check the clocks of this server and of the one that wrote the data".formatted(at));
+                    "Cannot load the commit %s: it is dated after the load began. Check the clocks of this server and of the one that wrote the data"
+                            .formatted(at));
         }
         add(key, at, StorageFormat.imported(value, begun));
     }
@@ -82,7 +84,8 @@ public final class ActiveBulkLoad implements BulkLoad {
         int range = rangeOf(key);
         if (range < 0) {
             throw HedgerowException.of(
-                    Failure.INVALID_REQUEST, "A row is outside the key ranges of the bulk load: the input is damaged, or this is an internal error to report");
+                    Failure.INVALID_REQUEST,
+                    "A row is outside the key ranges of the bulk load: the input is damaged, or this is an internal error to report");
         }
         rows.add(range, StorageFormat.versioned(key, at), stored);
     }
@@ -105,7 +108,8 @@ public final class ActiveBulkLoad implements BulkLoad {
         if (state != requested) {
             throw HedgerowException.of(
                     Failure.WRONG_STATE,
-                    "Internal error, please report it: the bulk load must be in state %s, but is %s".formatted(requested, state));
+                    "Internal error, please report it: the bulk load must be in state %s, but is %s"
+                            .formatted(requested, state));
         }
     }
 

@@ -112,7 +112,8 @@ public final class LoadClaims {
         if (load.published().isPresent()) {
             if (!claims.containsKey(load.begun())) {
                 throw HedgerowException.of(
-                        Failure.WRONG_STATE, "The bulk load was already published or aborted; check whether its data is present before you load it again");
+                        Failure.WRONG_STATE,
+                        "The bulk load was already published or aborted; check whether its data is present before you load it again");
             }
             return;
         }

@@ -47,7 +47,9 @@ public interface Members {
 
             @Override
             public byte[] request(InstanceId member, byte[] request) {
-                throw new IllegalArgumentException("Internal error, please report it: a standalone server tried to contact the member %s".formatted(member));
+                throw new IllegalArgumentException(
+                        "Internal error, please report it: a standalone server tried to contact the member %s"
+                                .formatted(member));
             }
 
             @Override

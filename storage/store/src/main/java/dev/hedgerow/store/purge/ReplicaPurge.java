@@ -154,7 +154,8 @@ final class ReplicaPurge {
     private void clean(List<KeyRange> ranges) {
         Predicate<List<KeyRange>> remove = derived;
         if (remove == null) {
-            throw HedgerowException.of(Failure.NOT_READY, "The server is starting; try again in a moment");
+            throw HedgerowException.of(
+                    Failure.NOT_READY, "The server is starting; try again in a moment");
         }
         awaitReaders(() -> remove.test(ranges));
         ranges.forEach(keys -> awaitReaders(() -> collector.collect(keys)));

@@ -27,7 +27,9 @@ final class NativeAccessGuard {
     void enter() {
         if (inside.incrementAndGet() > CLOSED) {
             leave();
-            throw HedgerowException.of(Failure.SHUTTING_DOWN, "The store is closed because the server is stopping or restarting; try again when it is running");
+            throw HedgerowException.of(
+                    Failure.SHUTTING_DOWN,
+                    "The store is closed because the server is stopping or restarting; try again when it is running");
         }
         var seen = damage;
         if (seen != null) {

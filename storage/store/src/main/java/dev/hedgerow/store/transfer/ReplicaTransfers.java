@@ -63,7 +63,8 @@ public final class ReplicaTransfers implements Transfers {
                 .flatMap(keys -> catalog.route(keys).stream())
                 .anyMatch(part -> part.group() != RaftGroups.SYSTEM)) {
             throw HedgerowException.of(
-                    Failure.WRONG_STATE, "Cannot transfer data that is outside Raft group 0: first move it back with 'hedgerow cluster move --range KEY --group 0'");
+                    Failure.WRONG_STATE,
+                    "Cannot transfer data that is outside Raft group 0: first move it back with 'hedgerow cluster move --range KEY --group 0'");
         }
         Fences.put(tx, extent, isHidden);
     }

@@ -46,7 +46,8 @@ public final class ProtectedTimestamps {
         if (at.isAfter(tx.stamp())) {
             throw HedgerowException.of(
                     Failure.INVALID_REQUEST,
-                    "Cannot retain the data as of the commit %s, which is in the future; choose an existing commit".formatted(at));
+                    "Cannot retain the data as of the commit %s, which is in the future; choose an existing commit"
+                            .formatted(at));
         }
         if (!isReadable(tx, read, () -> oldest(tx))) {
             throw expired(at);

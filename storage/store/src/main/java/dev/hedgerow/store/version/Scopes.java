@@ -31,7 +31,9 @@ public final class Scopes {
     public static void create(Transaction tx, KeyRange keys) {
         // without a conflict, so that neighbours can be created concurrently
         if (!intersecting(tx.snapshot(), keys).isEmpty()) {
-            throw new IllegalArgumentException("Internal error, please report it: the key range %s overlaps an existing retention scope".formatted(keys));
+            throw new IllegalArgumentException(
+                    "Internal error, please report it: the key range %s overlaps an existing retention scope"
+                            .formatted(keys));
         }
         put(tx, new Scope(keys, Optional.empty(), CommitTimestamp.ZERO));
     }

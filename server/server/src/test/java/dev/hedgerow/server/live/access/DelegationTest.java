@@ -253,7 +253,8 @@ final class DelegationTest {
                         command(
                                 home,
                                 "a long password",
-                                "auth", "login",
+                                "auth",
+                                "login",
                                 server.url("").toString(),
                                 "--user",
                                 "lou"))

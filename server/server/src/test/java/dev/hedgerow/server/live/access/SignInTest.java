@@ -362,7 +362,9 @@ final class SignInTest {
             String first = refused.take();
             int ofToken = self(server.token()).status();
             answers.complete(true);
-            assertThat(first).contains("Too many sign-ins are waiting for the identity provider's signing keys");
+            assertThat(first)
+                    .contains(
+                            "Too many sign-ins are waiting for the identity provider's signing keys");
             assertThat(ofToken).isEqualTo(200);
         }
     }

@@ -743,7 +743,7 @@ class IdempotencyTest {
                 "POST /v1/fleet/reconcile",
                 "/v1/fleet/reconcile",
                 Map.of(),
-                Map.of("dryRun", false));
+                Map.of("dryRun", true));
         put(
                 writes,
                 "POST /v1/moves",

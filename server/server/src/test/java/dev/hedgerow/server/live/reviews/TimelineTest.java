@@ -300,7 +300,7 @@ final class TimelineTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"return, message", "close, reason"})
+    @CsvSource({"request-changes, message", "close, reason"})
     void refusalOutlivesItsBranch(String action, String field) {
         String create = "CREATE (:Item {id: 60, name: 'new', price: 6})";
         open(true, create);
