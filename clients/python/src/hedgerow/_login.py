@@ -18,7 +18,7 @@ from . import _platform
 from ._display import plain
 from .errors import AccessError, HedgerowError, UnavailableError
 
-_ENDED = "Your sign-in has ended"
+_ENDED = "Your sign-in has expired or was revoked"
 _AGAIN = "use 'hedgerow auth login {}' again, or 'hedgerow auth logout'"
 _MARGIN_SECONDS = 20
 _renewal = threading.Lock()

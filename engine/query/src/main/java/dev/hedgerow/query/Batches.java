@@ -215,7 +215,7 @@ final class Batches implements PreparedQuery.Transactions {
         if (version.epoch() != plan.version().epoch()) {
             throw HedgerowException.of(
                     Failure.WRONG_STATE,
-                    "An erasure has changed the graph between two batches. Run the query for the remaining rows.");
+                    "An erasure has changed the graph between two batches of IN TRANSACTIONS. The earlier batches are committed, so run the query only for the remaining rows.");
         }
         if (version.schema().version() != plan.version().schema().version()
                 && version.data().vocabulary().isClosed()) {

@@ -235,7 +235,7 @@ public final class Cells {
         if (keys.bytes() > REPEATED_BYTES_MAX) {
             throw HedgerowException.of(
                     Failure.LIMIT_EXCEEDED,
-                    "The references of a few rows repeat more than %d MiB of keys at the column '%s': use shorter keys, or a file with one row for each reference"
+                    "Splitting lists of references would repeat more than %d MiB of keys from the column '%s': use shorter keys, or a file with one row per relationship"
                             .formatted(REPEATED_BYTES_MAX >> 20, keys.name()));
         }
     }
