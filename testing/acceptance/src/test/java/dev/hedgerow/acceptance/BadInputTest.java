@@ -213,7 +213,7 @@ class BadInputTest {
 
     @Test
     void malformedSettingKeepsTheServerFromStarting() throws IOException {
-        ended(command.run(Map.of(), "up", "--prot", "1"), 2, "--prot", "port", "operation-workers");
+        ended(command.run(Map.of(), "up", "--prot", "1"), 2, "--prot", "did you mean `port`?");
         ended(
                 command.run(Map.of(), "up", "--operation-workers", "0"),
                 2,
