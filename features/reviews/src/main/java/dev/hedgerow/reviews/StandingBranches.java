@@ -334,16 +334,10 @@ public final class StandingBranches {
                                             !review.part().orElseThrow().without().contains(key)
                                                     && !RowReverts.content(then, key)
                                                             .equals(RowReverts.content(head, key)))
+                                    .filter(key -> isFactOrLink(key, then, head))
                                     .map(key ->
                                             RowReverts.scope(reviews.interpreter(), key, then, head)
-                                                    .or(() ->
-                                                            Optional.of("")
-                                                                    .filter(_ ->
-                                                                            key
-                                                                                    instanceof
-                                                                                    EntityKey
-                                                                                            .EdgeKey)))
-                                    .filter(Optional::isPresent)
+                                                    .or(() -> Optional.of("")))
                                     .map(ReviewEvent::scope)
                                     .distinct()
                                     .toList());
@@ -353,6 +347,14 @@ public final class StandingBranches {
             }
             return List.of();
         }
+    }
+
+    /** An entity does not count: any new fact that names a deleted one creates it again. */
+    private boolean isFactOrLink(EntityKey key, GraphView before, GraphView after) {
+        return key instanceof EntityKey.EdgeKey
+                || RowReverts.row(key, before, after)
+                        .filter(reviews.interpreter()::isFact)
+                        .isPresent();
     }
 
     private static MergePreview preview(

@@ -49,6 +49,21 @@ final class FeedbackTest extends MemoryFixture {
     }
 
     @Test
+    void newFactAboutADeletedEntityDoesNotAnswerARequestForChanges() {
+        Agent shop = robin.overHttp().in("shop");
+        shop.remember("Cem sells tea.", "Cem");
+        ok(memory.read("1").merge());
+        shop.call("forget", Map.of("entities", List.of("Cem")));
+        ok(memory.read("2").act("request-changes", Map.of("message", "He still does")));
+
+        shop.remember("Cem has a dog.", "Cem");
+        shop.rest("propose");
+
+        assertThat(memory.get("/reviews/2").get("state").asString()).isEqualTo("changes_requested");
+        assertThat(notices(shop)).contains("He still does");
+    }
+
+    @Test
     void rejectionShowsEachScopeOnlyItsOwnFacts() {
         robin.in("ann").remember("Ann is ill.");
         robin.in("bob").remember("Bob is rich.");
