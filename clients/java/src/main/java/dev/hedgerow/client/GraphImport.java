@@ -36,8 +36,8 @@ import java.util.zip.CheckedInputStream;
  *
  * <p>Only the server that has received the files knows the import. If a request reaches another
  * one, after a failover or because a new graph was placed in another cell, the files are sent
- * again. If one has changed since the proposal, the request fails, because nobody has seen its
- * rows.
+ * again. If one has changed since the proposal, the request fails, because the user has not seen
+ * its rows.
  */
 public final class GraphImport implements AutoCloseable {
     private static final int ATTEMPTS = 3;

@@ -73,9 +73,9 @@ final class BranchWrites {
                             program.account(),
                             graph,
                             () -> graph.previewMerge(request, ONLY_CONFLICTS));
-            return VersionRecords.dryRun(request, preview, schema);
+            return VersionControlMapper.dryRun(request, preview, schema);
         }
-        return VersionRecords.outcome(
+        return VersionControlMapper.outcome(
                 engine.merge(
                         program.origin(),
                         program.account(),
@@ -94,7 +94,7 @@ final class BranchWrites {
                         message,
                         actor,
                         Optional.empty());
-        return VersionRecords.written(
+        return VersionControlMapper.written(
                 graph.revertTo(request, _ -> program.requireOpen()).orThrow(), schema);
     }
 
@@ -107,7 +107,7 @@ final class BranchWrites {
                         message.isEmpty() ? "Unify duplicates with " + into : message,
                         actor,
                         Optional.empty());
-        return VersionRecords.written(
+        return VersionControlMapper.written(
                 engine.unify(program.account(), graph, into, request), schema);
     }
 
@@ -130,10 +130,10 @@ final class BranchWrites {
                 LoadRequest.Preview preview = graph.previewLoad(request);
                 return new WriteResult(
                         preview.head().toString(),
-                        VersionRecords.counts(preview.counts(), schema),
+                        VersionControlMapper.counts(preview.counts(), schema),
                         false);
             }
-            return VersionRecords.written(graph.load(request).orThrow(), schema);
+            return VersionControlMapper.written(graph.load(request).orThrow(), schema);
         } finally {
             sources.forEach(RowSource::close);
         }

@@ -260,7 +260,8 @@ public final class Session {
         return call(() ->
                 graph.log(at, Optional.empty(), limit).stream()
                         .map(each ->
-                                VersionRecords.commit(each, graph.schema(each.schemaVersion())))
+                                VersionControlMapper.commit(
+                                        each, graph.schema(each.schemaVersion())))
                         .toList());
     }
 
@@ -272,8 +273,8 @@ public final class Session {
      *     the changes exceed the working memory
      */
     public List<Change> diff(String from) {
-        return run(VersionRecords.DIFF, Map.of("from", from)).rows().stream()
-                .map(VersionRecords::change)
+        return run(VersionControlMapper.DIFF, Map.of("from", from)).rows().stream()
+                .map(VersionControlMapper::change)
                 .toList();
     }
 
@@ -284,9 +285,9 @@ public final class Session {
     public void diff(String from, Consumer<Change> changes) {
         var _ =
                 stream(
-                        VersionRecords.DIFF,
+                        VersionControlMapper.DIFF,
                         Map.of("from", from),
-                        row -> changes.accept(VersionRecords.change(row)));
+                        row -> changes.accept(VersionControlMapper.change(row)));
     }
 
     /** Returns the names of all branches of the graph, sorted. */

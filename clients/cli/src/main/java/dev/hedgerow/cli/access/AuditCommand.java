@@ -4,7 +4,7 @@ import dev.hedgerow.api.AuditEntry;
 import dev.hedgerow.api.PageRequest;
 import dev.hedgerow.api.UserEndpoints;
 import dev.hedgerow.cli.session.JsonOutput;
-import dev.hedgerow.cli.session.Quantities;
+import dev.hedgerow.cli.session.OptionUnits;
 import dev.hedgerow.cli.session.Session;
 import dev.hedgerow.kernel.Clock;
 import java.io.IOException;
@@ -42,7 +42,7 @@ public final class AuditCommand {
                 since.map(text ->
                         text.contains("-")
                                 ? text
-                                : clock.instant().minus(Quantities.duration(text)).toString());
+                                : clock.instant().minus(OptionUnits.duration(text)).toString());
         return print(from, user, graph, after, follow);
     }
 

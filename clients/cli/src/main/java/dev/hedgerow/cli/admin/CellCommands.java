@@ -6,8 +6,8 @@ import dev.hedgerow.api.Cell;
 import dev.hedgerow.api.FleetEndpoints;
 import dev.hedgerow.api.FleetEndpoints.OfCell;
 import dev.hedgerow.cli.command.OperationCommands;
+import dev.hedgerow.cli.session.OptionUnits;
 import dev.hedgerow.cli.session.PlainCommand;
-import dev.hedgerow.cli.session.Quantities;
 import dev.hedgerow.cli.session.Session;
 import dev.hedgerow.cli.terminal.Table;
 import dev.hedgerow.cli.terminal.TextFormat;
@@ -119,7 +119,7 @@ public final class CellCommands implements PlainCommand.Group {
         var body =
                 new Cell.Maintenance(
                         Math.clamp(
-                                time.equals("0s") ? 0 : Quantities.duration(time).toSeconds(),
+                                time.equals("0s") ? 0 : OptionUnits.duration(time).toSeconds(),
                                 0,
                                 Integer.MAX_VALUE));
         return session.answer(

@@ -4,8 +4,8 @@ import dev.hedgerow.api.Cluster;
 import dev.hedgerow.api.ClusterEndpoints;
 import dev.hedgerow.api.ClusterEndpoints.ChecksumMemberRequest;
 import dev.hedgerow.api.ClusterEndpoints.OfMember;
+import dev.hedgerow.cli.session.OptionUnits;
 import dev.hedgerow.cli.session.PlainCommand;
-import dev.hedgerow.cli.session.Quantities;
 import dev.hedgerow.cli.session.Session;
 import dev.hedgerow.cli.terminal.Table;
 import dev.hedgerow.cli.terminal.TextFormat;
@@ -107,7 +107,7 @@ public final class ClusterCommands implements PlainCommand.Group {
                         ? session.server()
                                 .call(
                                         ClusterEndpoints.CHANGE_RETENTION,
-                                        new Cluster.ChangeRetention(Quantities.days(days.get())))
+                                        new Cluster.ChangeRetention(OptionUnits.days(days.get())))
                         : session.server().call(ClusterEndpoints.SHOW_CLUSTER),
                 shown ->
                         session.print(

@@ -3,7 +3,7 @@ package dev.hedgerow.cli.admin;
 import dev.hedgerow.api.FleetEndpoints;
 import dev.hedgerow.api.Volume;
 import dev.hedgerow.cli.command.OperationCommands;
-import dev.hedgerow.cli.session.Quantities;
+import dev.hedgerow.cli.session.OptionUnits;
 import dev.hedgerow.cli.session.Session;
 import dev.hedgerow.cli.terminal.Table;
 import dev.hedgerow.cli.terminal.TextFormat;
@@ -101,7 +101,7 @@ public final class VolumeCommands {
                         .call(
                                 FleetEndpoints.START_PROVIDER_TASK,
                                 Volume.ProviderTask.sized(
-                                        "create-volume", instance, Quantities.gibibytes(size)))
+                                        "create-volume", instance, OptionUnits.gibibytes(size)))
                         .id());
     }
 
@@ -115,7 +115,7 @@ public final class VolumeCommands {
                         .call(
                                 FleetEndpoints.START_PROVIDER_TASK,
                                 Volume.ProviderTask.sized(
-                                        "grow-volume", volume, Quantities.gibibytes(size)))
+                                        "grow-volume", volume, OptionUnits.gibibytes(size)))
                         .id());
     }
 

@@ -120,7 +120,7 @@ public final class McpCommand {
         } catch (InterruptedException _) {
             Thread.currentThread().interrupt();
         } catch (ExecutionException _) {
-            // The server has gone, and nobody can use the token without its secret.
+            // The server has stopped, and the token is unusable without its secret.
         }
     }
 

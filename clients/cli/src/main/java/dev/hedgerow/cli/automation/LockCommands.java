@@ -2,7 +2,7 @@ package dev.hedgerow.cli.automation;
 
 import dev.hedgerow.api.Release;
 import dev.hedgerow.cli.session.GraphAddress;
-import dev.hedgerow.cli.session.Quantities;
+import dev.hedgerow.cli.session.OptionUnits;
 import dev.hedgerow.cli.session.Session;
 import dev.hedgerow.cli.terminal.TextFormat;
 import dev.hedgerow.client.GraphLock;
@@ -30,7 +30,7 @@ public final class LockCommands {
             @Parameters(paramLabel = "HOLDER") String holder,
             @Option(names = "--lease", paramLabel = "DURATION", defaultValue = "5m") String lease) {
         return session.answer(
-                lock(address).acquire(holder, Quantities.duration(lease)),
+                lock(address).acquire(holder, OptionUnits.duration(lease)),
                 lock -> session.print(lock.token().orElseThrow()));
     }
 
@@ -39,7 +39,7 @@ public final class LockCommands {
             @Parameters(paramLabel = "GRAPH") GraphAddress address,
             @Parameters(paramLabel = "TOKEN") String token,
             @Option(names = "--lease", paramLabel = "DURATION", defaultValue = "5m") String lease) {
-        return answer(lock(address).renew(token, Quantities.duration(lease)));
+        return answer(lock(address).renew(token, OptionUnits.duration(lease)));
     }
 
     @Command(name = "release")

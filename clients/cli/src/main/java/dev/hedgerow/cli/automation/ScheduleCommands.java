@@ -8,8 +8,8 @@ import dev.hedgerow.api.AutomationEndpoints;
 import dev.hedgerow.api.AutomationEndpoints.PutScheduleRequest;
 import dev.hedgerow.cli.command.OperationCommands;
 import dev.hedgerow.cli.session.GraphAddress;
+import dev.hedgerow.cli.session.OptionUnits;
 import dev.hedgerow.cli.session.PlainCommand;
-import dev.hedgerow.cli.session.Quantities;
 import dev.hedgerow.cli.session.Session;
 import dev.hedgerow.cli.terminal.Table;
 import dev.hedgerow.cli.terminal.TextFormat;
@@ -72,7 +72,7 @@ public final class ScheduleCommands implements PlainCommand.Group {
                 new Automation.PutSchedule(
                         action,
                         address.at(),
-                        every.map(text -> Quantities.duration(text).toMillis()),
+                        every.map(text -> OptionUnits.duration(text).toMillis()),
                         cron,
                         zone);
         return session.answer(

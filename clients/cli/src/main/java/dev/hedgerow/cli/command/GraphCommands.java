@@ -13,8 +13,8 @@ import dev.hedgerow.cli.admin.PlacementOptions;
 import dev.hedgerow.cli.imports.GraphConversion;
 import dev.hedgerow.cli.session.GraphAddress;
 import dev.hedgerow.cli.session.InputFiles;
+import dev.hedgerow.cli.session.OptionUnits;
 import dev.hedgerow.cli.session.PlainCommand;
-import dev.hedgerow.cli.session.Quantities;
 import dev.hedgerow.cli.session.Session;
 import dev.hedgerow.cli.session.UsageErrors;
 import dev.hedgerow.cli.terminal.CellFormat;
@@ -219,7 +219,7 @@ public final class GraphCommands implements PlainCommand.Group {
                         : graphs.retain(
                                 graphAddress.graph(),
                                 days.filter(text -> !text.equals("unlimited"))
-                                        .map(Quantities::days));
+                                        .map(OptionUnits::days));
         return session.answer(
                 storage,
                 s -> session.print("The retention of %s is %s".formatted(s.graph(), retention(s))));

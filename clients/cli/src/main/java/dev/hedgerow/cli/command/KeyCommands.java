@@ -2,8 +2,8 @@ package dev.hedgerow.cli.command;
 
 import dev.hedgerow.api.AccessKey;
 import dev.hedgerow.api.TableEndpoints;
+import dev.hedgerow.cli.session.OptionUnits;
 import dev.hedgerow.cli.session.PlainCommand;
-import dev.hedgerow.cli.session.Quantities;
 import dev.hedgerow.cli.session.Session;
 import dev.hedgerow.cli.terminal.Table;
 import dev.hedgerow.cli.terminal.TextFormat;
@@ -43,7 +43,7 @@ public final class KeyCommands implements PlainCommand.Group {
                         name,
                         Optional.ofNullable(tables),
                         Optional.ofNullable(actions),
-                        valid.map(text -> Quantities.duration(text).toSeconds()));
+                        valid.map(text -> OptionUnits.duration(text).toSeconds()));
         AccessKey made = session.server().call(TableEndpoints.CREATE_KEY, requested);
         return session.answer(
                 made,

@@ -7,8 +7,8 @@ import dev.hedgerow.api.PageRequest;
 import dev.hedgerow.api.Schema;
 import dev.hedgerow.cli.session.GraphAddress;
 import dev.hedgerow.cli.session.JsonOutput;
+import dev.hedgerow.cli.session.OptionUnits;
 import dev.hedgerow.cli.session.PlainCommand;
-import dev.hedgerow.cli.session.Quantities;
 import dev.hedgerow.cli.session.Session;
 import dev.hedgerow.cli.terminal.OperationOutputs;
 import dev.hedgerow.cli.terminal.StepProgress;
@@ -145,7 +145,7 @@ public final class OperationCommands implements PlainCommand.Group {
                         address.at(),
                         Optional.ofNullable(runsAfter),
                         Optional.ofNullable(dependsOn),
-                        maxWait.map(text -> Quantities.duration(text).toMillis()));
+                        maxWait.map(text -> OptionUnits.duration(text).toMillis()));
         return session.answer(
                 session.server().operations().start(List.of(task)).getFirst(),
                 operation -> session.print(operation.id()));

@@ -3,8 +3,8 @@ package dev.hedgerow.cli.command;
 import dev.hedgerow.api.ReviewEndpoints;
 import dev.hedgerow.api.Rules;
 import dev.hedgerow.cli.session.GraphAddress;
+import dev.hedgerow.cli.session.OptionUnits;
 import dev.hedgerow.cli.session.PlainCommand;
-import dev.hedgerow.cli.session.Quantities;
 import dev.hedgerow.cli.session.Session;
 import dev.hedgerow.cli.session.UsageErrors;
 import dev.hedgerow.cli.terminal.Table;
@@ -176,7 +176,7 @@ public final class RuleCommands implements PlainCommand.Group {
     static Optional<Rules.Lifetime> lifetime(Optional<String> ttl, boolean onMerge) {
         Optional<Integer> seconds =
                 ttl.map(text ->
-                        Math.clamp(Quantities.duration(text).toSeconds(), 0, Integer.MAX_VALUE));
+                        Math.clamp(OptionUnits.duration(text).toSeconds(), 0, Integer.MAX_VALUE));
         return Optional.of(
                         new Rules.Lifetime(seconds, onMerge ? Optional.of(true) : Optional.empty()))
                 .filter(_ -> ttl.isPresent() || onMerge);

@@ -2,8 +2,8 @@ package dev.hedgerow.cli.command;
 
 import dev.hedgerow.api.AccessEndpoints;
 import dev.hedgerow.api.Token;
+import dev.hedgerow.cli.session.OptionUnits;
 import dev.hedgerow.cli.session.PlainCommand;
-import dev.hedgerow.cli.session.Quantities;
 import dev.hedgerow.cli.session.Session;
 import dev.hedgerow.cli.terminal.Table;
 import dev.hedgerow.cli.terminal.TextFormat;
@@ -75,7 +75,7 @@ public final class TokenCommands implements PlainCommand.Group {
                         Optional.ofNullable(graphs),
                         branches,
                         Optional.ofNullable(queries),
-                        valid.map(text -> Quantities.duration(text).toSeconds()),
+                        valid.map(text -> OptionUnits.duration(text).toSeconds()),
                         Optional.of(true).filter(_ -> ownerless),
                         memory.graph,
                         memory.scope);

@@ -7,7 +7,7 @@ import dev.hedgerow.api.Source;
 import dev.hedgerow.api.SourceEndpoints;
 import dev.hedgerow.cli.command.OperationCommands;
 import dev.hedgerow.cli.session.GraphAddress;
-import dev.hedgerow.cli.session.Quantities;
+import dev.hedgerow.cli.session.OptionUnits;
 import dev.hedgerow.cli.session.Session;
 import dev.hedgerow.cli.terminal.CellFormat;
 import dev.hedgerow.cli.terminal.ProgressBar;
@@ -101,7 +101,7 @@ public final class CloneCommands {
         var body =
                 new ArchiveEndpoints.Publish(
                         absolute(location),
-                        every.map(text -> Quantities.duration(text).toMillis()),
+                        every.map(text -> OptionUnits.duration(text).toMillis()),
                         Optional.of(replace));
         int code =
                 OperationCommands.watch(

@@ -96,7 +96,7 @@ final class VersionCommand {
     /** JavaScript sends every number as a float. */
     private int seconds(Number ttl) {
         if (ttl.doubleValue() != ttl.intValue()) {
-            throw invalid("'ttl' must be a whole number of seconds.");
+            throw invalid("'ttl' must be an integer number of seconds.");
         }
         return ttl.intValue();
     }

@@ -76,7 +76,7 @@ public final class AuditLog {
                     credential.address());
         }
 
-        /** The server, which acts for nobody. */
+        /** The server itself, without a caller. */
         public static Subject ofServer(String tenant, String actor) {
             return new Subject(tenant, "", actor, "", "");
         }

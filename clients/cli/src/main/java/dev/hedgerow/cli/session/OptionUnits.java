@@ -4,8 +4,8 @@ import dev.hedgerow.kernel.Units;
 import java.time.Duration;
 
 /** Parses durations and sizes for requests that take a coarser unit, without rounding them. */
-public final class Quantities {
-    private Quantities() {}
+public final class OptionUnits {
+    private OptionUnits() {}
 
     /** A positive duration in whole seconds. */
     public static Duration duration(String text) {

@@ -16,7 +16,7 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /** Converts the engine's commits, changes and merge outcomes into public records. */
-final class VersionRecords {
+final class VersionControlMapper {
     /** The statement whose rows {@link #change} converts. */
     static final String DIFF =
             """
@@ -24,7 +24,7 @@ final class VersionRecords {
             YIELD kind, elementId, labels, addedLabels, removedLabels, startId, endId, before, after
             """;
 
-    private VersionRecords() {}
+    private VersionControlMapper() {}
 
     static Change change(Row row) {
         if (row.get("before") == null) {
