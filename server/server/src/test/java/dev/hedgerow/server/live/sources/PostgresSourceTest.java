@@ -329,7 +329,10 @@ class PostgresSourceTest {
 
         sql("ALTER TABLE items DROP note, ALTER n TYPE text USING 'n' || n");
         assertThat(graph.failure())
-                .contains("public.items.note is gone", "from I64 to String", "source migrate g");
+                .contains(
+                        "public.items.note no longer exists",
+                        "from I64 to String",
+                        "source migrate g");
         assertThat(graph.await("paused").at("/failure/code").asString())
                 .isEqualTo("migration_required");
         assertThat(graph.rows(ALL)).containsExactly("1|1", "2|2");
