@@ -21,6 +21,7 @@ import dev.hedgerow.graph.storage.RowMapper;
 import dev.hedgerow.graph.storage.Sizes;
 import dev.hedgerow.kernel.CommitTimestamp;
 import dev.hedgerow.kernel.Failure;
+import dev.hedgerow.kernel.HeapBudget;
 import dev.hedgerow.kernel.HedgerowException;
 import dev.hedgerow.schema.Schema;
 import dev.hedgerow.schema.Schemas;
@@ -41,8 +42,11 @@ import org.jspecify.annotations.Nullable;
  * chunks that list them, whatever the size of the commit. One chunk is in memory at a time.
  */
 public final class FeedReader {
-    /** A page ends with the row that reaches this size, so it always makes progress. */
-    private static final long PAGE_BYTES = 4L << 20;
+    /**
+     * A page ends with the row that reaches this size, so it always makes progress. It must fit a
+     * token's share of the response memory as JSON, where a float takes five times as many bytes.
+     */
+    private static final long PAGE_BYTES = Math.min(4 << 20, HeapBudget.BODIES.bytes() / 32);
 
     private final GraphContext context;
     private final BranchSnapshot view;
