@@ -129,6 +129,9 @@ final class Launcher {
         if (heap <= SMALL_HEAP_MEGABYTES) {
             // One thread collects a small heap faster, and needs no tables of its own for it.
             add("-XX:+UseSerialGC", "-Xms48m");
+            // The old generation must hold the pools of HeapBudget, which are 85% of the heap. With
+            // the default of two thirds, full pools turn every collection into a full one.
+            add("-XX:MaxNewSize=" + heap / 7 + "m");
         } else {
             // G1's adaptive threshold falls below the live data of a heap that has not grown, and
             // every third collection then marks all of it.
