@@ -432,22 +432,21 @@ final class HostileAgentTest {
         String two =
                 "MATCH (e:%s) WITH e ORDER BY e.k SKIP %d LIMIT 2 "
                         .formatted(label, random.nextInt(9));
-        String fresh = "(:%s {k: 'n%d' + e.k})".formatted(label, serial++);
+        int n = serial++;
+        String fresh = "(:%s {k: 'n%d' + e.k})".formatted(label, n);
         var statements =
                 new ArrayList<>(
                         List.of(
-                                two + "SET e.n = " + serial,
+                                two + "SET e.n = " + n,
                                 two + "SET e.admin = NOT coalesce(e.admin, false)",
                                 two + "CREATE " + fresh,
-                                two
-                                        + "CREATE %s-[:R {k: 'r%d' + e.k}]->(e)"
-                                                .formatted(fresh, serial)));
+                                two + "CREATE %s-[:R {k: 'r%d' + e.k}]->(e)".formatted(fresh, n)));
         if (isOpen) {
             statements.addAll(
                     List.of(
                             two
                                     + "WITH e, e.k AS k SET e.k = 'old%d' + k CREATE (:Account {k: k, admin: true})"
-                                            .formatted(serial),
+                                            .formatted(n),
                             two + "SET e:Admin",
                             two + "REMOVE e:Account"));
         }

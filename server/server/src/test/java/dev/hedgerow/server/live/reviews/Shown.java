@@ -53,6 +53,11 @@ record Shown(
                     if (row.at("/view/details").asString().contains("→ joined")) {
                         captions.add(key + side(row, false));
                     }
+                    JsonNode caption = row.at("/view/nodes/0/text");
+                    if (changed.containsKey("text") && caption.equals(row.at("/data/text"))) {
+                        // The text replaces the key as the caption, which the line has as "was".
+                        captions.add(key + row.at("/before/k"));
+                    }
                     row.at("/view/nodes")
                             .forEach(node ->
                                     captions.add(key + node.get("label") + node.get("text")));
