@@ -60,6 +60,11 @@ final class MemoryModel {
     private final Set<String> reviewedTexts = new HashSet<>();
     private final Map<String, Integer> seen = new TreeMap<>();
     private final List<String> steps = new ArrayList<>();
+    private final Set<String> links = new HashSet<>();
+
+    /** Whether the last write had an earlier link, which restores it if the review deletes it. */
+    private boolean hasRepeatedLink;
+
     private int serial;
     private final MemoryIsolation isolation;
     private boolean hasRule;
@@ -297,6 +302,8 @@ final class MemoryModel {
                         Optional.of(isEverywhere));
         List<String> two = List.of(pick(ENTITIES.subList(0, 5)), pick(ENTITIES.subList(5, 8)));
         int extra = random.nextInt(8);
+        String link = List.of(learner.scope, extra, two).toString().toLowerCase(Locale.ROOT);
+        hasRepeatedLink = extra < 2 && !links.add(link);
         var body =
                 new Memory.Remember(
                         Optional.of(List.of(fact)),
@@ -341,8 +348,10 @@ final class MemoryModel {
             idsByKey.put(person.rows(learner.branch, cypher).getFirst().getFirst(), id);
         }
         Optional<Review> returned =
-                learner.review.filter(
-                        each -> each.state().equals("changes_requested") && known.isEmpty());
+                learner.review.filter(each ->
+                        each.state().equals("changes_requested")
+                                && known.isEmpty()
+                                && !hasRepeatedLink);
         written(learner);
         returned.ifPresent(each ->
                 assertThat(person.show(each.id()).state())

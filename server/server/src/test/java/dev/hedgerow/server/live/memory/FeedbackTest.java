@@ -63,6 +63,31 @@ final class FeedbackTest extends MemoryFixture {
         assertThat(notices(shop)).contains("He still does");
     }
 
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void linkAnswersARequestForChangesOnlyIfTheReviewDeletesIt(boolean isDeleted) {
+        Agent shop = robin.overHttp().in("shop");
+        link(shop, "Cem", "Dora");
+        link(shop, "Bob", "Dora");
+        shop.rest("propose");
+        ok(memory.read("1").merge());
+        shop.call("forget", Map.of("entities", List.of("Cem")));
+        ok(memory.read("2").act("request-changes", Map.of("message", "He still knows her")));
+
+        link(shop, isDeleted ? "Cem" : "Bob", "Dora");
+        link(shop, "Cem", "Eve");
+        shop.rest("propose");
+
+        assertThat(memory.get("/reviews/2").get("state").asString())
+                .isEqualTo(isDeleted ? "open" : "changes_requested");
+    }
+
+    private static void link(Agent agent, String from, String to) {
+        agent.call(
+                "remember",
+                Map.of("links", List.of(Map.of("from", from, "type", "KNOWS", "to", to))));
+    }
+
     @Test
     void rejectionShowsEachScopeOnlyItsOwnFacts() {
         robin.in("ann").remember("Ann is ill.");
