@@ -90,9 +90,10 @@ final class Neo4jComparisonTest {
     /**
      * Sorts the rows of the first reading clauses, which changes no answer. But it keeps Neo4j from
      * two faulty optimizations: a missing eager operator, and the pruning of a quantified path with
-     * a predicate.
+     * a predicate. It also {@linkplain #isolateCalls isolates calls}.
      */
-    private static String withBarrier(String statement) {
+    private static String withBarrier(String original) {
+        String statement = isolateCalls(original);
         Matcher next =
                 Pattern.compile("[{}]| (WITH|RETURN|(DETACH )?DELETE|SET|REMOVE|CREATE|MERGE) ")
                         .matcher(statement);
@@ -108,13 +109,48 @@ final class Neo4jComparisonTest {
         return statement;
     }
 
+    /**
+     * Neo4j can lose the row of a {@code CALL} that begins a subquery expression and matches
+     * nothing, so that even {@code COUNT {…} >= 0} fails. It keeps the row behind {@code SKIP 0} in
+     * a list comprehension, neither of which changes an answer.
+     */
+    private static String isolateCalls(String statement) {
+        Matcher start =
+                Pattern.compile("(COUNT|COLLECT|EXISTS) \\{ (?=(OPTIONAL )?CALL )")
+                        .matcher(statement);
+        if (!start.find()) {
+            return statement;
+        }
+        int end = start.end();
+        for (int depth = 1; depth > 0; end++) {
+            depth +=
+                    switch (statement.charAt(end)) {
+                        case '{' -> 1;
+                        case '}' -> -1;
+                        default -> 0;
+                    };
+        }
+        return isolateCalls(
+                "%shead([once%d IN [0] | %sSKIP 0 %s])%s"
+                        .formatted(
+                                statement.substring(0, start.start()),
+                                start.start(),
+                                start.group(),
+                                statement.substring(start.end(), end),
+                                statement.substring(end)));
+    }
+
     @Test
     void barrierCorrectsKnownFaultsOfNeo4j() {
         Map.of(
                         "CREATE (a:B {id: 0}), (b:B {id: 1}), (c:B {id: 2}), (b)-[:R {id: 0}]->(a), (c)-[:R {id: 1}]->(a), (a)-[:R {id: 2}]->(c), (c)-[:R {id: 3}]->(a), (b)-[:R {id: 4}]->(c)",
                         "MATCH (v:B) MATCH (v) ((x)-[:R]-(y) WHERE x.id >= y.id)+ (w:A|B) WITH w, count(DISTINCT w.id) AS n RETURN n, w.id",
                         "CREATE (a:B {id: 0}), (b:A {id: 1}), (c:B {id: 2}), (d:B {id: 3}), (d)-[:R {id: 0}]->(a), (d)-[:R {id: 1}]->(b), (a)-[:R {id: 2}]->(b), (b)-[:R {id: 3}]->(a), (b)-[:R {id: 4}]->(c)",
-                        "MATCH (v)-[r:R|S]-(w) DETACH DELETE w RETURN count(*) AS c")
+                        "MATCH (v)-[r:R|S]-(w) DETACH DELETE w RETURN count(*) AS c",
+                        "CREATE (a:A {id: 0}), (b:A {id: 1}), (c:A {id: 2}), (a)-[:S {id: 0}]->(b), (c)-[:S {id: 1}]->(b)",
+                        "MATCH (v {id: 0}) OPTIONAL MATCH (w)-[:S]->() WHERE COUNT { CALL (*) { MATCH (v) WHERE w.id > 0 RETURN count(*) AS c } MATCH (x) } >= 0 RETURN DISTINCT w.id",
+                        "CREATE (n0:A {id: 0, a: 0}), (n1:B {id: 1, a: 1}), (n2:B {id: 2, a: 1}), (n3:A {id: 3, a: 1}), (n3)-[:S {id: 0, a: null}]->(n1), (n2)-[:R {id: 1, a: 2}]->(n3), (n3)-[:S {id: 2, a: 2}]->(n0)",
+                        "MATCH p0 = SHORTEST 2  (v1)<-[:!N]-*()-[:R|S]-(v2) WITH v1, v2, length(p0) AS v3 RETURN v3, v1.id, v2.id, coll.min(COLLECT { OPTIONAL CALL (*) { MATCH ACYCLIC (v1) WHERE v1.id = v3 RETURN v3 AS v5 } MATCH REPEATABLE ELEMENTS (v2) RETURN v2.a AS v4 }) AS last")
                 .forEach((graph, statement) -> {
                     var own = new OwnDatabase();
                     own.load(graph);
