@@ -37,7 +37,7 @@ public final class Machine {
     public Machine(SimulatedWorld world, boolean syncLies, Duration jump, StoreOptions options) {
         this.jump = jump;
         this.options = options;
-        server = world.server("node");
+        server = world.server("server");
         clock = world.outside().clock();
         random = world.random();
         disk = new MemoryDisk(clock);

@@ -146,7 +146,8 @@ final class CheckersDetectFaultsTest {
     @Test
     void P3_releaseOnADiskThatLiesAboutSyncIsNoticed() {
         assertThat(firstFailure(new QueryScenario(true, UnaryOperator.identity())))
-                .containsPattern("(after a crash it is|a query read|no graph)");
+                .containsPattern(
+                        "(after a crash it is|a query read|The graph \\w+ does not exist)");
     }
 
     @ParameterizedTest
