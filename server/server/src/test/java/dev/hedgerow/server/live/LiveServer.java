@@ -518,13 +518,14 @@ public final class LiveServer implements AutoCloseable {
     /** Waits for the end of an operation and returns it. */
     public JsonNode ended(String operation) {
         var deadline = environment.clock().deadline(Duration.ofMinutes(4));
-        while (!deadline.passed(environment.clock())) {
+        for (int polls = 0; !deadline.passed(environment.clock()); polls++) {
             JsonNode seen = get("/v1/operations/" + operation).json();
             if (Set.of("succeeded", "failed", "cancelled", "expired")
                     .contains(seen.get("state").asString())) {
                 return seen;
             }
-            environment.clock().sleep(Duration.ofMillis(10));
+            // Frequent polls would take CPU time from a long operation.
+            environment.clock().sleep(Duration.ofMillis(Math.min(10 + 3L * polls, 100)));
         }
         throw new IllegalStateException(
                 "An operation does not end: " + get("/v1/operations/" + operation).body());
