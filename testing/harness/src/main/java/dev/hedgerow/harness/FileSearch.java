@@ -9,6 +9,7 @@ import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.Predicate;
 
 /**
  * Searches all files of a directory for a text, also inside of the LZ4 blocks of RocksDB's tables.
@@ -31,8 +32,14 @@ public final class FileSearch {
 
     /** The files below the directory that contain the text, which must be ASCII. */
     public static List<Path> filesWith(Path directory, String text) {
+        return filesWithAny(directory, List.of(text));
+    }
+
+    /** The files that contain one of the texts. Each is decompressed only once. */
+    public static List<Path> filesWithAny(Path directory, List<String> texts) {
+        Predicate<String> matches = content -> texts.stream().anyMatch(content::contains);
         return below(directory).stream()
-                .filter(path -> !Files.isDirectory(path) && contains(path, text))
+                .filter(path -> !Files.isDirectory(path) && contains(path, matches))
                 .toList();
     }
 
@@ -50,11 +57,12 @@ public final class FileSearch {
         return found;
     }
 
-    private static boolean contains(Path path, String text) {
+    private static boolean contains(Path path, Predicate<String> matches) {
         try {
             byte[] bytes = Files.readAllBytes(path);
-            return new String(bytes, StandardCharsets.ISO_8859_1).contains(text)
-                    || (path.toString().endsWith(".sst") && new FileSearch(bytes).isInBlock(text));
+            return matches.test(new String(bytes, StandardCharsets.ISO_8859_1))
+                    || (path.toString().endsWith(".sst")
+                            && new FileSearch(bytes).isInBlock(matches));
         } catch (NoSuchFileException _) {
             // a running server has deleted it
             return false;
@@ -63,12 +71,11 @@ public final class FileSearch {
         }
     }
 
-    private boolean isInBlock(String text) {
+    private boolean isInBlock(Predicate<String> matches) {
         for (int start = 0; start < file.length; start++) {
             at = start;
             int size = decompress();
-            if (size > 0
-                    && new String(block, 0, size, StandardCharsets.ISO_8859_1).contains(text)) {
+            if (size > 0 && matches.test(new String(block, 0, size, StandardCharsets.ISO_8859_1))) {
                 return true;
             }
         }

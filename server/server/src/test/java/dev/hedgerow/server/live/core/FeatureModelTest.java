@@ -143,7 +143,7 @@ final class FeatureModelTest {
             tree.assertDeepAndPruned();
             promote(mention());
             done(server, server.delete(SHOP + "?purge=true"));
-            known.values().forEach(this::assertInNoFile);
+            assertInNoFile(List.copyOf(known.values()));
             assertThat(server.audit("&graph=shop"))
                     .filteredOn(entry -> entry.endsWith("|approve a review|shop|done"))
                     .hasSize(approvals);
@@ -582,17 +582,16 @@ final class FeatureModelTest {
         released.remove(k);
         tags.values().forEach(people -> people.remove(k));
         tree.all().values().forEach(people -> people.remove(k));
-        assertInNoFile(words);
+        assertInNoFile(List.of(words));
     }
 
     /** Backups are in the report of an erasure, and keep what they have. */
-    private void assertInNoFile(List<String> words) {
+    private void assertInNoFile(List<List<String>> people) {
+        List<String> words = people.stream().flatMap(each -> each.stream().skip(1)).toList();
         for (String cell : List.of("control", "east")) {
-            for (String word : words.subList(1, words.size())) {
-                assertThat(FileSearch.filesWith(folder.resolve(cell).resolve("data"), word))
-                        .as(word)
-                        .isEmpty();
-            }
+            assertThat(FileSearch.filesWithAny(folder.resolve(cell).resolve("data"), words))
+                    .as("files with one of %s", words)
+                    .isEmpty();
         }
     }
 
