@@ -12,6 +12,8 @@ import dev.hedgerow.graph.storage.RowMapper;
 import dev.hedgerow.graph.storage.TypeRowCodec;
 import dev.hedgerow.graph.storage.Violations;
 import dev.hedgerow.graph.write.Uniqueness;
+import dev.hedgerow.kernel.Clock;
+import dev.hedgerow.kernel.Deadline;
 import dev.hedgerow.kernel.Failure;
 import dev.hedgerow.kernel.HedgerowException;
 import dev.hedgerow.kernel.Violation;
@@ -51,6 +53,10 @@ final class RowBackfill {
     private static final int NAMED_MAX = 3;
 
     private static final int PAGE_BYTES = 1 << 20;
+
+    /** A page of slow conversions ends early, or it would outlast its transaction. */
+    private static final Duration PAGE_TIME = Duration.ofSeconds(1);
+
     private static final Duration WAIT = Duration.ofMillis(50);
     private static final TransactionOptions OPTIONS =
             TransactionOptions.DEFAULT.withAttempts(2).withTimeout(TransactionOptions.TIMEOUT_MAX);
@@ -130,33 +136,30 @@ final class RowBackfill {
         if (isDone(tx, space, rows.pending())) {
             return new Page.Done();
         }
-        if (tx.get(space.migrationPause())
-                .filter(until -> Transaction.counter(until) > context.store().time().toEpochMilli())
-                .isPresent()) {
+        if (isPaused(tx, space)) {
             return new Page.Paused();
         }
         List<TypeChange> types = rows.pending().types();
-        List<EntityType> tasks =
-                Stream.<EntityType>concat(
-                                types.stream().map(TypeChange::type),
-                                rows.pending().limits().stream().map(DegreeLimit::end))
-                        .toList();
+        List<EntityType> tasks = tasks(rows.pending());
         Tuple at = tx.get(space.migration()).orElseThrow().tuple();
         int task = (int) at.number(0);
         EntityType type = tasks.get(task);
-        List<Entry> page =
-                page(
-                        stored,
-                        type,
-                        at.isNull(1) ? Optional.empty() : Optional.of(Ref.of(type, at.tuple(1))),
-                        size);
+        Optional<Ref> last =
+                at.isNull(1) ? Optional.empty() : Optional.of(Ref.of(type, at.tuple(1)));
+        List<Entry> page = page(stored, type, last, size);
         var violations = new Violations(WriteOutcome.VIOLATIONS_MAX);
         BranchOverlay live = BranchOverlay.of(context, record, tx);
+        Clock clock = context.environment().clock();
+        Deadline end = clock.deadline(PAGE_TIME);
+        int count = 0;
         for (Entry entry : page) {
-            if (violations.total() >= SchemaMigrationResult.Assessment.LISTED_MAX) {
+            if (violations.total() >= SchemaMigrationResult.Assessment.LISTED_MAX
+                    || (count > 0 && end.passed(clock))) {
                 break;
             }
+            count++;
             Ref ref = GraphKeys.ref(type, entry.key());
+            last = Optional.of(ref);
             if (task < types.size()) {
                 backfill(tx, live, rows, types.get(task), entry, violations);
             } else {
@@ -170,14 +173,27 @@ final class RowBackfill {
         if (!violations.isEmpty()) {
             throw prevented(violations.first());
         }
-        long done = at.number(2) + page.size();
+        long done = at.number(2) + count;
         tx.put(
                 space.migration(),
                 page.isEmpty()
                         ? Tuple.of(task + 1, null, done)
-                        : Tuple.of(task, GraphKeys.ref(type, page.getLast().key()).tuple(), done));
+                        : Tuple.of(task, last.orElseThrow().tuple(), done));
         return new Page.Written(
-                page.size(), done, Math.max(done, tasks.stream().mapToLong(stored::count).sum()));
+                count, done, Math.max(done, tasks.stream().mapToLong(stored::count).sum()));
+    }
+
+    private boolean isPaused(Transaction tx, BranchKeys space) {
+        return tx.get(space.migrationPause())
+                .filter(until -> Transaction.counter(until) > context.store().time().toEpochMilli())
+                .isPresent();
+    }
+
+    private static List<EntityType> tasks(PendingChange change) {
+        return Stream.<EntityType>concat(
+                        change.types().stream().map(TypeChange::type),
+                        change.limits().stream().map(DegreeLimit::end))
+                .toList();
     }
 
     private List<Entry> page(BranchOverlay stored, EntityType type, Optional<Ref> last, int size) {

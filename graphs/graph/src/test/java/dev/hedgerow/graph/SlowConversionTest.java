@@ -1,0 +1,91 @@
+package dev.hedgerow.graph;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.hedgerow.files.Row;
+import dev.hedgerow.kernel.Clock;
+import dev.hedgerow.kernel.Environment;
+import dev.hedgerow.schema.Property;
+import dev.hedgerow.schema.Schemas;
+import dev.hedgerow.schema.Values;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.concurrent.locks.Condition;
+import java.util.concurrent.locks.Lock;
+import java.util.stream.LongStream;
+import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** A row may take two seconds to convert, but a transaction in a cluster has only ten. */
+final class SlowConversionTest {
+    private static final String SCHEMA = "node Person { name: String @key  age: I64? %s }";
+
+    private final Environment system = Environment.system();
+    private final SkippingClock clock = new SkippingClock(system.clock(), new AtomicLong());
+
+    private record SkippingClock(Clock machine, AtomicLong skipped) implements Clock {
+        @Override
+        public Instant instant() {
+            return machine.instant();
+        }
+
+        @Override
+        public long nanos() {
+            return machine.nanos() + skipped.get();
+        }
+
+        @Override
+        public void sleep(Duration duration) {
+            machine.sleep(duration);
+        }
+
+        @Override
+        public boolean await(Lock lock, Condition condition, Duration max) {
+            return machine.await(lock, condition, max);
+        }
+    }
+
+    private record Slow(SkippingClock clock, List<Property> inputs) implements Schemas.Expression {
+        @Override
+        public Values.Outcome evaluate(List<@Nullable Object> values) {
+            clock.skipped().addAndGet(Duration.ofSeconds(2).toNanos());
+            return new Values.Typed(777L);
+        }
+    }
+
+    @Test
+    void eachSlowRowIsCommittedBeforeTheNext(@TempDir Path folder) {
+        try (var test = new TestGraph(StoreKind.ROCKS, folder, SCHEMA.formatted(""))) {
+            test.commit(
+                    LongStream.range(0, 8).mapToObj(i -> test.person("p" + i)).toArray(Row[]::new));
+            var graphs =
+                    new Graphs(
+                            test.store,
+                            new Environment(clock, system.threads(), system.random()),
+                            LoadRequest.Limits.temporary(),
+                            (_, _, _) -> new Slow(clock, List.of()));
+            Graph graph = graphs.find("default", "people").orElseThrow();
+            var schema = Schemas.parse("s.pg", SCHEMA.formatted("@convert(\"777\")"));
+            SchemaMigrationResult change =
+                    test.store.transact(tx ->
+                            graph.changeSchema(tx, Branch.MAIN, schema, Optional.empty(), "ann"));
+
+            var committed = new ArrayList<Long>();
+            graph.completeSchema(
+                    Branch.MAIN, change.version(), "ann", (rows, _) -> committed.add(rows));
+
+            assertThat(committed).containsSubsequence(1L, 2L, 3L, 4L, 5L, 6L, 7L, 8L);
+            try (GraphView view = graph.view(new ViewAddress.Head(Branch.MAIN))) {
+                assertThat(TestGraph.state(view).values())
+                        .hasSize(8)
+                        .allMatch(row -> row.contains("777"));
+            }
+        }
+    }
+}
