@@ -99,7 +99,9 @@ final class LargeSchemasTest {
             }
             Supplier<List<Schema>> round =
                     () -> all.subList(0, 2).stream().map(graph -> graph.schema("main")).toList();
-            IntStream.range(0, 3).forEach(_ -> round.get());
+            for (int i = 0; i < 3; i++) {
+                var _ = round.get();
+            }
 
             assertThat(round.get().equals(round.get())).as("both stay cached").isTrue();
         }
