@@ -204,6 +204,6 @@ try {
     await browser.close();
     started.forEach(({ command }) => command.kill());
     await Promise.all(started.map(({ ended }) => ended));
-    // the node of the memory ends a moment after its last user
+    // the server of the memory ends a moment after its last user
     await rm(folder, { recursive: true, maxRetries: 10 });
 }
