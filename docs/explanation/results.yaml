@@ -4,8 +4,8 @@
 # A row has `ours` and `theirs` in one unit, or only their `ratio`. With a `summary`, it is also in the short table.
 
 tck:
-  date: "2027-01-01"
-  commit: "6f28175e2"
+  date: "2027-01-03"
+  commit: "2b0de7292"
   command: ./hedgerow test OpenCypherTest
   result: Hedgerow passes 3,896 of the 3,897 scenarios of the openCypher TCK (1.0.0-M23).
 
@@ -28,8 +28,8 @@ benchmarks:
       - {work: "16 concurrent writers (0.86 to 1.57)", ratio: 1.19}
 
   ladybug:
-    date: "2027-01-01"
-    commit: "6f28175e2"
+    date: "2027-01-03"
+    commit: "2b0de7292"
     peer: LadybugDB 0.22
     command: "./hedgerow bench ladybug --python=venv/bin/python  # with ladybug"
     jit: included
@@ -38,12 +38,12 @@ benchmarks:
       The best run of a query is one in which the compiler has little left to do.
       Between runs, a single query varies by up to a factor of two, and the everyday mean between 0.22 and 0.29.
     rows:
-      - {work: "everyday queries, geometric mean", ratio: 0.251, summary: "Everyday graph queries, best of up to 15 runs"}
-      - {work: "`key`, one node (0.6 ms in both)", ratio: 0.98}
-      - {work: "`range_wide`, a filtered scan (4.2 ms against 2.6 ms)", ratio: 1.46}
-      - {work: "LSQB, geometric mean", ratio: 0.134}
-      - {work: "LSQB q9 (33 ms against 12 ms)", ratio: 2.66}
-      - {work: "the load of the social graph, with the first query (19.6 s against 4.9 s)", ratio: 4.0, summary: "A load of 2.4 million relationships"}
+      - {work: "everyday queries, geometric mean", ratio: 0.227, summary: "Everyday graph queries, best of up to 15 runs"}
+      - {work: "`key`, one node (1.0 ms against 0.8 ms)", ratio: 1.09}
+      - {work: "`range_wide`, a filtered scan (6.8 ms against 2.8 ms)", ratio: 2.05}
+      - {work: "LSQB, geometric mean", ratio: 0.105}
+      - {work: "LSQB q9 (44 ms against 20 ms)", ratio: 2.17}
+      - {work: "the load of the social graph, with the first query (27.5 s against 7.9 s)", ratio: 3.48, summary: "A load of 2.4 million relationships"}
 
   cypher:
     date: "2027-01-01"
@@ -63,27 +63,27 @@ benchmarks:
       - {work: "all paths of two hops, counted", ours: 7.14 ms, theirs: 200 ms}
 
   library:
-    date: "2027-01-02"
-    commit: "563e7848b"
+    date: "2027-01-03"
+    commit: "2b0de7292"
     peer: LadybugDB 0.22
     command: "./hedgerow bench library --python=venv/bin/python  # with the wheels, ladybug, pandas and pyarrow"
     jit: included
     notes: >-
       Each figure is the median of three new processes.
     rows:
-      - {work: "new directory to first answer, elapsed time (typed)", ours: 1.41 s, theirs: 0.13 s}
-      - {work: "new directory to first answer, elapsed time (open)", ours: 1.52 s, theirs: 0.13 s}
-      - {work: "memory at that point (typed)", ours: 223 MB, theirs: 87 MB}
-      - {work: "memory at that point (open)", ours: 229 MB, theirs: 87 MB}
-      - {work: "a frame of 200,000 rows in (typed)", ours: 2.64 s, theirs: 0.44 s}
-      - {work: "a frame of 200,000 rows in (open)", ours: 6.84 s, theirs: 0.44 s, summary: "Python: loading a pandas frame without a schema"}
-      - {work: "the same frame out (typed)", ours: 0.75 s, theirs: 0.18 s}
-      - {work: "the same frame out (open)", ours: 0.73 s, theirs: 0.18 s}
-      - {work: "1,000 point queries (typed)", ours: 2.52 s, theirs: 0.12 s, summary: "Python: the first 1,000 point queries"}
-      - {work: "1,000 point queries (open)", ours: 2.44 s, theirs: 0.12 s}
-      - {work: "1,000 single inserts (typed)", ours: 4.36 s, theirs: 0.29 s}
-      - {work: "1,000 single inserts (open)", ours: 4.69 s, theirs: 0.29 s}
-      - {work: "import of 1.5 million relationships from CSV (typed)", ours: 21.53 s, theirs: 4.15 s}
+      - {work: "new directory to first answer, elapsed time (typed)", ours: 1.47 s, theirs: 0.17 s}
+      - {work: "new directory to first answer, elapsed time (open)", ours: 1.60 s, theirs: 0.17 s}
+      - {work: "memory at that point (typed)", ours: 224 MB, theirs: 87 MB}
+      - {work: "memory at that point (open)", ours: 230 MB, theirs: 87 MB}
+      - {work: "a frame of 200,000 rows in (typed)", ours: 2.79 s, theirs: 0.45 s}
+      - {work: "a frame of 200,000 rows in (open)", ours: 7.76 s, theirs: 0.45 s, summary: "Python: loading a pandas frame without a schema"}
+      - {work: "the same frame out (typed)", ours: 0.83 s, theirs: 0.23 s}
+      - {work: "the same frame out (open)", ours: 0.83 s, theirs: 0.23 s}
+      - {work: "1,000 point queries (typed)", ours: 2.65 s, theirs: 0.16 s, summary: "Python: the first 1,000 point queries"}
+      - {work: "1,000 point queries (open)", ours: 2.65 s, theirs: 0.16 s}
+      - {work: "1,000 single inserts (typed)", ours: 4.59 s, theirs: 0.26 s}
+      - {work: "1,000 single inserts (open)", ours: 4.24 s, theirs: 0.26 s}
+      - {work: "import of 1.5 million relationships from CSV (typed)", ours: 23.62 s, theirs: 4.09 s}
 
   trees:
     date: "2027-01-01"
@@ -93,10 +93,10 @@ benchmarks:
     jit: excluded
     notes: >-
       Hedgerow wins two of the six workloads. These are single runs. Hedgerow's time is that of the whole server, and DoltLite's is the time inside the library.
-      The rows of `migrate` are newer: they are from the wheels of commit `668aa41f8`, on 2027-01-02.
+      The rows of `migrate` are newer: they are from the wheels of commit `668aa41f8`, on 2027-01-02. Those of `search` are from commit `2b0de7292`, on 2027-01-03.
     rows:
-      - {work: "search (typed)", ours: 18.95 s, theirs: 54.41 s}
-      - {work: "search (open)", ours: 23.65 s, theirs: 54.41 s, summary: "1,000 branches, each with a write and a join"}
+      - {work: "search (typed)", ours: 25.52 s, theirs: 61.93 s}
+      - {work: "search (open)", ours: 21.01 s, theirs: 61.93 s, summary: "1,000 branches, each with a write and a join"}
       - {work: "simulate (typed)", ours: 70.66 s, theirs: 235.04 s}
       - {work: "simulate (open)", ours: 88.91 s, theirs: 235.04 s}
       - {work: "clean (typed)", ours: 12.22 s, theirs: 6.23 s}
