@@ -200,14 +200,8 @@ class HostileTenantTest {
     /** Conversions that outlast the test. The request itself tries only the first 10,000 rows. */
     private void occupyWorkers(String token, int workers) {
         String schema = "node A { id: I64 @key  v: I64? %s }";
-        // The other members of a cluster have nothing else to do.
-        String terms =
-                IntStream.range(7, 17)
-                        .mapToObj(each -> "(a * b + id + %1$d) %% %1$d".formatted(each))
-                        .collect(Collectors.joining(" + "));
         String slow =
-                "@convert(\"CASE WHEN id <= 10000 THEN 1 ELSE reduce(s = 0, a IN range(1, 100) | s + reduce(t = 0, b IN range(1, 900) | t + %s)) END\")"
-                        .formatted(terms);
+                "@convert(\"CASE WHEN id <= 10000 THEN 1 ELSE reduce(s = 0, a IN range(1, 100) | s + reduce(t = 0, b IN range(1, 900) | t + (a * b + id) % 7)) END\")";
         for (int i = 0; i < workers; i++) {
             ok(
                     post(
