@@ -746,6 +746,8 @@ final class HostileAgentTest {
                 get(path + "/conflicts?limit=100")
                         .get("conflicts")
                         .valueStream()
+                        // No side resolves a duplicate, so its review stays in conflict.
+                        .filter(each -> !each.at("/conflict/kind").asString().equals("duplicate"))
                         .map(each ->
                                 Map.of(
                                         "conflict",
@@ -755,6 +757,9 @@ final class HostileAgentTest {
                                         "take",
                                         oneOf(List.of("ours", "theirs"))))
                         .toList();
+        if (resolutions.isEmpty()) {
+            return;
+        }
         story.add(path + "/resolutions " + resolutions);
         ok(
                 server.ask(
