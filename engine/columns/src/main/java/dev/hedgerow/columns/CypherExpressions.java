@@ -37,6 +37,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class CypherExpressions implements Schemas.Expressions {
     private static final Duration ROW_TIME_MAX = Duration.ofSeconds(2);
+    private static final Duration INTERVAL_MAX = Duration.ofMillis(10);
     private static final Duration ROW_WAIT_MAX = Duration.ofHours(1);
     private static final long ROW_BYTES_MAX = 16 << 20;
 
@@ -106,18 +107,21 @@ public final class CypherExpressions implements Schemas.Expressions {
     }
 
     /**
-     * Takes turns with other work. Whether a row converts must not depend on that work, so its
-     * memory is not charged, and its waits do not count as the row's time.
+     * Yields to other work. Whether a row converts must not depend on that work, so its memory is
+     * not charged, and its waits do not count as the row's time. Nor do pauses of the collector or
+     * the operating system. Virtual threads have no CPU clock, so at most {@link #INTERVAL_MAX} counts
+     * between two checkpoints, which are normally less than a millisecond apart.
      */
     private static final class RowAccount implements ResourceAccount {
         private final ResourceAccount caller = ResourceAccount.current();
         private final Clock clock;
-        private long endNanos;
+        private long remainingNanos = ROW_TIME_MAX.toNanos();
+        private long resumedNanos;
 
         RowAccount(Clock clock) {
             this.clock = clock;
             caller.checkpoint();
-            endNanos = clock.nanos() + ROW_TIME_MAX.toNanos();
+            resumedNanos = clock.nanos();
         }
 
         @Override
@@ -128,15 +132,15 @@ public final class CypherExpressions implements Schemas.Expressions {
 
         @Override
         public void checkpoint() {
-            long left = endNanos - clock.nanos();
-            if (left < 0) {
+            remainingNanos -= Math.min(clock.nanos() - resumedNanos, INTERVAL_MAX.toNanos());
+            if (remainingNanos < 0) {
                 throw HedgerowException.of(
                         Failure.DEADLINE_EXCEEDED,
                         "the expression timed out after %d s on one row"
                                 .formatted(ROW_TIME_MAX.toSeconds()));
             }
             caller.checkpoint();
-            endNanos = clock.nanos() + left;
+            resumedNanos = clock.nanos();
         }
     }
 
@@ -157,12 +161,12 @@ public final class CypherExpressions implements Schemas.Expressions {
                         value == null ? null : new ColumnType(inputs.get(i).type()).visible(value));
             }
             var answer = new ArrayList<@Nullable Object>(1);
-            var turns = new RowAccount(clock);
+            var account = new RowAccount(clock);
             try {
                 query.run(
                         graph,
                         parameters,
-                        new QueryLimits(ROW_WAIT_MAX, ROW_BYTES_MAX, new Cancellation(), turns),
+                        new QueryLimits(ROW_WAIT_MAX, ROW_BYTES_MAX, new Cancellation(), account),
                         answer::addAll);
             } catch (HedgerowException e) {
                 // If a checkpoint has stopped the work, this one does too: the row is not at fault.

@@ -8,11 +8,10 @@ import static org.assertj.core.api.Assertions.offset;
 import dev.hedgerow.database.host.Program;
 import dev.hedgerow.harness.Eventually;
 import dev.hedgerow.harness.Seeds;
-import dev.hedgerow.kernel.Clock;
 import dev.hedgerow.kernel.Environment;
+import dev.hedgerow.testsupport.SkippingClock;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.time.Instant;
 import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;
@@ -20,8 +19,6 @@ import java.util.Map;
 import java.util.Random;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicLong;
-import java.util.concurrent.locks.Condition;
-import java.util.concurrent.locks.Lock;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -51,29 +48,6 @@ final class GraphDataScienceTest {
     /** The thread whose random numbers are 0. */
     private volatile @Nullable Thread predictable;
 
-    /** The machine's clock, whose monotonic time a test can put forward. */
-    private record SkippingClock(Clock machine, AtomicLong skipped) implements Clock {
-        @Override
-        public Instant instant() {
-            return machine.instant();
-        }
-
-        @Override
-        public long nanos() {
-            return machine.nanos() + skipped.get();
-        }
-
-        @Override
-        public void sleep(Duration duration) {
-            machine.sleep(duration);
-        }
-
-        @Override
-        public boolean await(Lock lock, Condition condition, Duration max) {
-            return machine.await(lock, condition, max);
-        }
-    }
-
     @BeforeEach
     void open() {
         open(DatabaseOptions.DEFAULT);
@@ -87,7 +61,7 @@ final class GraphDataScienceTest {
                                 folder,
                                 options,
                                 new Environment(
-                                        new SkippingClock(machine.clock(), skipped),
+                                        new SkippingClock(machine.clock(), skipped::get),
                                         machine.threads(),
                                         () ->
                                                 Thread.currentThread().equals(predictable)

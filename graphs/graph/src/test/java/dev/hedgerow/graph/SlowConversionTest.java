@@ -3,20 +3,17 @@ package dev.hedgerow.graph;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.hedgerow.files.Row;
-import dev.hedgerow.kernel.Clock;
 import dev.hedgerow.kernel.Environment;
 import dev.hedgerow.schema.Property;
 import dev.hedgerow.schema.Schemas;
 import dev.hedgerow.schema.Values;
+import dev.hedgerow.testsupport.SkippingClock;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicLong;
-import java.util.concurrent.locks.Condition;
-import java.util.concurrent.locks.Lock;
 import java.util.stream.LongStream;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
@@ -27,34 +24,13 @@ final class SlowConversionTest {
     private static final String SCHEMA = "node Person { name: String @key  age: I64? %s }";
 
     private final Environment system = Environment.system();
-    private final SkippingClock clock = new SkippingClock(system.clock(), new AtomicLong());
+    private final AtomicLong skipped = new AtomicLong();
+    private final SkippingClock clock = new SkippingClock(system.clock(), skipped::get);
 
-    private record SkippingClock(Clock machine, AtomicLong skipped) implements Clock {
-        @Override
-        public Instant instant() {
-            return machine.instant();
-        }
-
-        @Override
-        public long nanos() {
-            return machine.nanos() + skipped.get();
-        }
-
-        @Override
-        public void sleep(Duration duration) {
-            machine.sleep(duration);
-        }
-
-        @Override
-        public boolean await(Lock lock, Condition condition, Duration max) {
-            return machine.await(lock, condition, max);
-        }
-    }
-
-    private record Slow(SkippingClock clock, List<Property> inputs) implements Schemas.Expression {
+    private record Slow(AtomicLong skipped, List<Property> inputs) implements Schemas.Expression {
         @Override
         public Values.Outcome evaluate(List<@Nullable Object> values) {
-            clock.skipped().addAndGet(Duration.ofSeconds(2).toNanos());
+            skipped.addAndGet(Duration.ofSeconds(2).toNanos());
             return new Values.Typed(777L);
         }
     }
@@ -69,7 +45,7 @@ final class SlowConversionTest {
                             test.store,
                             new Environment(clock, system.threads(), system.random()),
                             LoadRequest.Limits.temporary(),
-                            (_, _, _) -> new Slow(clock, List.of()));
+                            (_, _, _) -> new Slow(skipped, List.of()));
             Graph graph = graphs.find("default", "people").orElseThrow();
             var schema = Schemas.parse("s.pg", SCHEMA.formatted("@convert(\"777\")"));
             SchemaMigrationResult change =
