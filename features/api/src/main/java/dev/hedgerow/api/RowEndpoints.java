@@ -211,7 +211,8 @@ public interface RowEndpoints {
      * Lists the commits of a branch after a position, oldest first, with their schema changes and
      * changed rows. {@code after} is a commit or the {@code next} of a page; without it, the feed
      * starts at the first commit. A page ends after {@code limit} commits, {@code maxRows} rows or
-     * about 4 MiB, and a commit that does not fit continues on the next page.
+     * about 4 MiB (at most 0.5% of the server's heap). A commit that does not fit continues on the
+     * next page.
      *
      * <p>A position that the branch does not contain fails with {@code commit_not_found}, and one
      * whose next rows are no longer kept with {@code history_gone}. Take a new snapshot then.

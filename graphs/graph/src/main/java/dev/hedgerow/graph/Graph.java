@@ -692,7 +692,8 @@ public final class Graph {
 
     /**
      * Reads the commits of a branch after a position, oldest first, with their changes. A page also
-     * ends after about 4 MiB of rows. A commit that does not fit continues on the next page.
+     * ends after about 4 MiB of rows, or 0.5% of the heap if that is less. A commit that does not
+     * fit continues on the next page.
      *
      * @param commits the maximum number of commits, at least 1
      * @param rows the maximum number of changed rows, at least 1
