@@ -10,7 +10,6 @@ import dev.hedgerow.kernel.HedgerowException;
 import dev.hedgerow.store.KeyRange;
 import dev.hedgerow.store.Store;
 import dev.hedgerow.store.gc.GarbageCollector;
-import dev.hedgerow.store.log.StorageFormat;
 import dev.hedgerow.store.purge.StepRequest.Answer;
 import dev.hedgerow.store.replica.Replica;
 import java.time.Duration;
@@ -129,12 +128,12 @@ final class ReplicaPurge {
         store.catchUp();
         switch (request.step()) {
             case FLUSH -> storage.flush();
-            case COMPACT ->
-                    request.ranges()
-                            .forEach(keys -> {
-                                var _ = collector.collect(keys);
-                                compact(keys);
-                            });
+            case COMPACT -> {
+                for (KeyRange keys : request.ranges()) {
+                    var _ = collector.collect(keys);
+                }
+                RangeCompactor.compact(storage, request.ranges());
+            }
             case CLEAN -> clean(request.ranges());
             case ROLL -> {
                 awaitReaders(() -> !members.hasCopies());
@@ -161,16 +160,10 @@ final class ReplicaPurge {
         ranges.forEach(keys -> awaitReaders(() -> collector.collect(keys)));
         collector.forgetPosition();
         replica.tombstoneRanges().clear();
-        ranges.forEach(this::compact);
+        RangeCompactor.compact(storage, ranges);
         // the rows of this replica itself: intents, tombstone ranges and positions
         storage.compact(new byte[] {0}, new byte[] {1});
         awaitReaders(storage.dropObsoleteFiles());
-    }
-
-    private void compact(KeyRange keys) {
-        storage.compact(
-                StorageFormat.beforeVersions(keys.from().bytes()),
-                StorageFormat.atBound(keys.to().bytes()));
     }
 
     private void awaitReaders(BooleanSupplier isDone) {
