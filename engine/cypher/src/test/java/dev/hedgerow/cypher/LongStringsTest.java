@@ -22,6 +22,24 @@ class LongStringsTest {
                     .toArray();
 
     @Test
+    void cleanConvertsALongStringToLowerCase() {
+        assertThat(rows("RETURN apoc.text.clean('%s')".formatted("ÄB ".repeat(100))))
+                .containsExactly(List.of("aeb".repeat(100)));
+    }
+
+    @Test
+    void helpSearchesLongDescriptionsInAnyCase() {
+        assertThat(rows("CALL apoc.help('The share of pairs+') YIELD name RETURN name"))
+                .containsExactly(List.of("apoc.text.sorensenDiceSimilarity"));
+    }
+
+    private static List<List<Object>> rows(String cypher) {
+        var graph = new MemoryGraph();
+        PreparedQuery query = new Cypher(Environment.system()).prepare(cypher, graph);
+        return TestEngine.run(query, graph, new HashMap<>()).rows();
+    }
+
+    @Test
     void piecesDoNotShow() {
         var graph = new MemoryGraph();
         PreparedQuery query =

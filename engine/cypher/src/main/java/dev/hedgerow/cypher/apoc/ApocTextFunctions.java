@@ -4,7 +4,6 @@ import static dev.hedgerow.cypher.function.Arguments.list;
 import static dev.hedgerow.cypher.function.Arguments.optional;
 import static dev.hedgerow.cypher.function.Arguments.text;
 
-import dev.hedgerow.cypher.ast.Keywords;
 import dev.hedgerow.cypher.function.Arguments;
 import dev.hedgerow.cypher.function.CallContext;
 import dev.hedgerow.cypher.function.FunctionRegistry;
@@ -90,7 +89,7 @@ final class ApocTextFunctions {
     }
 
     private static String clean(String input, CallContext context) {
-        String lower = Keywords.lower(input);
+        String lower = UnicodeConversions.lower(input, context.budget());
         context.budget().admit(8L * lower.length());
         String spelled =
                 lower.replace("ä", "ae").replace("ö", "oe").replace("ü", "ue").replace("ß", "ss");

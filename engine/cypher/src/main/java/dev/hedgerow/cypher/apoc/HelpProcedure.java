@@ -1,7 +1,7 @@
 package dev.hedgerow.cypher.apoc;
 
-import dev.hedgerow.cypher.ast.Keywords;
 import dev.hedgerow.cypher.function.FunctionLibrary;
+import dev.hedgerow.cypher.function.UnicodeConversions;
 import dev.hedgerow.cypher.procedure.Call;
 import dev.hedgerow.cypher.procedure.Procedure;
 import dev.hedgerow.cypher.procedure.Procedures;
@@ -19,15 +19,16 @@ final class HelpProcedure {
     private HelpProcedure() {}
 
     private static void help(Call call) {
-        String given = Keywords.lower(call.get(String.class, 0));
+        String given = UnicodeConversions.lower(call.get(String.class, 0), call.budget());
         String word = given.endsWith("+") ? given.substring(0, given.length() - 1).strip() : given;
         BiPredicate<String, String> isWanted =
                 (name, description) ->
                         name.startsWith("apoc.")
-                                && Keywords.lower(
+                                && UnicodeConversions.lower(
                                                 word.equals(given)
                                                         ? name
-                                                        : name + " " + description)
+                                                        : name + " " + description,
+                                                call.budget())
                                         .contains(word);
         for (Procedure each : Procedures.BUILT_IN) {
             if (isWanted.test(each.name(), each.description())) {

@@ -6,6 +6,7 @@ import dev.hedgerow.cypher.Counters;
 import dev.hedgerow.cypher.ValueSizes;
 import dev.hedgerow.cypher.ast.Keywords;
 import dev.hedgerow.cypher.function.Arguments;
+import dev.hedgerow.cypher.function.UnicodeConversions;
 import dev.hedgerow.cypher.procedure.BatchRunner;
 import dev.hedgerow.cypher.procedure.Call;
 import dev.hedgerow.cypher.procedure.DetachedValues;
@@ -268,7 +269,7 @@ final class Periodic {
 
     private static void repeat(Call call) {
         String statement = call.get(String.class, 0);
-        if (!Keywords.lower(statement).contains("limit")) {
+        if (!UnicodeConversions.lower(statement, call.budget()).contains("limit")) {
             throw call.failure(
                     "The statement must contain a `limit`. Add a LIMIT clause to set the size of each batch.");
         }

@@ -4,6 +4,7 @@ import static dev.hedgerow.cypher.function.Arguments.optional;
 import static dev.hedgerow.cypher.function.Arguments.text;
 
 import dev.hedgerow.cypher.function.FunctionRegistry;
+import dev.hedgerow.cypher.function.UnicodeConversions;
 import dev.hedgerow.cypher.value.Budget;
 import java.util.BitSet;
 import java.util.List;
@@ -47,8 +48,8 @@ final class StringMetrics {
                     Locale language =
                             Locale.forLanguageTag(optional(String.class, NAME, a, 2, "en"));
                     return dice(
-                            text(NAME, a[0]).toUpperCase(language),
-                            text(NAME, a[1]).toUpperCase(language),
+                            UnicodeConversions.upper(text(NAME, a[0]), language, c.budget()),
+                            UnicodeConversions.upper(text(NAME, a[1]), language, c.budget()),
                             c.budget());
                 });
     }

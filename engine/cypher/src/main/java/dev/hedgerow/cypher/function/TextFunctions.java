@@ -9,6 +9,7 @@ import dev.hedgerow.cypher.value.TextSearch;
 import java.text.Normalizer;
 import java.util.BitSet;
 import java.util.List;
+import java.util.Locale;
 import java.util.Objects;
 import java.util.StringJoiner;
 import java.util.UUID;
@@ -26,7 +27,8 @@ public final class TextFunctions {
                     name + "(input: STRING): STRING",
                     "The string in upper case.",
                     (context, a) ->
-                            UnicodeConversions.upper(text("toUpper", a[0]), context.budget()));
+                            UnicodeConversions.upper(
+                                    text("toUpper", a[0]), Locale.ROOT, context.budget()));
         }
         for (String name : new String[] {"toLower", "lower"}) {
             registry.add(

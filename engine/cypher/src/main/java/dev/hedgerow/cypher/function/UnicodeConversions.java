@@ -21,11 +21,11 @@ public final class UnicodeConversions {
 
     private UnicodeConversions() {}
 
-    static String upper(String text, Budget budget) {
-        return mapped(text, piece -> piece.toUpperCase(Locale.ROOT), budget);
+    public static String upper(String text, Locale language, Budget budget) {
+        return mapped(text, piece -> piece.toUpperCase(language), budget);
     }
 
-    static String lower(String text, Budget budget) {
+    public static String lower(String text, Budget budget) {
         return mapped(
                 text,
                 piece -> {

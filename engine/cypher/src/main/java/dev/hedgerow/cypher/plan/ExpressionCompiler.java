@@ -132,8 +132,12 @@ final class ExpressionCompiler {
             case Subscript(Expression target, Expression index, _) -> {
                 Evaluator list = compile(target, scope, reads);
                 Evaluator place = compile(index, scope, reads);
-                yield (x, batch, row) ->
-                        Properties.element(list.value(x, batch, row), place.value(x, batch, row));
+                yield (x, batch, row) -> {
+                    Object container = list.value(x, batch, row);
+                    Object key = place.value(x, batch, row);
+                    x.budget().visit(key);
+                    return Properties.element(container, key);
+                };
             }
             case Slice slice -> slice(slice, scope, reads);
             case ListLiteral(List<Expression> items) -> list(all(items, scope, reads));

@@ -293,6 +293,21 @@ final class Neo4jToolsTest {
     }
 
     @Test
+    void periodicCommitFindsTheLimitOfALongStatement() {
+        String statement =
+                "MATCH (a:A) WHERE a.visited IS NULL WITH a LIMIT 2 SET a.visited = true RETURN count(a)";
+        try (Session session = admin.session()) {
+            rows(session, ITERATE);
+            assertThat(
+                            rows(
+                                    session,
+                                    "CALL apoc.periodic.commit('%s') YIELD updates RETURN updates"
+                                            .formatted(statement)))
+                    .isEqualTo("[[5]]");
+        }
+    }
+
+    @Test
     void endlessBatchesEndWithTheTimeoutOfTheirClient() {
         var timeout = TransactionConfig.builder().withTimeout(Duration.ofMillis(300)).build();
         try (Session session = admin.session()) {
