@@ -38,6 +38,7 @@ import org.jspecify.annotations.Nullable;
 public final class CypherExpressions implements Schemas.Expressions {
     private static final Duration ROW_TIME_MAX = Duration.ofSeconds(2);
     private static final Duration INTERVAL_MAX = Duration.ofMillis(10);
+    private static final Duration ROW_ELAPSED_MAX = Duration.ofSeconds(20);
     private static final Duration ROW_WAIT_MAX = Duration.ofHours(1);
     private static final long ROW_BYTES_MAX = 16 << 20;
 
@@ -109,13 +110,15 @@ public final class CypherExpressions implements Schemas.Expressions {
     /**
      * Yields to other work. Whether a row converts must not depend on that work, so its memory is
      * not charged, and its waits do not count as the row's time. Nor do pauses of the collector or
-     * the operating system. Virtual threads have no CPU clock, so at most {@link #INTERVAL_MAX} counts
-     * between two checkpoints, which are normally less than a millisecond apart.
+     * the operating system. Virtual threads have no CPU clock, so at most {@link #INTERVAL_MAX}
+     * counts between two checkpoints, which are normally less than a millisecond apart. Where they
+     * are not, {@link #ROW_ELAPSED_MAX} ends the row.
      */
     private static final class RowAccount implements ResourceAccount {
         private final ResourceAccount caller = ResourceAccount.current();
         private final Clock clock;
-        private long remainingNanos = ROW_TIME_MAX.toNanos();
+        private long chargedNanos;
+        private long elapsedNanos;
         private long resumedNanos;
 
         RowAccount(Clock clock) {
@@ -132,8 +135,10 @@ public final class CypherExpressions implements Schemas.Expressions {
 
         @Override
         public void checkpoint() {
-            remainingNanos -= Math.min(clock.nanos() - resumedNanos, INTERVAL_MAX.toNanos());
-            if (remainingNanos < 0) {
+            long interval = clock.nanos() - resumedNanos;
+            elapsedNanos += interval;
+            chargedNanos += Math.min(interval, INTERVAL_MAX.toNanos());
+            if (chargedNanos > ROW_TIME_MAX.toNanos() || elapsedNanos > ROW_ELAPSED_MAX.toNanos()) {
                 throw HedgerowException.of(
                         Failure.DEADLINE_EXCEEDED,
                         "the expression timed out after %d s on one row"

@@ -11,8 +11,6 @@ import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
 
 /** The time limit of a row stops endless expressions, but not those of a busy server. */
 final class CypherExpressionsTest {
@@ -20,26 +18,40 @@ final class CypherExpressionsTest {
             Schemas.parse("s.pg", "node A { n: I64 @key }").nodes().getFirst();
     private static final String SQUARE =
             "reduce(s = 0, a IN range(1, n) | reduce(t = s, b IN range(1, n) | t + 1))";
+    private static final Duration PAUSE = Duration.ofSeconds(3);
+
+    private final AtomicLong readings = new AtomicLong();
 
     @Test
     void rowConvertsAlthoughTheServerPauses() {
-        assertThat(square(300, Duration.ofSeconds(3))).isEqualTo(new Values.Typed(90_000L));
+        assertThat(square(300, 10)).isEqualTo(new Values.Typed(90_000L));
     }
 
-    @ParameterizedTest
-    @ValueSource(ints = {0, 3})
-    void endlessRowTimesOut(int pauseSeconds) {
-        assertThat(square(100_000, Duration.ofSeconds(pauseSeconds)))
+    @Test
+    void endlessRowTimesOut() {
+        assertTimedOut(square(100_000, 0));
+    }
+
+    @Test
+    void rowWithFewCheckpointsTimesOutSoon() {
+        assertTimedOut(square(100_000, Long.MAX_VALUE));
+        assertThat(PAUSE.multipliedBy(readings.get())).isLessThan(Duration.ofMinutes(2));
+    }
+
+    private static void assertTimedOut(Values.Outcome outcome) {
+        assertThat(outcome)
                 .isInstanceOf(Values.Refused.class)
                 .asString()
                 .contains("timed out after 2 s on one row");
     }
 
-    /** The server pauses before each reading of its clock. */
-    private static Values.Outcome square(long n, Duration pause) {
+    /** The server pauses before each of the first readings of its clock. */
+    private Values.Outcome square(long n, long pauses) {
         Environment system = Environment.system();
-        var skipped = new AtomicLong();
-        var clock = new SkippingClock(system.clock(), () -> skipped.addAndGet(pause.toNanos()));
+        var clock =
+                new SkippingClock(
+                        system.clock(),
+                        () -> Math.min(readings.incrementAndGet(), pauses) * PAUSE.toNanos());
         return new CypherExpressions(new Environment(clock, system.threads(), system.random()))
                 .compile(SQUARE, TYPE, TYPE.properties().getFirst())
                 .evaluate(List.of(n));
