@@ -313,7 +313,8 @@ public final class Operations {
      * Erases ended operations with all versions of their records, events and steps, also those
      * whose retention is over. It reads the records of all operations.
      *
-     * @param isErased receives each version of a record; one match is enough
+     * @param isErased receives the newest version of a record, and each earlier one that has an
+     *     error or has ended; one match is enough
      * @param upTo from {@link Store.Versions#settle}
      * @return the number of erased operations
      */

@@ -11,6 +11,7 @@ import dev.hedgerow.kernel.OperationId;
 import dev.hedgerow.kernel.Page;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -103,6 +104,47 @@ class OutcomesTest {
                             Event.EventType.CLAIMED,
                             Event.EventType.STEP_STARTED,
                             Event.EventType.FAILED);
+        });
+    }
+
+    @Test
+    void erasureSeesTheErrorsOfEarlierAttemptsButNotEveryStep() {
+        Fixture.play(fixture -> {
+            var errors = new ArrayDeque<>(List.of("first", "second"));
+            var type =
+                    TestRequest.Type.of(
+                                    "flaky",
+                                    (_, steps) -> {
+                                        if (!errors.isEmpty()) {
+                                            fail(
+                                                    steps,
+                                                    HedgerowException.of(
+                                                            Failure.LOCKED, errors.remove()));
+                                        }
+                                    })
+                            .with(
+                                    new RetryPolicy(
+                                            3,
+                                            Duration.ofSeconds(1),
+                                            Duration.ofSeconds(1),
+                                            Set.of()));
+            fixture.runner(type);
+            OperationId id = fixture.enqueue(type, "a");
+            assertThat(fixture.endedWithin(id, Duration.ofMinutes(1)).state())
+                    .isEqualTo(State.SUCCEEDED);
+            var seen = new ArrayList<String>();
+
+            int erased =
+                    fixture.operations.erase(
+                            each -> {
+                                seen.add(each.fault().map(OperationError::sentence).orElse("none"));
+                                return seen.getLast().equals("first");
+                            },
+                            fixture.store.versions().settle(_ -> {}));
+
+            assertThat(erased).isOne();
+            assertThat(seen).containsOnly("first", "second");
+            assertThat(fixture.operations.find(id)).isEmpty();
         });
     }
 

@@ -12,6 +12,7 @@ import dev.hedgerow.operations.Priority;
 import dev.hedgerow.operations.State;
 import dev.hedgerow.operations.Status;
 import dev.hedgerow.operations.Target;
+import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -116,6 +117,15 @@ public final class OperationCodec {
             case Status.Cancelled cancelled -> row.put("at", cancelled.at().toString());
             case Status.Expired expired -> row.put("at", expired.at().toString());
         }
+    }
+
+    /**
+     * False if a record has not ended and has no error. This avoids parsing: quotes inside of JSON
+     * strings are escaped, and every ended state has the member {@code at}.
+     */
+    static boolean mayHaveOutcome(byte[] value) {
+        String text = new String(value, StandardCharsets.ISO_8859_1);
+        return text.contains("\"at\":") || text.contains("\"lastFault\":");
     }
 
     /** Decodes an operation. Fails with CORRUPT if this version cannot read the row. */

@@ -27,11 +27,20 @@ public final class RecordEraser {
         var matching = new LinkedHashSet<OperationId>();
         OperationId previous = null;
         boolean hasEnded = false;
+        boolean hasDecoded = false;
         for (Store.Version version : store.versions().scan(Keys.records(), upTo)) {
             OperationId id = Keys.lastId(version.key());
+            boolean isNewest = !id.equals(previous);
+            // Each step adds versions that differ only in their progress.
+            if (!isNewest
+                    && hasDecoded
+                    && version.value().filter(OperationCodec::mayHaveOutcome).isEmpty()) {
+                continue;
+            }
             Optional<Operation> operation =
                     version.value().map(value -> OperationCodec.decode(id, value));
-            if (!id.equals(previous)) {
+            hasDecoded = operation.isPresent();
+            if (isNewest) {
                 previous = id;
                 hasEnded = operation.map(each -> each.state().ended()).orElse(true);
             }
