@@ -20,6 +20,7 @@ import dev.hedgerow.store.version.TombstoneRangeCache;
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
 import java.time.Duration;
+import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.locks.Condition;
 import java.util.concurrent.locks.ReentrantLock;
@@ -165,12 +166,17 @@ public final class GarbageCollector {
     }
 
     /**
-     * Removes all garbage of a range now, without advancing a horizon.
+     * Removes all garbage of some ranges now, without advancing a horizon.
      *
-     * @return false if open snapshots have kept some of it, or the store was closed
+     * @return the ranges in which garbage remains, because of open snapshots or a closed store
      */
-    public boolean collect(KeyRange keys) {
+    public List<KeyRange> collect(List<KeyRange> ranges) {
+        // This reads all protections of the store, which can cost more than a small range.
         var history = new ReadableHistory(horizon, readers);
+        return ranges.stream().filter(keys -> !collect(history, keys)).toList();
+    }
+
+    private boolean collect(ReadableHistory history, KeyRange keys) {
         byte[] from = StorageFormat.beforeVersions(keys.from().bytes());
         boolean isComplete = true;
         while (from != null && !isClosed()) {

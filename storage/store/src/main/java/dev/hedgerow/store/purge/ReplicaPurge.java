@@ -129,9 +129,7 @@ final class ReplicaPurge {
         switch (request.step()) {
             case FLUSH -> storage.flush();
             case COMPACT -> {
-                for (KeyRange keys : request.ranges()) {
-                    var _ = collector.collect(keys);
-                }
+                var _ = collector.collect(request.ranges());
                 RangeCompactor.compact(storage, request.ranges());
             }
             case CLEAN -> clean(request.ranges());
@@ -157,7 +155,9 @@ final class ReplicaPurge {
                     Failure.NOT_READY, "The server is starting; try again in a moment");
         }
         awaitReaders(() -> remove.test(ranges));
-        ranges.forEach(keys -> awaitReaders(() -> collector.collect(keys)));
+        for (KeyRange pinned : collector.collect(ranges)) {
+            awaitReaders(() -> collector.collect(List.of(pinned)).isEmpty());
+        }
         collector.forgetPosition();
         replica.tombstoneRanges().clear();
         RangeCompactor.compact(storage, ranges);
