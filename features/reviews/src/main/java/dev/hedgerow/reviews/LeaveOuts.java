@@ -36,6 +36,7 @@ import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicReference;
@@ -427,8 +428,11 @@ final class LeaveOuts {
             int count = keys.size();
             boolean restores =
                     keys.stream().anyMatch(key -> ReviewIndex.between(key, base, base).isPresent());
+            if (restores && review.isStanding()) {
+                removeTargetAdditions(keys, graph, review, source);
+                addDependents(keys, base, source);
+            }
             if (source.schema().isOpen()) {
-
                 RowReverts.addRetiredIds(keys);
             }
             return new Plan(
@@ -443,6 +447,16 @@ final class LeaveOuts {
                             ? erasable(graph, review, opened.index(), request.ids())
                             : List.of());
         }
+    }
+
+    /**
+     * A merge keeps the rows that only the target has added. If the branch got copies, it would
+     * propose them as new once the target deletes them.
+     */
+    private static void removeTargetAdditions(
+            Set<EntityKey> keys, Graph graph, StoredReview review, GraphView source) {
+        Set<EntityKey> changed = graph.changedBySource(review.merge(Map.of()));
+        keys.removeIf(key -> !changed.contains(key) && RowReverts.content(source, key).isEmpty());
     }
 
     private static List<Row> uninterpreted(ReviewIndex index) {

@@ -218,6 +218,40 @@ final class FactReviewTest extends MemoryFixture {
                 .containsExactly("~ \"10 March\", \"In Oslo\" → \"24 March in Bonn\"");
     }
 
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void leaveOutDoesNotProposeTheFactOfAnotherAgent(boolean isForgotten) {
+        robin.remember("Finn sells tea.", "Finn");
+        robin.publish();
+        wren.call("forget", Map.of("entities", List.of("Finn")));
+        wren.remember("It rains.");
+        String review = wren.propose();
+        String id = robin.remember("Finn is ill.", "Finn");
+        robin.publish();
+        memory.read(review).resolve("theirs");
+        Reading reading = memory.read(review);
+        ok(
+                reading.act(
+                        "leave-out",
+                        Map.of(
+                                "ids",
+                                List.of(reading.group("Finn is ill.").get("id")),
+                                "ifFrom",
+                                reading.effect().get("fromCommit"),
+                                "withDependents",
+                                true)));
+        if (isForgotten) {
+            robin.call("forget", Map.of("facts", List.of(id)));
+            robin.publish();
+        }
+
+        assertThat(memory.read(review).facts("insert")).containsExactly("It rains.");
+        ok(memory.read(review).merge());
+        assertThat(memory.column("MATCH (f:Fact)-[:ABOUT]->(:Entity {name: 'Finn'}) RETURN f.text"))
+                .isEqualTo(isForgotten ? List.of() : List.of("Finn is ill."));
+        assertThat(wren.recall(ALL)).hasSize(isForgotten ? 1 : 2).hasSameElementsAs(memory.main());
+    }
+
     @Test
     void equalReplacementsDoNotConflict() {
         String id = robin.remember("3 March");
