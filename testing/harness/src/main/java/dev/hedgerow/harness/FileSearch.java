@@ -10,6 +10,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Predicate;
+import java.util.stream.Collectors;
 
 /**
  * Searches all files of a directory for a text, also inside of the LZ4 blocks of RocksDB's tables.
@@ -37,10 +38,38 @@ public final class FileSearch {
 
     /** The files that contain one of the texts. Each is decompressed only once. */
     public static List<Path> filesWithAny(Path directory, List<String> texts) {
-        Predicate<String> matches = content -> texts.stream().anyMatch(content::contains);
+        Predicate<String> matches = containsAny(texts);
         return below(directory).stream()
                 .filter(path -> !Files.isDirectory(path) && contains(path, matches))
                 .toList();
+    }
+
+    /** One pass over the content, with a filter on the first two characters of the texts. */
+    private static Predicate<String> containsAny(List<String> texts) {
+        if (texts.stream().anyMatch(text -> text.length() < 2)) {
+            throw new IllegalArgumentException(
+                    "Texts must have at least 2 characters, got " + texts);
+        }
+        var byPrefix = texts.stream().collect(Collectors.groupingBy(text -> prefix(text, 0)));
+        var isPrefix = new boolean[1 << 16];
+        byPrefix.keySet().forEach(prefix -> isPrefix[prefix] = true);
+        return content -> {
+            for (int i = 0; i + 1 < content.length(); i++) {
+                int prefix = prefix(content, i);
+                if (isPrefix[prefix]) {
+                    for (String text : byPrefix.getOrDefault(prefix, List.of())) {
+                        if (content.startsWith(text, i)) {
+                            return true;
+                        }
+                    }
+                }
+            }
+            return false;
+        };
+    }
+
+    private static int prefix(String text, int index) {
+        return (text.charAt(index) << 8 | text.charAt(index + 1)) & 0xffff;
     }
 
     /**
