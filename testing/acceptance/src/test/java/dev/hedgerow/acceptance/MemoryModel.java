@@ -60,10 +60,9 @@ final class MemoryModel {
     private final Set<String> reviewedTexts = new HashSet<>();
     private final Map<String, Integer> seen = new TreeMap<>();
     private final List<String> steps = new ArrayList<>();
-    private final Set<String> links = new HashSet<>();
 
-    /** Whether the last write had an earlier link, which restores it if the review deletes it. */
-    private boolean hasRepeatedLink;
+    /** The ids of all links that main has ever had. A review can delete only these. */
+    private final Set<String> reviewedLinks = new HashSet<>();
 
     private int serial;
     private final MemoryIsolation isolation;
@@ -302,8 +301,6 @@ final class MemoryModel {
                         Optional.of(isEverywhere));
         List<String> two = List.of(pick(ENTITIES.subList(0, 5)), pick(ENTITIES.subList(5, 8)));
         int extra = random.nextInt(8);
-        String link = List.of(learner.scope, extra, two).toString().toLowerCase(Locale.ROOT);
-        hasRepeatedLink = extra < 2 && !links.add(link);
         var body =
                 new Memory.Remember(
                         Optional.of(List.of(fact)),
@@ -336,6 +333,11 @@ final class MemoryModel {
                 Stream.generate(() -> pick(ENTITIES))
                         .limit(known.isEmpty() ? random.nextInt(3) : 0)
                         .toList();
+        Optional<Review> returned =
+                learner.review.filter(
+                        each -> each.state().equals("changes_requested") && known.isEmpty());
+        var deleted = new HashSet<>(reviewedLinks);
+        returned.ifPresent(_ -> links(learner.branch).forEach(deleted::remove));
         Memory.Written written = send(learner, text, about, List.of(), fact.scope().isEmpty());
         String id = written.ids().getFirst();
         assertThat(known.contains(id)).isEqualTo(!known.isEmpty());
@@ -347,16 +349,21 @@ final class MemoryModel {
                             .formatted(Long.parseLong(id, 36));
             idsByKey.put(person.rows(learner.branch, cypher).getFirst().getFirst(), id);
         }
-        Optional<Review> returned =
-                learner.review.filter(each ->
-                        each.state().equals("changes_requested")
-                                && known.isEmpty()
-                                && !hasRepeatedLink);
+        // Restoring a deleted link revises the review.
+        Optional<Review> unanswered =
+                returned.filter(_ -> links(learner.branch).noneMatch(deleted::contains));
         written(learner);
-        returned.ifPresent(each ->
+        unanswered.ifPresent(each ->
                 assertThat(person.show(each.id()).state())
                         .as("after a new fact")
                         .isIn("changes_requested", "closed"));
+    }
+
+    private Stream<String> links(String branch) {
+        return person
+                .rows(branch, "MATCH ()-[r]->() WHERE type(r) <> 'ABOUT' RETURN elementId(r)")
+                .stream()
+                .map(List::getFirst);
     }
 
     private boolean isReplaced(
@@ -600,6 +607,7 @@ final class MemoryModel {
         learner.proposed.forEach((id, version) ->
                 learner.followed.compute(id, (_, _) -> version.fact().orElse(null)));
         learner.isHeld = false;
+        links("main").forEach(reviewedLinks::add);
     }
 
     private void decide(Learner learner, Review review) {
