@@ -141,8 +141,9 @@ class HostileTenantTest {
         ok(query(hostile, "merged", "UNWIND range(1, 20000) AS i CREATE (:M {i: i})"));
         disks.forEach(disk -> disk.leave(FREE_BYTES));
 
-        // The later attacks take the memory that this one needs to make its versions.
+        // The later attacks take the memory that these two need to reach their own limits.
         holdOldVersions(tokens);
+        plan(hostile, RepetitiveInputsTest.pairs(490, 100));
         occupyWorkers(hostile, 4 * servers.size());
         takeAndKeep(each -> tokens.get(each % TOKENS));
         keepBusy(each -> tokens.get(each % TOKENS));
@@ -200,8 +201,14 @@ class HostileTenantTest {
     /** Conversions that outlast the test. The request itself tries only the first 10,000 rows. */
     private void occupyWorkers(String token, int workers) {
         String schema = "node A { id: I64 @key  v: I64? %s }";
+        // The other members of a cluster have nothing else to do.
+        String terms =
+                IntStream.range(7, 17)
+                        .mapToObj(each -> "(a * b + id + %1$d) %% %1$d".formatted(each))
+                        .collect(Collectors.joining(" + "));
         String slow =
-                "@convert(\"CASE WHEN id <= 10000 THEN 1 ELSE reduce(s = 0, a IN range(1, 100) | s + reduce(t = 0, b IN range(1, 900) | t + (a * b + id) % 7)) END\")";
+                "@convert(\"CASE WHEN id <= 10000 THEN 1 ELSE reduce(s = 0, a IN range(1, 100) | s + reduce(t = 0, b IN range(1, 900) | t + %s)) END\")"
+                        .formatted(terms);
         for (int i = 0; i < workers; i++) {
             ok(
                     post(
@@ -335,14 +342,11 @@ class HostileTenantTest {
     private void planSchemas(Function<Integer, String> token) {
         List<String> schemas =
                 List.of(RepetitiveInputsTest.pairs(10, 10), RepetitiveInputsTest.pairs(490, 100));
-        repeat(
-                2,
-                each ->
-                        post(
-                                        token.apply(each),
-                                        "/v1/graphs/typed/schema/plan",
-                                        Map.of("schema", schemas.get(each % 2)))
-                                .isObject());
+        repeat(2, each -> plan(token.apply(each), schemas.get(each % 2)).isObject());
+    }
+
+    private JsonNode plan(String token, String schema) {
+        return post(token, "/v1/graphs/typed/schema/plan", Map.of("schema", schema));
     }
 
     /** Repeats a step on some threads while it returns true. It gets a new number each time. */
