@@ -35,6 +35,7 @@ final class PackagesTest {
                     "dev.hedgerow.sources.SourceStore",
                     "dev.hedgerow.testsupport.EmbeddingServer",
                     "dev.hedgerow.testsupport.Mutant",
+                    "dev.hedgerow.testsupport.SkippingClock",
                     "dev.hedgerow.testsupport.TestStores",
                     "dev.hedgerow.uploads.ImportProposal");
 
