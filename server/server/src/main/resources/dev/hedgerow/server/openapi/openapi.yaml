@@ -474,7 +474,7 @@ paths:
     get:
       tags: [Row]
       operationId: feed
-      description: "Lists the commits of a branch after a position, oldest first, with their schema changes and changed rows. `after` is a commit or the `next` of a page; without it, the feed starts at the first commit. A page ends after `limit` commits, `maxRows` rows or about 4 MiB, and a commit that does not fit continues on the next page.\n\nA position that the branch does not contain fails with `commit_not_found`, and one whose next rows are no longer kept with `history_gone`. Take a new snapshot then."
+      description: "Lists the commits of a branch after a position, oldest first, with their schema changes and changed rows. `after` is a commit or the `next` of a page; without it, the feed starts at the first commit. A page ends after `limit` commits, `maxRows` rows or about 4 MiB (at most 0.5% of the server's heap). A commit that does not fit continues on the next page.\n\nA position that the branch does not contain fails with `commit_not_found`, and one whose next rows are no longer kept with `history_gone`. Take a new snapshot then."
       parameters:
         - {name: graph, in: path, required: true, description: "The name or id of a graph", schema: {type: string}}
         - {name: "on", in: query, description: "A branch. Default: `main`.", schema: {type: string}}
