@@ -25,6 +25,7 @@ import dev.hedgerow.kernel.CommitTimestamp;
 import dev.hedgerow.kernel.Failure;
 import dev.hedgerow.kernel.HedgerowException;
 import dev.hedgerow.reviews.ReviewIndex.Row;
+import dev.hedgerow.reviews.StoredReview.Decision;
 import dev.hedgerow.schema.EdgeType;
 import dev.hedgerow.schema.OpenRow;
 import dev.hedgerow.schema.Schema;
@@ -40,6 +41,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import java.util.stream.StreamSupport;
@@ -402,6 +404,8 @@ final class LeaveOuts {
         try (GraphView base = graph.view(at)) {
             requireSameTypes(review, base.schema(), source.schema());
             requireSameTypes(review, source.schema(), opened.index().preview().schema());
+            Predicate<EntityKey> isOnlyInTarget = onlyInTarget(graph, review, base, source);
+            requireNoDiscardedCopy(rows, reviews.decisions(graph, review), isOnlyInTarget);
             Set<EntityKey> keys =
                     rows.stream()
                             .map(Row::key)
@@ -411,52 +415,87 @@ final class LeaveOuts {
                 keys.removeAll(review.part().orElseThrow().without());
             }
             addImplied(keys, opened.index().implied(), graph, review, base, source);
-            int selected = keys.size();
+            Set<EntityKey> selected = new HashSet<>(keys);
             var moves = new MovePairs(uninterpreted(opened.index()));
             if (request.withDependents().orElse(false) || !request.splitMoves().orElse(false)) {
                 keys.addAll(moves.involving(keys));
             }
             addDependents(keys, base, source);
+            addDeletedEnds(keys, opened.target(), base, source);
+            // A merge keeps the nodes that the target has added.
+            keys.removeIf(key -> key instanceof EntityKey.NodeKey && isOnlyInTarget.test(key));
             review.part().ifPresent(part -> keys.removeAll(part.without()));
             requireSameMeaning(review, keys, base, source);
-            List<ReviewEvent.Line> all =
-                    RowReverts.describe(
-                            core, reviews.interpreter(), graph, keys.stream(), base, source);
-            Listed dependents = listed(graph, keys.stream().skip(selected).toList(), base, source);
+            List<EntityKey> shown = List.copyOf(keys);
+            List<EntityKey> dependents =
+                    shown.stream().filter(key -> !selected.contains(key)).toList();
             Listed counterparts =
                     listed(graph, moves.possiblePartners(keys), opened.target(), source);
-            int count = keys.size();
             boolean restores =
                     keys.stream().anyMatch(key -> ReviewIndex.between(key, base, base).isPresent());
-            if (restores && review.isStanding()) {
-                removeTargetAdditions(keys, graph, review, source);
-                addDependents(keys, base, source);
-            }
+            // A branch with copies of these would propose them once the target deletes them.
+            keys.removeIf(isOnlyInTarget);
             if (source.schema().isOpen()) {
                 RowReverts.addRetiredIds(keys);
             }
             return new Plan(
                     keys,
                     restores,
-                    count,
-                    dependents,
+                    shown.size(),
+                    listed(graph, dependents, base, source),
                     counterparts,
-                    all,
-                    RowReverts.scopes(reviews.interpreter(), review, keys, base, source),
+                    RowReverts.describe(
+                            core, reviews.interpreter(), graph, shown.stream(), base, source),
+                    RowReverts.scopes(reviews.interpreter(), review, shown, base, source),
                     request.erase().orElse(false)
                             ? erasable(graph, review, opened.index(), request.ids())
                             : List.of());
         }
     }
 
+    /** Tests whether a row was added by the target, and was never on the branch. */
+    private static Predicate<EntityKey> onlyInTarget(
+            Graph graph, StoredReview review, GraphView base, GraphView source) {
+        Predicate<EntityKey> wasOnBranch =
+                review.isStanding()
+                        ? graph.changedBySource(review.merge(Map.of()))::contains
+                        : key -> RowReverts.content(base, key).isPresent();
+        return key -> RowReverts.content(source, key).isEmpty() && !wasOnBranch.test(key);
+    }
+
     /**
-     * A merge keeps the rows that only the target has added. If the branch got copies, it would
-     * propose them as new once the target deletes them.
+     * A row that the target has created again under a new id is deleted by a resolution (decision
+     * 0148), so no commit on the branch can keep it or its relationships.
      */
-    private static void removeTargetAdditions(
-            Set<EntityKey> keys, Graph graph, StoredReview review, GraphView source) {
-        Set<EntityKey> changed = graph.changedBySource(review.merge(Map.of()));
-        keys.removeIf(key -> !changed.contains(key) && RowReverts.content(source, key).isEmpty());
+    private static void requireNoDiscardedCopy(
+            List<Row> rows, Map<String, Decision> decisions, Predicate<EntityKey> isOnlyInTarget) {
+        for (Row row : rows) {
+            for (EntityKey key :
+                    Stream.concat(Stream.of(row.key()), row.nodes().stream()).toList()) {
+                Decision decision = decisions.get(key.toString());
+                if (decision != null
+                        && decision.choice() instanceof MergeRequest.Resolution.Theirs
+                        && isOnlyInTarget.test(key)) {
+                    throw HedgerowException.of(
+                            Failure.WRONG_STATE,
+                            "Cannot leave out the row %s: it is deleted by the resolution of the conflict %s. To keep the row, resolve that conflict with 'ours'"
+                                    .formatted(row.id(), key));
+                }
+            }
+        }
+    }
+
+    /** A new relationship of the target stays only with the ends that the branch has deleted. */
+    private static void addDeletedEnds(
+            Set<EntityKey> keys, GraphView target, GraphView base, GraphView source) {
+        for (EntityKey key : List.copyOf(keys)) {
+            if (key instanceof EntityKey.EdgeKey edge && RowViews.find(base, edge).isEmpty()) {
+                RowViews.find(target, edge).stream()
+                        .flatMap(added -> Stream.of(added.source(), added.target()))
+                        .filter(end -> RowViews.find(source, end).isEmpty())
+                        .forEach(keys::add);
+            }
+        }
     }
 
     private static List<Row> uninterpreted(ReviewIndex index) {

@@ -230,16 +230,9 @@ final class FactReviewTest extends MemoryFixture {
         robin.publish();
         memory.read(review).resolve("theirs");
         Reading reading = memory.read(review);
-        ok(
-                reading.act(
-                        "leave-out",
-                        Map.of(
-                                "ids",
-                                List.of(reading.group("Finn is ill.").get("id")),
-                                "ifFrom",
-                                reading.effect().get("fromCommit"),
-                                "withDependents",
-                                true)));
+        JsonNode trimmed = ok(reading.leaveOut("Finn is ill.", false)).json();
+        assertThat(trimmed.get("rows").asInt()).as("Finn and the relationship").isEqualTo(2);
+        assertThat(trimmed.has("commit")).as(trimmed::toString).isTrue();
         if (isForgotten) {
             robin.call("forget", Map.of("facts", List.of(id)));
             robin.publish();
@@ -250,6 +243,27 @@ final class FactReviewTest extends MemoryFixture {
         assertThat(memory.column("MATCH (f:Fact)-[:ABOUT]->(:Entity {name: 'Finn'}) RETURN f.text"))
                 .isEqualTo(isForgotten ? List.of() : List.of("Finn is ill."));
         assertThat(wren.recall(ALL)).hasSize(isForgotten ? 1 : 2).hasSameElementsAs(memory.main());
+    }
+
+    @Test
+    void leaveOutRejectsADeletionThatOnlyAResolutionCauses() {
+        String id = robin.remember("Finn is ill.");
+        robin.publish();
+        wren.call("forget", Map.of("facts", List.of(id)));
+        wren.remember("It rains.");
+        String review = wren.propose();
+        robin.call("forget", Map.of("facts", List.of(id)));
+        robin.publish();
+        robin.remember("Finn is ill.");
+        robin.publish();
+        memory.read(review).resolve("theirs");
+
+        assertThat(memory.read(review).leaveOut("Finn is ill.", false).body())
+                .contains("wrong_state", "resolve that conflict with 'ours'");
+
+        memory.read(review).resolve("ours");
+        ok(memory.read(review).merge());
+        assertThat(memory.main()).containsExactlyInAnyOrder("Finn is ill.", "It rains.");
     }
 
     @Test

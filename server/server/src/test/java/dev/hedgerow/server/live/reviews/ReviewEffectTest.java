@@ -21,6 +21,7 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 import tools.jackson.databind.JsonNode;
 
 /** The text of a review hides nothing, and its merge is bound to it. */
@@ -351,6 +352,79 @@ final class ReviewEffectTest {
         assertThat(leaveOut(review, "mallory").body())
                 .contains("schema change that affects existing rows");
         ok(leaveOut(review, "new"));
+    }
+
+    private void resolve(String review, String side) {
+        var resolutions =
+                get(review + "/conflicts")
+                        .get("conflicts")
+                        .valueStream()
+                        .map(each ->
+                                Map.of(
+                                        "conflict",
+                                        each.at("/conflict/id"),
+                                        "digest",
+                                        each.at("/conflict/digest"),
+                                        "take",
+                                        side))
+                        .toList();
+        String path = graph + review + "/resolutions";
+        ok(server.ask(server.token(), "PUT", path, Map.of("resolutions", resolutions)));
+    }
+
+    private Answer leaveOutRow(String review, String label, boolean withDependents) {
+        List<JsonNode> ids =
+                get(review + "/changes")
+                        .get("changes")
+                        .valueStream()
+                        .map(change -> change.get("view"))
+                        .filter(view -> view.get("label").asString().equals(label))
+                        .map(view -> view.get("id"))
+                        .toList();
+        return post(
+                review + "/leave-out",
+                Map.of(
+                        "ids",
+                        ids,
+                        "ifFrom",
+                        get(review).at("/effect/fromCommit"),
+                        "withDependents",
+                        withDependents));
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {"", "node Account { name: String @key }\nedge Pays: Account -> Account"})
+    void leavingOutARelationshipOfTheTargetRestoresItsDeletedEnd(String schema) {
+        create(schema, "CREATE (:Account {name: 'a'}), (:Account {name: 'b'})");
+        run("dev", "MATCH (a {name: 'a'}) DELETE a CREATE (:Account {name: 'c'})");
+        run("main", "MATCH (a {name: 'a'}), (b {name: 'b'}) CREATE (a)-[:Pays]->(b)");
+        String review = open("dev");
+        resolve(review, "theirs");
+
+        assertThat(ok(leaveOutRow(review, "Pays", false)).json().has("commit")).isFalse();
+        String rest = ok(leaveOutRow(review, "Pays", true)).text("commit");
+        ok(post(review + "/merge", Map.of("ifFrom", rest)));
+
+        assertThat(run("main", "RETURN COUNT { () }, COUNT { ()-->() }").at("/rows/0"))
+                .hasToString("[3,1]");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"Seat", "NEAR"})
+    void leavingOutRejectsADeletionThatOnlyAResolutionCauses(String label) {
+        create("", "CREATE (:Seat {name: 'a'}), (:Door)");
+        run("dev", "MATCH (s:Seat) DELETE s");
+        run("main", "MATCH (s:Seat), (d:Door) DELETE s CREATE (:Seat {name: 'a'})-[:NEAR]->(d)");
+        String review = open("dev");
+        resolve(review, "theirs");
+
+        assertThat(leaveOutRow(review, label, true).body())
+                .contains("wrong_state", "resolve that conflict with 'ours'");
+
+        resolve(review, "ours");
+        ok(post(review + "/merge", Map.of()));
+        assertThat(run("main", "MATCH (s:Seat)-->() RETURN s.name").get("rows")).hasSize(1);
     }
 
     @Test
