@@ -11,21 +11,21 @@ tck:
 
 benchmarks:
   bolt:
-    date: "2026-12-30"
-    commit: "40c10e17a"
-    peer: Neo4j 2026.10
+    date: "2027-01-03"
+    commit: "fae2c929e"
+    peer: Neo4j 2026.08
     command: "./hedgerow bench bolt --neo4j=NEO4J_HOME --python=venv/bin/python  # with neo4j and numpy"
     jit: excluded
     notes: >-
       Each ratio is a geometric mean, with the best and the worst workload in brackets. Single workloads vary by a third between runs.
-      The small writes win only through the two that index a vector. The other six are at 0.9 to 1.5.
-      The worst batch is the one during which a compaction starts. The next, at 1.9, sets one property of relationships with vectors.
+      The small writes draw level only through the two that index a vector. The other six are at 1.2 to 1.6.
+      The worst batches create nodes and set labels.
     rows:
-      - {work: "reads (0.23 to 0.78)", ratio: 0.47, summary: "Reads over Bolt"}
-      - {work: "text and vector search (0.16 to 0.64)", ratio: 0.42}
-      - {work: "small writes (0.18 to 1.53)", ratio: 0.79}
-      - {work: "batches (0.73 to 2.96)", ratio: 1.28, summary: "Batched writes over Bolt"}
-      - {work: "16 concurrent writers (0.86 to 1.57)", ratio: 1.19}
+      - {work: "reads (0.31 to 0.84)", ratio: 0.604, summary: "Reads over Bolt"}
+      - {work: "text and vector search (0.16 to 0.90)", ratio: 0.501}
+      - {work: "small writes (0.27 to 1.64)", ratio: 0.990}
+      - {work: "batches (0.78 to 2.06)", ratio: 1.292, summary: "Batched writes over Bolt"}
+      - {work: "16 concurrent writers (0.87 to 1.71)", ratio: 1.310}
 
   ladybug:
     date: "2027-01-03"
@@ -93,7 +93,7 @@ benchmarks:
     jit: excluded
     notes: >-
       Hedgerow wins two of the six workloads. These are single runs. Hedgerow's time is that of the whole server, and DoltLite's is the time inside the library.
-      The rows of `migrate` are newer: they are from the wheels of commit `668aa41f8`, on 2027-01-02. Those of `search` are from commit `2b0de7292`, on 2027-01-03.
+      The rows of `search` and `migrate` are newer: they are from the wheels of commits `2b0de7292` and `fae2c929e`, on 2027-01-03.
     rows:
       - {work: "search (typed)", ours: 25.52 s, theirs: 61.93 s}
       - {work: "search (open)", ours: 21.01 s, theirs: 61.93 s, summary: "1,000 branches, each with a write and a join"}
@@ -103,7 +103,7 @@ benchmarks:
       - {work: "clean (open)", ours: 9.14 s, theirs: 6.23 s}
       - {work: "replay (typed)", ours: 3.37 s, theirs: 1.17 s}
       - {work: "replay (open)", ours: 2.34 s, theirs: 1.17 s}
-      - {work: "migrate (typed)", ours: 37.57 s, theirs: 6.56 s}
-      - {work: "migrate (open)", ours: 65.65 s, theirs: 6.56 s, summary: "100 branches that each rewrite 30,000 rows"}
+      - {work: "migrate (typed)", ours: 53.29 s, theirs: 8.14 s}
+      - {work: "migrate (open)", ours: 100.80 s, theirs: 8.14 s, summary: "100 branches that each rewrite 30,000 rows"}
       - {work: "chain (typed)", ours: 15.77 s, theirs: 12.17 s}
       - {work: "chain (open)", ours: 16.04 s, theirs: 12.17 s}
