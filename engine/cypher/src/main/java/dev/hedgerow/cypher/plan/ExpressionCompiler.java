@@ -64,6 +64,9 @@ final class ExpressionCompiler {
     /** Whether the expression is a part of a constant, so that it is constant too. */
     private boolean inConstant;
 
+    /** The number of subexpressions so far. Its growth during a loop body is that body's cost. */
+    private int compiled;
+
     ExpressionCompiler(PlanContext context, QueryPlanner queries) {
         this.context = context;
         this.subqueries = new SubqueryCompiler(context, queries);
@@ -111,6 +114,7 @@ final class ExpressionCompiler {
      */
     private Evaluator compile(Expression expression, Scope scope, BitSet reads) {
         context.budget().step(EXPRESSION_STEPS);
+        compiled++;
         boolean outermost = !inConstant && ConstantEvaluator.isConstant(expression);
         inConstant |= outermost;
         Evaluator evaluator = evaluator(expression, scope, reads);
@@ -168,27 +172,27 @@ final class ExpressionCompiler {
     private Evaluator comprehension(ListComprehension list, Scope scope, BitSet reads) {
         Slot slot = context.slot(Slot.Kind.VALUE);
         Scope inner = scope.with(list.variable().name(), slot);
-        var comprehension =
-                new ListEvaluators.Comprehension(
-                        slot,
-                        compile(list.list(), scope, reads),
-                        optional(list.where(), inner, reads),
-                        optional(list.result(), inner, reads));
+        Evaluator elements = compile(list.list(), scope, reads);
+        int before = compiled;
+        Evaluator where = optional(list.where(), inner, reads);
+        Evaluator result = optional(list.result(), inner, reads);
         reads.clear(slot.index());
-        return comprehension;
+        return new ListEvaluators.Comprehension(slot, elements, where, result, costSince(before));
     }
 
     private Evaluator quantifier(Quantifier quantifier, Scope scope, BitSet reads) {
         Slot slot = context.slot(Slot.Kind.VALUE);
         Scope inner = scope.with(quantifier.variable().name(), slot);
-        var quantified =
-                new ListEvaluators.Quantified(
-                        quantifier.kind(),
-                        slot,
-                        compile(quantifier.list(), scope, reads),
-                        optional(quantifier.where(), inner, reads));
+        Evaluator elements = compile(quantifier.list(), scope, reads);
+        int before = compiled;
+        Evaluator where = optional(quantifier.where(), inner, reads);
         reads.clear(slot.index());
-        return quantified;
+        return new ListEvaluators.Quantified(
+                quantifier.kind(), slot, elements, where, costSince(before));
+    }
+
+    private int costSince(int before) {
+        return Math.max(1, compiled - before);
     }
 
     private Evaluator call(FunctionCall call, Scope scope, BitSet reads) {
@@ -382,16 +386,14 @@ final class ExpressionCompiler {
         Scope inner =
                 scope.with(reduce.accumulator().name(), accumulator)
                         .with(reduce.variable().name(), element);
-        var reduction =
-                new ListEvaluators.Reduction(
-                        accumulator,
-                        compile(reduce.initial(), scope, reads),
-                        element,
-                        compile(reduce.list(), scope, reads),
-                        compile(reduce.step(), inner, reads));
+        Evaluator initial = compile(reduce.initial(), scope, reads);
+        Evaluator list = compile(reduce.list(), scope, reads);
+        int before = compiled;
+        Evaluator step = compile(reduce.step(), inner, reads);
         reads.clear(accumulator.index());
         reads.clear(element.index());
-        return reduction;
+        return new ListEvaluators.Reduction(
+                accumulator, initial, element, list, step, costSince(before));
     }
 
     private Evaluator projection(MapProjection projection, Scope scope, BitSet reads) {

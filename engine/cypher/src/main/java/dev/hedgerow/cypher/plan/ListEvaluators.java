@@ -13,7 +13,11 @@ import dev.hedgerow.cypher.value.ValueFormat;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** Evaluators that visit the elements of a list. The element is in a slot of the row meanwhile. */
+/**
+ * Evaluators that visit the elements of a list. The element is in a slot of the row meanwhile. Each
+ * element charges {@code cost} steps to the budget, so that a large loop body does not delay
+ * checkpoints.
+ */
 final class ListEvaluators {
     private ListEvaluators() {}
 
@@ -27,7 +31,11 @@ final class ListEvaluators {
 
     /** {@code [x IN list WHERE condition | result]}. */
     record Comprehension(
-            Slot element, Evaluator list, @Nullable Evaluator where, @Nullable Evaluator result)
+            Slot element,
+            Evaluator list,
+            @Nullable Evaluator where,
+            @Nullable Evaluator result,
+            int cost)
             implements Evaluator {
         @Override
         public @Nullable Object value(Execution execution, Batch batch, int row) {
@@ -38,7 +46,7 @@ final class ListEvaluators {
             @Nullable Object[] column = batch.values(element.index());
             var results = new ListValue();
             for (Object each : elements(value)) {
-                execution.budget().step();
+                execution.budget().step(cost);
                 column[row] = each;
                 if (where == null || Conditions.isTrue(where.value(execution, batch, row))) {
                     results.append(
@@ -51,7 +59,8 @@ final class ListEvaluators {
     }
 
     /** {@code all(x IN list WHERE condition)} and its relatives, with unknown results. */
-    record Quantified(QuantifierKind kind, Slot element, Evaluator list, @Nullable Evaluator where)
+    record Quantified(
+            QuantifierKind kind, Slot element, Evaluator list, @Nullable Evaluator where, int cost)
             implements Evaluator {
         @Override
         public @Nullable Object value(Execution execution, Batch batch, int row) {
@@ -64,7 +73,7 @@ final class ListEvaluators {
             int no = 0;
             int unknown = 0;
             for (Object each : elements(value)) {
-                execution.budget().step();
+                execution.budget().step(cost);
                 column[row] = each;
                 Boolean holds =
                         Conditions.truth(where == null ? each : where.value(execution, batch, row));
@@ -92,7 +101,12 @@ final class ListEvaluators {
 
     /** {@code reduce(sum = initial, x IN list | step)}. */
     record Reduction(
-            Slot accumulator, Evaluator initial, Slot element, Evaluator list, Evaluator step)
+            Slot accumulator,
+            Evaluator initial,
+            Slot element,
+            Evaluator list,
+            Evaluator step,
+            int cost)
             implements Evaluator {
         @Override
         public @Nullable Object value(Execution execution, Batch batch, int row) {
@@ -102,7 +116,7 @@ final class ListEvaluators {
             }
             Object result = initial.value(execution, batch, row);
             for (Object each : elements(value)) {
-                execution.budget().step();
+                execution.budget().step(cost);
                 batch.values(accumulator.index())[row] = result;
                 batch.values(element.index())[row] = each;
                 result = step.value(execution, batch, row);
