@@ -9,7 +9,6 @@ import dev.hedgerow.cypher.Cypher;
 import dev.hedgerow.cypher.GraphData;
 import dev.hedgerow.cypher.PreparedQuery;
 import dev.hedgerow.cypher.QueryLimits;
-import dev.hedgerow.kernel.Clock;
 import dev.hedgerow.kernel.Environment;
 import dev.hedgerow.kernel.Failure;
 import dev.hedgerow.kernel.HashKey;
@@ -36,14 +35,13 @@ import org.jspecify.annotations.Nullable;
  * see.
  */
 public final class CypherExpressions implements Schemas.Expressions {
-    private static final Duration ROW_TIME_MAX = Duration.ofSeconds(2);
-    private static final Duration INTERVAL_MAX = Duration.ofMillis(10);
-    private static final Duration ROW_ELAPSED_MAX = Duration.ofSeconds(20);
+    /** A query reaches a checkpoint after 4,096 steps, so these take about a second of CPU time. */
+    private static final int ROW_CHECKPOINTS_MAX = 5_000;
+
     private static final Duration ROW_WAIT_MAX = Duration.ofHours(1);
     private static final long ROW_BYTES_MAX = 16 << 20;
 
     private final Cypher cypher;
-    private final Clock clock;
     private final GraphData empty =
             new TablesGraph(
                     new GraphTables(
@@ -57,7 +55,6 @@ public final class CypherExpressions implements Schemas.Expressions {
         // A merge converts a row again, and must get the same value. Plain uses of the time are
         // refused; this covers the rest, such as the offset of a zone for a time without a date.
         cypher = new Cypher(environment.withTime(InstantSource.fixed(Instant.EPOCH)));
-        clock = environment.clock();
     }
 
     @Override
@@ -79,8 +76,7 @@ public final class CypherExpressions implements Schemas.Expressions {
                     cypher.prepare(query + "\nRETURN " + text + "\nAS value", empty),
                     inputs,
                     result,
-                    empty,
-                    clock);
+                    empty);
         } catch (HedgerowException e) {
             if (e.failure() != Failure.CYPHER_INVALID) {
                 throw e;
@@ -109,22 +105,14 @@ public final class CypherExpressions implements Schemas.Expressions {
 
     /**
      * Yields to other work. Whether a row converts must not depend on that work, so its memory is
-     * not charged, and its waits do not count as the row's time. Nor do pauses of the collector or
-     * the operating system. Virtual threads have no CPU clock, so at most {@link #INTERVAL_MAX}
-     * counts between two checkpoints, which are normally less than a millisecond apart. Where they
-     * are not, {@link #ROW_ELAPSED_MAX} ends the row.
+     * not charged, and its limit counts checkpoints instead of time.
      */
     private static final class RowAccount implements ResourceAccount {
         private final ResourceAccount caller = ResourceAccount.current();
-        private final Clock clock;
-        private long chargedNanos;
-        private long elapsedNanos;
-        private long resumedNanos;
+        private int checkpoints;
 
-        RowAccount(Clock clock) {
-            this.clock = clock;
+        RowAccount() {
             caller.checkpoint();
-            resumedNanos = clock.nanos();
         }
 
         @Override
@@ -135,26 +123,17 @@ public final class CypherExpressions implements Schemas.Expressions {
 
         @Override
         public void checkpoint() {
-            long interval = clock.nanos() - resumedNanos;
-            elapsedNanos += interval;
-            chargedNanos += Math.min(interval, INTERVAL_MAX.toNanos());
-            if (chargedNanos > ROW_TIME_MAX.toNanos() || elapsedNanos > ROW_ELAPSED_MAX.toNanos()) {
+            if (++checkpoints > ROW_CHECKPOINTS_MAX) {
                 throw HedgerowException.of(
-                        Failure.DEADLINE_EXCEEDED,
-                        "the expression timed out after %d s on one row"
-                                .formatted(ROW_TIME_MAX.toSeconds()));
+                        Failure.LIMIT_EXCEEDED,
+                        "it exceeds the limit of about 20 million steps for one row");
             }
             caller.checkpoint();
-            resumedNanos = clock.nanos();
         }
     }
 
     private record Compiled(
-            PreparedQuery query,
-            List<Property> inputs,
-            Property result,
-            GraphData graph,
-            Clock clock)
+            PreparedQuery query, List<Property> inputs, Property result, GraphData graph)
             implements Schemas.Expression {
         @Override
         public Values.Outcome evaluate(List<@Nullable Object> values) {
@@ -166,7 +145,7 @@ public final class CypherExpressions implements Schemas.Expressions {
                         value == null ? null : new ColumnType(inputs.get(i).type()).visible(value));
             }
             var answer = new ArrayList<@Nullable Object>(1);
-            var account = new RowAccount(clock);
+            var account = new RowAccount();
             try {
                 query.run(
                         graph,

@@ -19,7 +19,7 @@ import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** A row may take two seconds to convert, but a transaction in a cluster has only ten. */
+/** A row may take seconds to convert, but a transaction in a cluster has only ten. */
 final class SlowConversionTest {
     private static final String SCHEMA = "node Person { name: String @key  age: I64? %s }";
 

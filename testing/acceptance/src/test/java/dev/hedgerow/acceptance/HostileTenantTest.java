@@ -162,18 +162,21 @@ class HostileTenantTest {
         ok(query(quiet, "main", "MATCH (p:P) RETURN count(DISTINCT p.name)"));
         // An index is an operation, and needs a worker.
         ok(query(quiet, "main", "CREATE INDEX FOR (o:Order) ON (o.round)"));
-        assertThat(
-                        ok(send(
-                                        operator,
-                                        "GET",
-                                        "/v1/operations?allTenants=true&state=in-flight",
-                                        "application/json",
-                                        ""))
-                                .get("operations"))
-                .as("the conversions of the hostile tenant")
-                .filteredOn(each -> each.get("kind").asString().equals("apply-schema"))
+        assertThat(conversions(operator, "in-flight"))
+                .as(() -> "the hostile conversions; ended: " + conversions(operator, "ended"))
                 .hasSizeGreaterThanOrEqualTo(4 * servers.size());
         servers.forEach(server -> assertThat(server.isRunning()).as(server::logTail).isTrue());
+    }
+
+    /** The progress and the error of each schema change in a state. */
+    private List<String> conversions(String operator, String state) {
+        String path = "/v1/operations?allTenants=true&state=" + state;
+        return ok(send(operator, "GET", path, "application/json", ""))
+                .get("operations")
+                .valueStream()
+                .filter(each -> each.get("kind").asString().equals("apply-schema"))
+                .map(each -> each.path("progress") + " " + each.path("failure"))
+                .toList();
     }
 
     /** Each transaction keeps 3 MB that the branch has no longer. */
