@@ -17,6 +17,7 @@ import dev.hedgerow.graph.ViewAddress;
 import dev.hedgerow.graph.WriteRequest;
 import dev.hedgerow.harness.Scale;
 import dev.hedgerow.harness.Seeds;
+import dev.hedgerow.harness.SystemTier;
 import dev.hedgerow.kernel.CommitTimestamp;
 import dev.hedgerow.kernel.Environment;
 import dev.hedgerow.kernel.Failure;
@@ -50,6 +51,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Old commits, branches and other schemas are derived from versions in memory or in files. */
+@SystemTier
 class DerivedVersionsTest {
     private static final String ITEMS =
             """

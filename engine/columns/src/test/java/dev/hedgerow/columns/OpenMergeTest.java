@@ -18,6 +18,7 @@ import dev.hedgerow.graph.MergeRequest.Resolution;
 import dev.hedgerow.graph.WriteRequest;
 import dev.hedgerow.harness.Scale;
 import dev.hedgerow.harness.Seeds;
+import dev.hedgerow.harness.SystemTier;
 import dev.hedgerow.kernel.Environment;
 import dev.hedgerow.kernel.HedgerowException;
 import dev.hedgerow.schema.Constraint;
@@ -47,6 +48,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** Merges of open graphs, in one transaction and as bulk loads. */
 @ParameterizedClass(name = "bulk: {0}")
 @ValueSource(booleans = {false, true})
+@SystemTier
 class OpenMergeTest {
     private static final MergeRequest MERGE = MergeRequest.of("dev", "main", "ann");
     private static final String UNIQUE = "node P { mail: Any? @unique }";

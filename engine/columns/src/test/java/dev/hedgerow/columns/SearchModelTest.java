@@ -15,6 +15,7 @@ import dev.hedgerow.graph.ViewAddress;
 import dev.hedgerow.harness.LongTier;
 import dev.hedgerow.harness.Scale;
 import dev.hedgerow.harness.Seeds;
+import dev.hedgerow.harness.SystemTier;
 import dev.hedgerow.kernel.Environment;
 import dev.hedgerow.kernel.ResourceAccount;
 import dev.hedgerow.search.SearchIndexes;
@@ -46,6 +47,7 @@ import org.junit.jupiter.api.io.TempDir;
  * Random histories with branches, merges, schema changes, restarts and damaged files. Each search
  * is compared with a fresh Lucene index of its version, or with brute force.
  */
+@SystemTier
 class SearchModelTest {
     private static final String OPEN =
             """

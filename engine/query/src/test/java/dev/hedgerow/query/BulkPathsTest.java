@@ -15,6 +15,7 @@ import dev.hedgerow.graph.LoadRequest;
 import dev.hedgerow.graph.ViewAddress;
 import dev.hedgerow.graph.WriteOutcome;
 import dev.hedgerow.harness.Seeds;
+import dev.hedgerow.harness.SystemTier;
 import dev.hedgerow.kernel.CommitTimestamp;
 import dev.hedgerow.kernel.Environment;
 import dev.hedgerow.kernel.GraphId;
@@ -50,6 +51,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Does the same work on two branches, with the paths for many rows forced on and off. */
+@SystemTier
 final class BulkPathsTest {
     private static final WriteAccess ANN = _ -> new WriteAccess.Author("ann", "", Optional.empty());
     private static final String TYPED =

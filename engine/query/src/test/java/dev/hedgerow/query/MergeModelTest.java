@@ -29,6 +29,7 @@ import dev.hedgerow.graph.ViewAddress;
 import dev.hedgerow.harness.LongTier;
 import dev.hedgerow.harness.Scale;
 import dev.hedgerow.harness.Seeds;
+import dev.hedgerow.harness.SystemTier;
 import dev.hedgerow.kernel.Environment;
 import dev.hedgerow.kernel.Failure;
 import dev.hedgerow.kernel.HedgerowException;
@@ -67,6 +68,7 @@ import org.junit.jupiter.api.io.TempDir;
  * are pinned, and the retention passes. The model forgets nothing, so none of this may change the
  * result of a merge. At the end, a dump, a fork and the reopened store have the same states.
  */
+@SystemTier
 class MergeModelTest {
     private static final int ROWS = 5;
     private static final int BRANCHES = 5;

@@ -11,6 +11,7 @@ import dev.hedgerow.graph.storage.GraphKeys;
 import dev.hedgerow.harness.LongTier;
 import dev.hedgerow.harness.Scale;
 import dev.hedgerow.harness.Seeds;
+import dev.hedgerow.harness.SystemTier;
 import dev.hedgerow.kernel.CommitTimestamp;
 import dev.hedgerow.kernel.Environment;
 import dev.hedgerow.kernel.Failure;
@@ -37,6 +38,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Deep and wide trees of branches: what they cost, and that they read like shallow ones. */
+@SystemTier
 final class BranchTreeTest {
     private static final String SCHEMA = TestGraph.PEOPLE.replace("age: I32?", "age: I32? @index");
     private static final NodeKey ANN = NodeKey.of("Person", "ann");

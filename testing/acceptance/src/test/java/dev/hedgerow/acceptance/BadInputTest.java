@@ -8,6 +8,7 @@ import dev.hedgerow.client.ClientException;
 import dev.hedgerow.client.GraphClient;
 import dev.hedgerow.client.HedgerowClient;
 import dev.hedgerow.harness.LongTier;
+import dev.hedgerow.harness.SystemTier;
 import dev.hedgerow.packagedserver.PackagedCommand;
 import dev.hedgerow.packagedserver.PackagedServer;
 import java.io.IOException;
@@ -32,6 +33,7 @@ import org.junit.jupiter.api.io.TempDir;
  * Invalid input of every kind: the error names the position and the fix, and nothing is written.
  */
 @Timeout(300)
+@SystemTier
 class BadInputTest {
     private static final String SCHEMA =
             """

@@ -3,6 +3,7 @@ package dev.hedgerow.acceptance;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Named.named;
 
+import dev.hedgerow.harness.SystemTier;
 import dev.hedgerow.packagedserver.PackagedServer;
 import java.net.URI;
 import java.net.http.HttpClient;
@@ -34,6 +35,7 @@ import tools.jackson.databind.json.JsonMapper;
  */
 @Timeout(300)
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
+@SystemTier
 class RepetitiveInputsTest {
     private static final JsonMapper JSON = new JsonMapper();
     private static final int TEXT = 1_040_000;

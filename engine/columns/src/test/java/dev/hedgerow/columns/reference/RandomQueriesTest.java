@@ -14,6 +14,7 @@ import dev.hedgerow.graph.WriteRequest;
 import dev.hedgerow.harness.LongTier;
 import dev.hedgerow.harness.Scale;
 import dev.hedgerow.harness.Seeds;
+import dev.hedgerow.harness.SystemTier;
 import dev.hedgerow.kernel.Deadline;
 import dev.hedgerow.kernel.Environment;
 import dev.hedgerow.store.Store;
@@ -42,6 +43,7 @@ import org.junit.jupiter.params.provider.ValueSource;
  * run.
  */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
+@SystemTier
 class RandomQueriesTest {
     private static final int QUERIES = Scale.of(20_000);
     private static final Duration SECONDS = Duration.ofSeconds(Long.getLong("seconds", 3_600));

@@ -11,6 +11,7 @@ import dev.hedgerow.cypher.tck.Scenario;
 import dev.hedgerow.cypher.tck.ScenarioGraph;
 import dev.hedgerow.cypher.tck.ScenarioRunner;
 import dev.hedgerow.cypher.tck.TestSuite;
+import dev.hedgerow.harness.SystemTier;
 import dev.hedgerow.kernel.Environment;
 import dev.hedgerow.simulationruntime.MemoryDisk;
 import dev.hedgerow.store.Stores;
@@ -25,6 +26,7 @@ import org.junit.jupiter.api.Test;
  * Runs the openCypher test suite on graphs in the store. Each scenario gets a schema for the data
  * that it creates.
  */
+@SystemTier
 class OpenCypherOnColumnsTest {
     private static final int PASSED_MIN = 3_780;
     private static final int PASSED_WITH_DATA_MIN = 920;

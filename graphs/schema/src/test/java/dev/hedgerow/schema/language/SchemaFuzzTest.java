@@ -2,6 +2,7 @@ package dev.hedgerow.schema.language;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.hedgerow.harness.SystemTier;
 import dev.hedgerow.kernel.Failure;
 import dev.hedgerow.kernel.HedgerowException;
 import dev.hedgerow.schema.Schema;
@@ -18,6 +19,7 @@ import org.junit.jupiter.api.Test;
 /**
  * Every text is parsed, or is refused with positions. A parsed schema can be printed and stored.
  */
+@SystemTier
 class SchemaFuzzTest {
     private static final List<String> PIECES =
             List.of(

@@ -10,6 +10,7 @@ import dev.hedgerow.core.access.AccessTokens;
 import dev.hedgerow.core.access.AuditLog;
 import dev.hedgerow.harness.Scale;
 import dev.hedgerow.harness.Seeds;
+import dev.hedgerow.harness.SystemTier;
 import dev.hedgerow.server.live.BoltDrivers;
 import dev.hedgerow.server.live.ForgedProvider;
 import dev.hedgerow.server.live.LiveServer;
@@ -37,6 +38,7 @@ import tools.jackson.databind.JsonNode;
 
 /** Grants, approvals, and their entries in the audit log. */
 @Timeout(240)
+@SystemTier
 final class PolicyTest {
     private static final List<String> ACTIONS =
             List.of("read", "write", "schema", "release", "approve", "create", "administer");

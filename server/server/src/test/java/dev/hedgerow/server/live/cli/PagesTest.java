@@ -31,6 +31,7 @@ import dev.hedgerow.fleet.Fleet;
 import dev.hedgerow.fleet.InstanceSpec;
 import dev.hedgerow.fleet.VolumeClaim;
 import dev.hedgerow.fleet.VolumeSpace;
+import dev.hedgerow.harness.SystemTier;
 import dev.hedgerow.kernel.Ids;
 import dev.hedgerow.server.live.LiveServer;
 import dev.hedgerow.server.live.Requests;
@@ -64,6 +65,7 @@ import org.junit.jupiter.params.provider.MethodSource;
  * to 2, and each list has at least 5 items. {@code test_pages.py} does the same for Python.
  */
 @Timeout(120)
+@SystemTier
 final class PagesTest {
     private static final int COUNT = 5;
 

@@ -13,6 +13,7 @@ import dev.hedgerow.harness.Eventually;
 import dev.hedgerow.harness.FileSearch;
 import dev.hedgerow.harness.Scale;
 import dev.hedgerow.harness.Seeds;
+import dev.hedgerow.harness.SystemTier;
 import dev.hedgerow.kernel.CommitTimestamp;
 import dev.hedgerow.search.Metric;
 import dev.hedgerow.server.live.ClonePair;
@@ -55,6 +56,7 @@ import tools.jackson.databind.JsonNode;
  * of branches. A consumer of the change feed must equal the export of main at each commit.
  */
 @Timeout(600)
+@SystemTier
 final class FeatureModelTest {
 
     /** Versions of a row with it are stored as deltas. */

@@ -4,6 +4,7 @@ import static dev.hedgerow.server.live.GraphTour.ok;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.hedgerow.harness.FileSearch;
+import dev.hedgerow.harness.SystemTier;
 import dev.hedgerow.server.live.LiveServer;
 import dev.hedgerow.server.live.LiveServer.Answer;
 import dev.hedgerow.server.live.uploads.ImportedGraph.Kind;
@@ -29,6 +30,7 @@ import tools.jackson.databind.JsonNode;
 /** Datasets together with reviews, rules, branches, schema changes, erasure and dumps. */
 @Timeout(120)
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
+@SystemTier
 final class DatasetTest {
     private static final String FILE = "people.csv";
     private static final String ALL = "MATCH (p:Person) RETURN p.name, p.age ORDER BY p.id";
