@@ -22,7 +22,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** A load of tables into an open graph shares CPU and memory with other callers. */
+/** A load of tables into an open graph, and its merge, share CPU and memory with other callers. */
 final class TableLoadAccountTest {
     private static final int NODES = 2_000;
 
@@ -89,6 +89,17 @@ final class TableLoadAccountTest {
     @Test
     void scanForTheKeyOfOneRowYieldsTheCpu() {
         assertThat(loadNodes(1).checkpoints).isGreaterThanOrEqualTo(NODES);
+    }
+
+    @Test
+    void mergeYieldsTheCpuForEachRow() {
+        test.graph.createBranch(CreateBranch.of("old", "ann"));
+        var _ = loadNodes(NODES + 100);
+        var account = new Account();
+
+        var _ = account.bind(() -> test.graph.merge(MergeRequest.of("main", "old", "ann")));
+
+        assertThat(account.checkpoints).isGreaterThanOrEqualTo(100);
     }
 
     @Test

@@ -15,6 +15,12 @@ import java.util.Map;
  * of waiting for the sender counts, so a slow consumer of an upload does not end it.
  */
 final class Body extends FilterInputStream {
+    /**
+     * A fast sender never makes the reader wait, so the reader takes a turn after this many bytes.
+     * A turn for each packet would starve uploads on a busy server.
+     */
+    private static final int TURN_BYTES = 1 << 20;
+
     private final long bytesMax;
     private final MinimumRate minimumRate;
     private final Clock clock;
@@ -50,7 +56,11 @@ final class Body extends FilterInputStream {
         ResourceAccount.current().pause();
         long begun = clock.nanos();
         int read = super.read(target, offset, length);
+        long before = count;
         count(read, begun);
+        if (count / TURN_BYTES > before / TURN_BYTES) {
+            ResourceAccount.current().checkpoint();
+        }
         return read;
     }
 

@@ -18,7 +18,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
-import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -31,7 +30,6 @@ public final class Gds {
     private static final String VERSION = "2.26.0";
 
     private static final String PREFIX = "gds.";
-    private static final Pattern NAME = Pattern.compile("(?i)gds`?\\.");
 
     private Gds() {}
 
@@ -126,8 +124,15 @@ public final class Gds {
      * Whether a statement can use these names. It does not parse, so a string can mislead it to
      * true.
      */
-    public static boolean occursIn(CharSequence statement) {
-        return NAME.matcher(statement).find();
+    public static boolean occursIn(String statement) {
+        // A cluster scans each request before admission, and a regular expression is too slow.
+        for (int dot = statement.indexOf('.'); dot >= 0; dot = statement.indexOf('.', dot + 1)) {
+            int end = statement.startsWith("`", dot - 1) ? dot - 1 : dot;
+            if (statement.regionMatches(true, end - 3, PREFIX, 0, 3)) {
+                return true;
+            }
+        }
+        return false;
     }
 
     /** What to use instead of a name that does not exist; empty unless it is in {@code gds}. */

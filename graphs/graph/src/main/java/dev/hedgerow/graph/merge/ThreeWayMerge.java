@@ -16,6 +16,7 @@ import dev.hedgerow.graph.migration.RowConverter;
 import dev.hedgerow.graph.storage.Ref;
 import dev.hedgerow.graph.storage.RowMapper;
 import dev.hedgerow.graph.storage.Violations;
+import dev.hedgerow.kernel.ResourceAccount;
 import dev.hedgerow.kernel.ValueMap;
 import dev.hedgerow.schema.EntityType;
 import dev.hedgerow.schema.NodeType;
@@ -133,6 +134,7 @@ final class ThreeWayMerge {
      * value.
      */
     @Nullable Map<Integer, Object> merge(RowVersions row) {
+        ResourceAccount.current().checkpoint();
         Map<Integer, Object> merged = choose(row);
         if (row.ref() instanceof Ref.NodeRef
                 && row.isCreatedTwice()

@@ -10,6 +10,7 @@ import dev.hedgerow.core.access.Principal;
 import dev.hedgerow.core.route.LineSink;
 import dev.hedgerow.core.route.Reply;
 import dev.hedgerow.database.host.Engine;
+import dev.hedgerow.http.HttpCall;
 import dev.hedgerow.kernel.ResourceAccount;
 import java.util.Set;
 import java.util.function.Consumer;
@@ -39,6 +40,9 @@ final class Admission {
                     StoredQueryEndpoints.RUN_STORED_QUERY,
                     TransactionEndpoints.RUN_STATEMENT);
 
+    /** Smaller bodies take less time to parse than a time slice lasts. */
+    private static final int LARGE_BODY_BYTES = 64 << 10;
+
     private final Engine engine;
     private final String account;
 
@@ -49,6 +53,13 @@ final class Admission {
 
     static boolean exempts(Endpoint<?, ?> endpoint) {
         return EXEMPT.contains(endpoint);
+    }
+
+    /** Receives a JSON body without a slot, and parses a large one in the caller's turn. */
+    <T> T parse(HttpCall call, Class<T> type) {
+        return call.hasBody() && call.bytes().length > LARGE_BODY_BYTES
+                ? engine.queries().serve(account, () -> call.body(type))
+                : call.body(type);
     }
 
     Reply serve(Supplier<Reply> handler) {

@@ -40,8 +40,12 @@ final class BoundRoute {
         call.allowQueryParameters(queryNames);
     }
 
-    /** Reads the body, unless it is an upload. */
-    Object request(HttpCall call) {
+    /**
+     * Reads the body, unless it is an upload.
+     *
+     * @param admission empty for a route without a caller
+     */
+    Object request(HttpCall call, Optional<Admission> admission) {
         if (!takesBody) {
             call.requireNoFields();
         }
@@ -53,7 +57,10 @@ final class BoundRoute {
                     case BODY ->
                             part.isOptional() && !call.hasBody()
                                     ? Optional.empty()
-                                    : Optional.of(call.body(part.type()));
+                                    : Optional.of(
+                                            admission.isPresent()
+                                                    ? admission.get().parse(call, part.type())
+                                                    : call.body(part.type()));
                 });
     }
 

@@ -167,12 +167,13 @@ public final class RestContext {
             return forwarded.get();
         }
         var routed = new RouteCall(call, principal);
-        Object request = bound.request(call);
+        Optional<Admission> admission = principal.map(each -> new Admission(core().engine(), each));
+        Object request = bound.request(call, admission);
         Supplier<Reply> handler = () -> handle(route, routed, request);
         Supplier<Reply> admitted =
-                principal.isEmpty() || Admission.exempts(endpoint)
+                admission.isEmpty() || Admission.exempts(endpoint)
                         ? handler
-                        : () -> new Admission(core().engine(), routed.principal()).serve(handler);
+                        : () -> admission.get().serve(handler);
         return endpoint.path().contains("{graph}") ? metered(admitted) : admitted.get();
     }
 

@@ -34,13 +34,14 @@ class AdmissionTest {
     @TempDir Path folder;
 
     @Test
-    void routesWaitForASlotExceptCancellationAndHealth() throws IOException {
+    void routesAndLargeBodiesWaitForASlotExceptCancellationAndHealth() throws IOException {
         var release = new CompletableFuture<Boolean>();
         try (var server = new LiveServer(folder);
                 var threads = Executors.newVirtualThreadPerTaskExecutor()) {
             Queries queries = server.runtime().core().queries();
             var holders = new AtomicInteger();
             List<CompletableFuture<Answer>> answers;
+            CompletableFuture<Answer> large;
             try {
                 for (int i = 0; i < 256; i++) {
                     threads.execute(() ->
@@ -59,6 +60,12 @@ class AdmissionTest {
                                 .toList();
                 Eventually.holds(
                         () -> assertThat(holders.get() + queries.load().waiting()).isEqualTo(259));
+                Map<String, String> body = Map.of("unknown", "x".repeat(100_000));
+                large =
+                        CompletableFuture.supplyAsync(
+                                () -> server.post("/v1/graphs/g/query", body), threads);
+                Eventually.holds(
+                        () -> assertThat(holders.get() + queries.load().waiting()).isEqualTo(260));
 
                 assertThat(server.get("/healthz").status()).isEqualTo(200);
                 assertThat(
@@ -73,6 +80,7 @@ class AdmissionTest {
                 release.complete(true);
             }
             assertThat(answers).allMatch(each -> each.join().status() == 200);
+            assertThat(large.join().code()).isEqualTo("invalid_request");
         }
     }
 
