@@ -4,6 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.hedgerow.files.Row;
 import dev.hedgerow.kernel.Environment;
+import dev.hedgerow.kernel.Failure;
+import dev.hedgerow.kernel.HedgerowException;
 import dev.hedgerow.schema.Property;
 import dev.hedgerow.schema.Schemas;
 import dev.hedgerow.schema.Values;
@@ -35,8 +37,30 @@ final class SlowConversionTest {
         }
     }
 
+    /** Its first page times out, like a transaction that has waited too long for a CPU. */
+    private record Starved(AtomicLong rows, List<Property> inputs) implements Schemas.Expression {
+        @Override
+        public Values.Outcome evaluate(List<@Nullable Object> values) {
+            if (rows.incrementAndGet() == 1) {
+                throw HedgerowException.of(Failure.DEADLINE_EXCEEDED);
+            }
+            return new Values.Typed(777L);
+        }
+    }
+
     @Test
     void eachSlowRowIsCommittedBeforeTheNext(@TempDir Path folder) {
+        assertThat(convert(folder, new Slow(skipped, List.of())))
+                .containsSubsequence(1L, 2L, 3L, 4L, 5L, 6L, 7L, 8L);
+    }
+
+    @Test
+    void pageThatTimesOutIsRepeated(@TempDir Path folder) {
+        assertThat(convert(folder, new Starved(new AtomicLong(), List.of()))).endsWith(8L);
+    }
+
+    /** Converts eight rows, and returns the reported progress. */
+    private List<Long> convert(Path folder, Schemas.Expression expression) {
         try (var test = new TestGraph(StoreKind.ROCKS, folder, SCHEMA.formatted(""))) {
             test.commit(
                     LongStream.range(0, 8).mapToObj(i -> test.person("p" + i)).toArray(Row[]::new));
@@ -45,7 +69,7 @@ final class SlowConversionTest {
                             test.store,
                             new Environment(clock, system.threads(), system.random()),
                             LoadRequest.Limits.temporary(),
-                            (_, _, _) -> new Slow(skipped, List.of()));
+                            (_, _, _) -> expression);
             Graph graph = graphs.find("default", "people").orElseThrow();
             var schema = Schemas.parse("s.pg", SCHEMA.formatted("@convert(\"777\")"));
             SchemaMigrationResult change =
@@ -56,12 +80,12 @@ final class SlowConversionTest {
             graph.completeSchema(
                     Branch.MAIN, change.version(), "ann", (rows, _) -> committed.add(rows));
 
-            assertThat(committed).containsSubsequence(1L, 2L, 3L, 4L, 5L, 6L, 7L, 8L);
             try (GraphView view = graph.view(new ViewAddress.Head(Branch.MAIN))) {
                 assertThat(TestGraph.state(view).values())
                         .hasSize(8)
                         .allMatch(row -> row.contains("777"));
             }
+            return committed;
         }
     }
 }

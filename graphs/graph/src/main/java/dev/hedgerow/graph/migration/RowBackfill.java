@@ -16,6 +16,7 @@ import dev.hedgerow.kernel.Clock;
 import dev.hedgerow.kernel.Deadline;
 import dev.hedgerow.kernel.Failure;
 import dev.hedgerow.kernel.HedgerowException;
+import dev.hedgerow.kernel.ResourceAccount;
 import dev.hedgerow.kernel.Violation;
 import dev.hedgerow.schema.Constraint;
 import dev.hedgerow.schema.EntityType;
@@ -33,6 +34,7 @@ import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -56,6 +58,10 @@ final class RowBackfill {
 
     /** A page of slow conversions ends early, or it would outlast its transaction. */
     private static final Duration PAGE_TIME = Duration.ofSeconds(1);
+
+    /** A page is repeated after these, until the deadline of the operation. */
+    private static final Set<Failure> REPEATED =
+            Set.of(Failure.TRANSACTION_CONFLICT, Failure.LOCKED, Failure.DEADLINE_EXCEEDED);
 
     private static final Duration WAIT = Duration.ofMillis(50);
     private static final TransactionOptions OPTIONS =
@@ -109,9 +115,11 @@ final class RowBackfill {
                         .backfilled()
                         .add(page instanceof Page.Written written ? written.size() : 0);
             } catch (HedgerowException e) {
-                if (e.failure() != Failure.TRANSACTION_CONFLICT && e.failure() != Failure.LOCKED) {
+                if (!REPEATED.contains(e.failure())) {
                     throw e;
                 }
+                // If the caller's own deadline has passed, this or the next progress report fails.
+                ResourceAccount.current().checkpoint();
                 size = Math.max(1, size / 4);
                 page = e.failure() == Failure.LOCKED ? new Page.Paused() : last;
             }
