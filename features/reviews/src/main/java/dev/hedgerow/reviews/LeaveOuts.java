@@ -405,7 +405,6 @@ final class LeaveOuts {
             requireSameTypes(review, base.schema(), source.schema());
             requireSameTypes(review, source.schema(), opened.index().preview().schema());
             Predicate<EntityKey> isOnlyInTarget = onlyInTarget(graph, review, base, source);
-            requireNoDiscardedCopy(rows, reviews.decisions(graph, review), isOnlyInTarget);
             Set<EntityKey> keys =
                     rows.stream()
                             .map(Row::key)
@@ -420,6 +419,8 @@ final class LeaveOuts {
             if (request.withDependents().orElse(false) || !request.splitMoves().orElse(false)) {
                 keys.addAll(moves.involving(keys));
             }
+            requireNoDiscardedCopy(
+                    opened.index(), keys, reviews.decisions(graph, review), isOnlyInTarget);
             addDependents(keys, base, source);
             addDeletedEnds(keys, opened.target(), base, source);
             // A merge keeps the nodes that the target has added.
@@ -468,7 +469,14 @@ final class LeaveOuts {
      * 0148), so no commit on the branch can keep it or its relationships.
      */
     private static void requireNoDiscardedCopy(
-            List<Row> rows, Map<String, Decision> decisions, Predicate<EntityKey> isOnlyInTarget) {
+            ReviewIndex index,
+            Set<EntityKey> keys,
+            Map<String, Decision> decisions,
+            Predicate<EntityKey> isOnlyInTarget) {
+        List<Row> rows =
+                index.rows().orElseThrow().stream()
+                        .filter(row -> keys.contains(row.key()))
+                        .toList();
         for (Row row : rows) {
             for (EntityKey key :
                     Stream.concat(Stream.of(row.key()), row.nodes().stream()).toList()) {

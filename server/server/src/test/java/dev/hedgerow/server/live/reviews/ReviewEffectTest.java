@@ -381,6 +381,10 @@ final class ReviewEffectTest {
                         .filter(view -> view.get("label").asString().equals(label))
                         .map(view -> view.get("id"))
                         .toList();
+        return leaveOutRows(review, ids, withDependents);
+    }
+
+    private Answer leaveOutRows(String review, List<JsonNode> ids, boolean withDependents) {
         return post(
                 review + "/leave-out",
                 Map.of(
@@ -425,6 +429,25 @@ final class ReviewEffectTest {
         resolve(review, "ours");
         ok(post(review + "/merge", Map.of()));
         assertThat(run("main", "MATCH (s:Seat)-->() RETURN s.name").get("rows")).hasSize(1);
+    }
+
+    @Test
+    void leavingOutRejectsAMoveWhoseDeletionOnlyAResolutionCauses() {
+        create("", "CREATE (:Seat {name: 'a'}), (:Door), (:Desk)");
+        run("dev", "MATCH (s:Seat), (d:Door), (x:Desk) DELETE s CREATE (x)-[:NEAR]->(d)");
+        run("main", "MATCH (s:Seat), (d:Door) DELETE s CREATE (:Seat {name: 'a'})-[:NEAR]->(d)");
+        String review = open("dev");
+        resolve(review, "theirs");
+        List<JsonNode> ids =
+                get(review + "/changes")
+                        .get("changes")
+                        .valueStream()
+                        .filter(change -> change.get("op").asString().equals("insert"))
+                        .map(change -> change.at("/view/id"))
+                        .toList();
+
+        assertThat(leaveOutRows(review, ids, true).body())
+                .contains("wrong_state", "resolve that conflict with 'ours'");
     }
 
     @Test
