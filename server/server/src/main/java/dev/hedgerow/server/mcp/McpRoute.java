@@ -188,8 +188,16 @@ public final class McpRoute {
                 new ClassicServer(tools, version, json, validator));
     }
 
+    private Optional<JsonRpc.JSONRPCMessage> message(byte[] body) {
+        try {
+            return Optional.of(
+                    JsonRpc.deserializeMessage(json, new String(body, StandardCharsets.UTF_8)));
+        } catch (IOException | RuntimeException _) {
+            return Optional.empty();
+        }
+    }
+
     private Reply answer(HttpCall call, Principal principal, Optional<MemoryTools.Target> memory) {
-        String text = new String(call.bytes(), StandardCharsets.UTF_8);
         Function<Optional<String>, ToolSet.Caller> caller =
                 queryId ->
                         new ToolSet.Caller(
@@ -200,10 +208,9 @@ public final class McpRoute {
                                 directory,
                                 memory,
                                 queryId);
-        JsonRpc.JSONRPCMessage message;
-        try {
-            message = JsonRpc.deserializeMessage(json, text);
-        } catch (IOException | RuntimeException _) {
+        JsonRpc.JSONRPCMessage message =
+                rest.parse(principal, call, () -> message(call.bytes())).orElse(null);
+        if (message == null) {
             return error(
                     null,
                     ErrorCodes.PARSE_ERROR,

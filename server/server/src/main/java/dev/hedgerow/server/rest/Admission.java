@@ -56,10 +56,10 @@ final class Admission {
     }
 
     /** Receives a JSON body without a slot, and parses a large one in the caller's turn. */
-    <T> T parse(HttpCall call, Class<T> type) {
+    <T> T parse(HttpCall call, Supplier<T> parser) {
         return call.hasBody() && call.bytes().length > LARGE_BODY_BYTES
-                ? engine.queries().serve(account, () -> call.body(type))
-                : call.body(type);
+                ? engine.queries().serve(account, parser)
+                : parser.get();
     }
 
     Reply serve(Supplier<Reply> handler) {

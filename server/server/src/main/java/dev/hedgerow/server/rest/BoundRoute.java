@@ -59,7 +59,11 @@ final class BoundRoute {
                                     ? Optional.empty()
                                     : Optional.of(
                                             admission.isPresent()
-                                                    ? admission.get().parse(call, part.type())
+                                                    ? admission
+                                                            .get()
+                                                            .parse(
+                                                                    call,
+                                                                    () -> call.body(part.type()))
                                                     : call.body(part.type()));
                 });
     }

@@ -177,6 +177,15 @@ public final class RestContext {
         return endpoint.path().contains("{graph}") ? metered(admitted) : admitted.get();
     }
 
+    /**
+     * Runs the parser of a JSON body outside the REST routes, in the caller's turn if it is large.
+     *
+     * @throws HedgerowException OVERLOADED if that turn does not come
+     */
+    public <T> T parse(Principal caller, HttpCall call, Supplier<T> parser) {
+        return new Admission(core().engine(), caller).parse(call, parser);
+    }
+
     /** Counts a request, and the time of its handler and its stream, as usage of its graph. */
     private Reply metered(Supplier<Reply> handler) {
         UsageCounters.Meter meter = core().graphs().usage().begin();

@@ -41,7 +41,7 @@ class AdmissionTest {
             Queries queries = server.runtime().core().queries();
             var holders = new AtomicInteger();
             List<CompletableFuture<Answer>> answers;
-            CompletableFuture<Answer> large;
+            List<CompletableFuture<Answer>> large;
             try {
                 for (int i = 0; i < 256; i++) {
                     threads.execute(() ->
@@ -62,10 +62,13 @@ class AdmissionTest {
                         () -> assertThat(holders.get() + queries.load().waiting()).isEqualTo(259));
                 Map<String, String> body = Map.of("unknown", "x".repeat(100_000));
                 large =
-                        CompletableFuture.supplyAsync(
-                                () -> server.post("/v1/graphs/g/query", body), threads);
+                        Stream.of("/v1/graphs/g/query", "/mcp")
+                                .map(path ->
+                                        CompletableFuture.supplyAsync(
+                                                () -> server.post(path, body), threads))
+                                .toList();
                 Eventually.holds(
-                        () -> assertThat(holders.get() + queries.load().waiting()).isEqualTo(260));
+                        () -> assertThat(holders.get() + queries.load().waiting()).isEqualTo(261));
 
                 assertThat(server.get("/healthz").status()).isEqualTo(200);
                 assertThat(
@@ -80,7 +83,7 @@ class AdmissionTest {
                 release.complete(true);
             }
             assertThat(answers).allMatch(each -> each.join().status() == 200);
-            assertThat(large.join().code()).isEqualTo("invalid_request");
+            assertThat(large).allMatch(each -> each.join().status() == 400);
         }
     }
 
