@@ -57,15 +57,14 @@ final class BoundRoute {
                     case BODY ->
                             part.isOptional() && !call.hasBody()
                                     ? Optional.empty()
-                                    : Optional.of(
-                                            admission.isPresent()
-                                                    ? admission
-                                                            .get()
-                                                            .parse(
-                                                                    call,
-                                                                    () -> call.body(part.type()))
-                                                    : call.body(part.type()));
+                                    : Optional.of(body(call, part.type(), admission));
                 });
+    }
+
+    private static Object body(HttpCall call, Class<?> type, Optional<Admission> admission) {
+        return admission.isPresent()
+                ? admission.get().parse(call, () -> call.body(type))
+                : call.body(type);
     }
 
     /** An optional string keeps an empty value: an empty filter is not a missing one. */
