@@ -9,6 +9,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Random;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 
 /** Functions that convert a long string in pieces answer as the JDK does for the whole. */
@@ -33,7 +34,7 @@ class LongStringsTest {
                 .containsExactly(List.of("apoc.text.sorensenDiceSimilarity"));
     }
 
-    private static List<List<Object>> rows(String cypher) {
+    private static List<List<@Nullable Object>> rows(String cypher) {
         var graph = new MemoryGraph();
         PreparedQuery query = new Cypher(Environment.system()).prepare(cypher, graph);
         return TestEngine.run(query, graph, new HashMap<>()).rows();
