@@ -286,6 +286,7 @@
         </plugin>
         <plugin><artifactId>maven-install-plugin</artifactId><version>3.2.0</version></plugin>
         <plugin><artifactId>maven-dependency-plugin</artifactId><version>3.11.0</version></plugin>
+        <plugin><groupId>org.codehaus.mojo</groupId><artifactId>exec-maven-plugin</artifactId><version>3.6.4</version></plugin>
       </plugins>
     </pluginManagement>
     <plugins>
@@ -337,34 +338,6 @@
         </configuration>
       </plugin>
       <plugin>
-        <groupId>org.codehaus.mojo</groupId>
-        <artifactId>exec-maven-plugin</artifactId>
-        <version>3.6.4</version>
-        <inherited>false</inherited>
-        <dependencies>
-          <dependency><groupId>com.google.googlejavaformat</groupId><artifactId>google-java-format</artifactId><version>2.0.0</version></dependency>
-        </dependencies>
-        <executions>
-          <execution>
-            <id>format</id>
-            <phase>validate</phase>
-            <goals><goal>exec</goal></goals>
-            <configuration>
-              <executable>${java.home}/bin/java</executable>
-              <includePluginDependencies>true</includePluginDependencies>
-              <arguments>
-                <argument>-XX:TieredStopAtLevel=1</argument>
-                <argument>@dist/tools/javac.options</argument>
-                <argument>-classpath</argument>
-                <classpath/>
-                <argument>dist/tools/Format.java</argument>
-                <argument>${format}</argument>
-              </arguments>
-            </configuration>
-          </execution>
-        </executions>
-      </plugin>
-      <plugin>
         <artifactId>maven-dependency-plugin</artifactId>
         <executions>
           <execution>
@@ -407,6 +380,42 @@
       <id>module-jvm-options</id>
       <activation><file><exists>${basedir}/src/test/jvm.options</exists></file></activation>
       <properties><module.jvm.options>@src/test/jvm.options</module.jvm.options></properties>
+    </profile>
+    <!-- -Dformat=check, apply or skip -->
+    <profile>
+      <id>format</id>
+      <activation><property><name>format</name><value>!skip</value></property></activation>
+      <build>
+        <plugins>
+          <plugin>
+            <groupId>org.codehaus.mojo</groupId>
+            <artifactId>exec-maven-plugin</artifactId>
+            <inherited>false</inherited>
+            <dependencies>
+              <dependency><groupId>com.google.googlejavaformat</groupId><artifactId>google-java-format</artifactId><version>2.0.0</version></dependency>
+            </dependencies>
+            <executions>
+              <execution>
+                <id>format</id>
+                <phase>validate</phase>
+                <goals><goal>exec</goal></goals>
+                <configuration>
+                  <executable>${java.home}/bin/java</executable>
+                  <includePluginDependencies>true</includePluginDependencies>
+                  <arguments>
+                    <argument>-XX:TieredStopAtLevel=1</argument>
+                    <argument>@dist/tools/javac.options</argument>
+                    <argument>-classpath</argument>
+                    <classpath/>
+                    <argument>dist/tools/Format.java</argument>
+                    <argument>${format}</argument>
+                  </arguments>
+                </configuration>
+              </execution>
+            </executions>
+          </plugin>
+        </plugins>
+      </build>
     </profile>
     <!-- Error Prone and NullAway, over modules that are built; ./hedgerow lint -->
     <profile>

@@ -19,61 +19,23 @@
   <build>
     <plugins>
       <plugin>
-        <artifactId>maven-antrun-plugin</artifactId>
-        <version>3.2.0</version>
+        <groupId>org.codehaus.mojo</groupId>
+        <artifactId>exec-maven-plugin</artifactId>
         <executions>
           <execution>
-            <id>libraries-of-supported-platforms</id>
-            <phase>prepare-package</phase>
-            <goals><goal>run</goal></goals>
-            <configuration>
-              <target>
-                <!-- libraries of earlier builds would stay on the class path -->
-                <delete dir="${project.build.directory}/hedgerow"/>
-                <!-- Linux with glibc on x86-64 and arm64, macOS on arm64, and Windows on x86-64 -->
-                <zip destfile="${project.build.directory}/native/rocksdbjni-${dep.rocksdb}.jar" modificationtime="${project.build.outputTimestamp}">
-                  <zipfileset src="${org.rocksdb:rocksdbjni:jar}"
-                              excludes="*musl* *linux32* *ppc64le* *s390x* *riscv64* *osx-x86_64*"/>
-                </zip>
-                <zip destfile="${project.build.directory}/native/zstd-jni-${dep.zstd}.jar" modificationtime="${project.build.outputTimestamp}">
-                  <zipfileset src="${com.github.luben:zstd-jni:jar}"
-                              includes="META-INF/** com/** linux/amd64/** linux/aarch64/** darwin/aarch64/** win/amd64/**"/>
-                </zip>
-                <zip destfile="${project.build.directory}/native/snappy-java-${dep.snappy}.jar" modificationtime="${project.build.outputTimestamp}">
-                  <zipfileset src="${org.xerial.snappy:snappy-java:jar}" excludes="org/xerial/snappy/native/**"/>
-                  <zipfileset src="${org.xerial.snappy:snappy-java:jar}"
-                              includes="**/Linux/x86_64/* **/Linux/aarch64/* **/Mac/aarch64/* **/Windows/x86_64/*"/>
-                </zip>
-                <zip destfile="${project.build.directory}/native/onnxruntime-${dep.onnxruntime}.jar" modificationtime="${project.build.outputTimestamp}">
-                  <zipfileset src="${com.microsoft.onnxruntime:onnxruntime:jar}" excludes="**/win-*/** **/*.dSYM/**"/>
-                </zip>
-                <zip destfile="${project.build.directory}/native/tokenizers-${dep.tokenizers}.jar" modificationtime="${project.build.outputTimestamp}">
-                  <zipfileset src="${ai.djl.huggingface:tokenizers:jar}"
-                              includes="**/jni/TokenizersLibrary.class **/jni/CharSpan.class native/lib/linux-*/** native/lib/osx-*/**"/>
-                </zip>
-                <!-- the TLS of the JDK is used instead of a native one -->
-                <zip destfile="${project.build.directory}/native/ratis-thirdparty-misc-${dep.ratis-thirdparty}.jar" modificationtime="${project.build.outputTimestamp}">
-                  <zipfileset src="${org.apache.ratis:ratis-thirdparty-misc:jar}" excludes="META-INF/native/*tcnative*"/>
-                </zip>
-              </target>
-            </configuration>
-          </execution>
-        </executions>
-      </plugin>
-      <plugin>
-        <artifactId>maven-assembly-plugin</artifactId>
-        <version>3.7.1</version>
-        <executions>
-          <execution>
-            <id>dist</id>
+            <id>distribution</id>
             <phase>package</phase>
-            <goals><goal>single</goal></goals>
+            <goals><goal>exec</goal></goals>
             <configuration>
-              <descriptors><descriptor>src/dist.xml</descriptor></descriptors>
-              <finalName>hedgerow</finalName>
-              <appendAssemblyId>false</appendAssemblyId>
-              <attach>false</attach>
-              </configuration>
+              <executable>${java.home}/bin/java</executable>
+              <workingDirectory>${project.basedir}/..</workingDirectory>
+              <arguments>
+                <argument>-XX:TieredStopAtLevel=1</argument>
+                <argument>dist/tools/Assemble.java</argument>
+                <argument>${project.version}</argument>
+                <classpath/>
+              </arguments>
+            </configuration>
           </execution>
         </executions>
       </plugin>

@@ -8,11 +8,8 @@ import com.google.googlejavaformat.java.RemoveUnusedImports;
 private static final Formatter FORMATTER =
         new Formatter(JavaFormatterOptions.builder().style(Style.AOSP).build());
 
-/** Checks, rewrites or skips the layout of every Java source below the repository root. */
+/** Checks or rewrites the layout of every Java source below the repository root. */
 void main(String... args) throws Exception {
-    if (List.of(args).contains("skip")) {
-        return;
-    }
     var apply = List.of(args).contains("apply");
     var untidy =
             javaSources(Path.of("").toAbsolutePath()).parallelStream()

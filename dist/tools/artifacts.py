@@ -36,7 +36,14 @@ WHEEL_BYTES_MAX = 100_000_000
 
 ONNX = re.compile(r"lib/(hedgerow-onnx|onnxruntime-.*|tokenizers-.*)\.jar")
 EC2 = re.compile(r"lib/(hedgerow-ec2|ec2-.*)\.jar")
-NATIVE = re.compile(r".*\.(so|dylib|jnilib|dll)")
+NATIVE = re.compile(r".*\.(so|a|dylib|jnilib|dll)")
+#: Native libraries that no supported machine loads. The TLS of the JDK replaces tcnative.
+UNSUPPORTED = re.compile(r"(?i)musl|android|freebsd|sunos|tcnative|(darwin|mac|osx).*x86")
+#: Debug symbols, and all of the tokenizers but their JNI binding.
+UNUSED = {
+    "onnxruntime-": re.compile(r".*\.dSYM/"),
+    "tokenizers-": re.compile(r"(?!native/lib/(linux|osx)-|.*/jni/(TokenizersLibrary|CharSpan)\.)"),
+}
 #: java.se, because libraries load classes by reflection, which jdeps cannot see. Then what we and
 #: libraries use of the JDK itself, the character sets of imports, and jcmd and JFR for operators.
 MODULES = (
@@ -50,7 +57,7 @@ IS_WINDOWS = sys.platform == "win32"
 #: CXXABI_1.3.11, which manylinux promises from 2_27 on. ONNX Runtime needs that glibc.
 PLATFORMS = {
     "linux-x86_64": ("manylinux_2_27_x86_64", r"(linux64|x86_64|amd64|x64).*\.so$"),
-    "linux-aarch64": ("manylinux_2_27_aarch64", r"linux.*aarch.?64"),
+    "linux-aarch64": ("manylinux_2_27_aarch64", r"linux.*(aarch.?64|arm64)"),
     "darwin-arm64": ("macosx_14_0_arm64", r"osx|darwin|mac"),
     "windows-amd64": ("win_amd64", r"(win64|x86_64|amd64|x64).*\.dll$"),
 }
@@ -142,22 +149,34 @@ def zipped(files: Iterable[tuple[str, tuple[bytes, bool]]]) -> bytes:
     return buffer.getvalue()
 
 
+def is_needed(jar: str, entry: str) -> bool:
+    if any(jar.startswith(f"lib/{name}") and unused.match(entry) for name, unused in UNUSED.items()):
+        return False
+    if not NATIVE.fullmatch(entry):
+        return True
+    return bool(re.search(PLATFORMS[MACHINE][1], entry, re.I)) and not UNSUPPORTED.search(entry)
+
+
 def for_this_machine(files: Files) -> Files:
-    """Drops the native libraries of other machines, and takes RocksDB's out of its jar."""
-    own = re.compile(PLATFORMS[MACHINE][1], re.IGNORECASE)
+    """Drops the native libraries of other machines from all jars."""
     result = dict(files)
     for path in filter(lambda each: each.endswith(".jar"), files):
         with zipfile.ZipFile(io.BytesIO(files[path][0])) as jar:
-            names = jar.namelist()
-            kept = [name for name in names if not NATIVE.fullmatch(name) or own.search(name)]
-            for name in [each for each in kept if each.startswith("librocksdbjni")]:
-                kept.remove(name)
-                # the name that System.loadLibrary looks for
-                file = name.removeprefix("lib") if IS_WINDOWS else name.replace(".jnilib", ".dylib")
-                result[f"lib/native/{file}"] = (jar.read(name), True)
-            if kept != names:
+            kept = [name for name in jar.namelist() if is_needed(path, name)]
+            if kept != jar.namelist():
                 result[path] = (zipped((name, (jar.read(name), False)) for name in kept), False)
     return result
+
+
+def with_rocksdb_unpacked(files: Files) -> Files:
+    """Takes RocksDB's library out of its jar, so that no data directory needs a copy."""
+    (path,) = [each for each in files if each.startswith("lib/rocksdbjni-")]
+    with zipfile.ZipFile(io.BytesIO(files[path][0])) as jar:
+        (library,) = filter(NATIVE.fullmatch, jar.namelist())
+        rest = zipped((name, (jar.read(name), False)) for name in jar.namelist() if name != library)
+        # the name that System.loadLibrary looks for
+        file = library.removeprefix("lib") if IS_WINDOWS else library.replace(".jnilib", ".dylib")
+        return files | {path: (rest, False), f"lib/native/{file}": (jar.read(library), True)}
 
 
 def trained_cache(staging: Path, installed: Files) -> Files:
@@ -211,7 +230,7 @@ def write_wheels(folder: Path, server: Files, runtime: Files) -> None:
         if re.match(r"bin/|lib/|examples/|LICENSE|NOTICE", path)
         and not (path in onnx or EC2.fullmatch(path))
     }
-    own = for_this_machine(own)
+    own = with_rocksdb_unpacked(own)
     own["__init__.py"] = ((ROOT / "dist/src/hedgerow_server.py").read_bytes(), False)
     if IS_WINDOWS:
         del own["bin/hedgerow"]
@@ -245,7 +264,7 @@ def write_wheels(folder: Path, server: Files, runtime: Files) -> None:
         "Summary: ONNX Runtime and tokenizers for the embedding models of Hedgerow",
         "License-Expression: Apache-2.0 AND MIT",
     ]
-    write_wheel(folder / "embeddings", "hedgerow-embeddings", tag, for_this_machine(onnx), metadata)
+    write_wheel(folder / "embeddings", "hedgerow-embeddings", tag, onnx, metadata)
 
 
 def write_sbom(file: Path, runtime: Files) -> None:
@@ -279,6 +298,7 @@ def main(staging: Path, output: Path, client: Path, linked: Path | None, is_slim
     server = {path: file for path, file in built.items() if not path.endswith(".jsa")}
     if is_slim:
         server = {path: f for path, f in server.items() if not (ONNX.match(path) or EC2.match(path))}
+    server = for_this_machine(server)
     runtime = java_runtime(staging, linked)
 
     (staging / "wheels").mkdir()

@@ -6,6 +6,7 @@ import dev.hedgerow.harness.Repository;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.attribute.FileTime;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
@@ -27,7 +28,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 @Timeout(value = 60, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
 final class BuildLockTest {
     private static final String PROGRAMS =
-            "bash cat dirname find mkdir mv nice rm tee touch grep perl";
+            "bash cat dirname find mkdir mv nice rm tee touch grep sed perl";
     private static final String MAVEN =
             """
             [[ $2 != --version ]] || exec cat <<<'Maven 3.9.0'
@@ -75,8 +76,9 @@ final class BuildLockTest {
         assertThat(file.toFile().setExecutable(true)).isTrue();
     }
 
-    private Process start(String command) throws IOException {
-        var builder = new ProcessBuilder(clone + "/hedgerow", command).redirectErrorStream(true);
+    private Process start(String... arguments) throws IOException {
+        var builder = new ProcessBuilder(clone + "/hedgerow").redirectErrorStream(true);
+        builder.command().addAll(List.of(arguments));
         builder.environment().put("PATH", clone + "/bin");
         builder.environment().put("JAVA_HOME", System.getProperty("java.home"));
         started.add(builder.start());
@@ -140,6 +142,33 @@ final class BuildLockTest {
         assertThat(nextStep(server)).contains("serving");
 
         assertThat(nextStep(start("format"))).contains("in-maven");
+    }
+
+    private String buildTests() throws IOException, InterruptedException {
+        Process build = start("build", "--tests");
+        build.getOutputStream().close();
+        String step = nextStep(build);
+        assertThat(build.waitFor()).isZero();
+        return step;
+    }
+
+    @Test
+    void mavenRunsOnlyAfterAnInputHasChanged() throws IOException, InterruptedException {
+        Files.writeString(clone.resolve("pom.xml"), "<module>kernel</module>\n");
+        script("kernel/src/test/Test.java", "");
+        script("kernel/target/test.classpath", "");
+        assertThat(buildTests()).contains("in-maven");
+        assertThat(buildTests()).isEqualTo("ended");
+
+        // as after `cp -p`
+        script("kernel/src/test/Test.java", "changed");
+        Files.setLastModifiedTime(
+                clone.resolve("kernel/src/test/Test.java"), FileTime.fromMillis(0));
+        assertThat(buildTests()).contains("in-maven");
+        Files.delete(clone.resolve("kernel/src/test/Test.java"));
+        assertThat(buildTests()).contains("in-maven");
+        Files.delete(clone.resolve("kernel/target/test.classpath"));
+        assertThat(buildTests()).contains("in-maven");
     }
 
     @Test

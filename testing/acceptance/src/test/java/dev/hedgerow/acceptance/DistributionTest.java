@@ -40,7 +40,7 @@ class DistributionTest {
         }
         try (var content = new ZipFile(jar.toFile())) {
             assertThat(content.stream().map(Object::toString).filter(name -> !name.contains("/")))
-                    .containsExactlyInAnyOrder(
+                    .contains(
                             "librocksdbjni-linux64.so",
                             "librocksdbjni-win64.dll",
                             "librocksdbjni-linux-aarch64.so",
