@@ -2,11 +2,11 @@ package dev.hedgerow.dynamodb.reference;
 
 import dev.hedgerow.dynamodb.ApiResponse;
 import dev.hedgerow.harness.LongTier;
+import dev.hedgerow.harness.Repository;
 import dev.hedgerow.harness.Scale;
 import dev.hedgerow.harness.Seeds;
 import java.io.IOException;
 import java.nio.file.Files;
-import java.nio.file.Path;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -51,7 +51,9 @@ final class PeersTest {
         }
         for (Map.Entry<ExternalServer, Differences> peer : peers.entrySet()) {
             String report = "seed " + seed + "\n" + peer.getValue().report(peer.getKey().name());
-            Files.writeString(Path.of("target", "peers-" + peer.getKey().name() + ".txt"), report);
+            Files.writeString(
+                    Repository.file("dynamodb/target/peers-" + peer.getKey().name() + ".txt"),
+                    report);
             System.out.println(report.lines().skip(1).findFirst().orElse(""));
         }
     }

@@ -2,6 +2,7 @@ package dev.hedgerow.imports;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.hedgerow.harness.Repository;
 import dev.hedgerow.schema.Schemas;
 import java.io.IOException;
 import java.net.URISyntaxException;
@@ -54,7 +55,7 @@ class ProposalCasesTest {
         String described = described(proposal);
         String target = System.getProperty("cases", "");
         if (!target.isEmpty()) {
-            Files.writeString(Path.of(target).resolve(name), input + EXPECTED + described);
+            Files.writeString(Repository.file(target).resolve(name), input + EXPECTED + described);
         }
         assertThat(described).isEqualTo(end < 0 ? "" : text.substring(end + EXPECTED.length()));
     }

@@ -1,6 +1,7 @@
 package dev.hedgerow.harness;
 
 import java.io.IOException;
+import java.lang.StackWalker.Option;
 import java.nio.file.Files;
 import java.nio.file.Path;
 
@@ -18,9 +19,10 @@ public final class GeneratedFile {
         if (System.getProperty("generate") != null) {
             Files.writeString(file, content);
         } else if (!Files.exists(file) || !Files.readString(file).equals(content)) {
+            Class<?> test = StackWalker.getInstance(Option.RETAIN_CLASS_REFERENCE).getCallerClass();
             throw new AssertionError(
                     "%s differs from the code. Update it with: ./hedgerow test %s -Dgenerate"
-                            .formatted(path, Path.of("").toAbsolutePath().getFileName()));
+                            .formatted(path, test.getSimpleName()));
         }
     }
 }

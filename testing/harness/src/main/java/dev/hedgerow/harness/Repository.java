@@ -7,7 +7,10 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.regex.Pattern;
 
-/** Paths in the checkout that contains the working directory. */
+/**
+ * Paths in the checkout that contains the working directory. Tests must reach the checkout only
+ * through this class: that is how the cache of passed tests knows that they depend on it.
+ */
 public final class Repository {
     private static final Pattern MODULE = Pattern.compile("<module>([^<]+)</module>");
 

@@ -1,6 +1,8 @@
 package dev.hedgerow.harness;
 
-import java.util.SplittableRandom;
+import java.util.Map;
+import java.util.Random;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.LongStream;
 
 /**
@@ -8,9 +10,16 @@ import java.util.stream.LongStream;
  * --all} does. {@code -Dseed=N} replays a failure.
  */
 public final class Seeds {
+    /**
+     * The system property from which new seeds are derived, so that a resumed run draws the same
+     * ones. The runner gives each class its own value. Without it, new seeds are unpredictable.
+     */
+    public static final String SOURCE = "seed.source";
+
     private static final String PROPERTY = "seed";
     private static final String NEW = "new";
     private static final long FIXED = 20261121;
+    private static final Map<String, Random> GENERATORS = new ConcurrentHashMap<>();
 
     private Seeds() {}
 
@@ -36,8 +45,15 @@ public final class Seeds {
     private static long first(long fixed) {
         return switch (System.getProperty(PROPERTY)) {
             case null -> fixed;
-            case NEW -> new SplittableRandom().nextInt(1 << 30);
+            case NEW -> generator().nextInt(1 << 30);
             case String seed -> Long.parseLong(seed);
         };
+    }
+
+    private static Random generator() {
+        String source = System.getProperty(SOURCE);
+        return source == null
+                ? new Random()
+                : GENERATORS.computeIfAbsent(source, _ -> new Random(source.hashCode()));
     }
 }

@@ -7,8 +7,8 @@ import java.lang.annotation.Target;
 import org.junit.jupiter.api.Tag;
 
 /**
- * A test of processes, browsers or real clients, or a class that needs more than about seven
- * seconds. It runs with {@code --system} and {@code --all}.
+ * A test of processes, browsers or real clients, or a large test of several layers. It runs with
+ * {@code --system} and {@code --all}. Make a slow test cheaper instead of moving it here.
  */
 @Tag(SystemTier.TAG)
 @Retention(RetentionPolicy.RUNTIME)

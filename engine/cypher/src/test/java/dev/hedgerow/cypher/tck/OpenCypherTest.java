@@ -5,10 +5,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.hedgerow.cypher.MemorySpill;
 import dev.hedgerow.cypher.TestEngine;
 import dev.hedgerow.harness.LongTier;
+import dev.hedgerow.harness.Repository;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
-import java.nio.file.Path;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -57,7 +57,7 @@ class OpenCypherTest {
         String file = System.getProperty("problems");
         if (file != null) {
             Files.writeString(
-                    Path.of(file),
+                    Repository.file(file),
                     String.join(
                             "\n",
                             problems.entrySet().stream()

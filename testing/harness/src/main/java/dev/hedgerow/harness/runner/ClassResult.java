@@ -8,9 +8,15 @@ import java.util.List;
 /**
  * The outcome of one test class.
  *
+ * @param selector the qualified name, with an optional {@code #method}
  * @param log everything that the class printed
  */
-record ClassResult(String suite, String name, Duration time, List<WorkerEvent> events, Path log) {
+record ClassResult(
+        String suite, String selector, Duration time, List<WorkerEvent> events, Path log) {
+    String name() {
+        return Task.simpleName(selector);
+    }
+
     List<WorkerEvent> events(Kind kind) {
         return events.stream().filter(event -> event.kind() == kind).toList();
     }

@@ -1,6 +1,5 @@
 package dev.hedgerow.harness.runner;
 
-import dev.hedgerow.harness.Repository;
 import java.io.File;
 import java.io.IOException;
 import java.io.PrintStream;
@@ -10,15 +9,22 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
 
-/** JaCoCo coverage of the product. It sees the worker JVMs, not the processes that tests start. */
+/**
+ * JaCoCo coverage of the product. It sees the worker JVMs, but neither the processes that tests
+ * start nor cached classes.
+ */
 final class Coverage {
     private static final int CSV_LINES_MISSED = 7;
     private static final int CSV_LINES_COVERED = 8;
 
-    private final Path directory = Repository.file("target/coverage");
-    private final Path data = directory.resolve("jacoco.exec");
+    private final Path root;
+    private final Path directory;
+    private final Path data;
 
-    Coverage() throws IOException {
+    Coverage(Path root) throws IOException {
+        this.root = root;
+        this.directory = root.resolve("target/coverage");
+        this.data = directory.resolve("jacoco.exec");
         Files.createDirectories(directory);
         Files.deleteIfExists(data);
     }
@@ -37,13 +43,13 @@ final class Coverage {
         command.addAll(List.of("--html", directory.toString(), "--csv", csv.toString()));
         for (Path module : modules) {
             Path sources = module.resolve("src/main/java");
-            if (Files.isDirectory(sources) && !module.startsWith(Repository.file("testing"))) {
+            if (Files.isDirectory(sources) && !module.startsWith(root.resolve("testing"))) {
                 command.addAll(List.of("--sourcefiles", sources.toString()));
                 command.addAll(List.of("--classfiles", module + "/target/classes"));
             }
         }
-        if (!command.contains("--classfiles")) {
-            // Only modules of tests have run, and JaCoCo rejects a report of nothing.
+        if (!command.contains("--classfiles") || !Files.exists(data)) {
+            // Nothing has run, or only modules of tests, and JaCoCo rejects a report of nothing.
             return;
         }
         if (new ProcessBuilder(command).inheritIO().start().waitFor() != 0) {
@@ -57,7 +63,7 @@ final class Coverage {
             covered += Long.parseLong(cells[CSV_LINES_COVERED]);
         }
         out.printf(
-                "%nLine coverage: %.1f %% of %,d lines; see %s%n",
+                "%nLine coverage by the classes that ran: %.1f %% of %,d lines; see %s%n",
                 100.0 * covered / (covered + missed),
                 covered + missed,
                 directory.resolve("index.html"));

@@ -1,5 +1,8 @@
 package dev.hedgerow.harness.runner;
 
+import static java.util.stream.Collectors.counting;
+import static java.util.stream.Collectors.groupingBy;
+
 import dev.hedgerow.harness.runner.WorkerEvent.Kind;
 import java.io.IOException;
 import java.io.PrintStream;
@@ -9,6 +12,7 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.TreeMap;
 
 /** Prints the progress of a run and its summary, and decides whether it passed. Thread-safe. */
 final class Report {
@@ -19,6 +23,8 @@ final class Report {
     private final PrintStream out;
     private final Optional<ExpectedSkips> expectedSkips;
     private final List<ClassResult> results = new ArrayList<>();
+    private final List<Task> cached = new ArrayList<>();
+    private int cachedTests;
 
     /**
      * @param expectedSkips if present, every other skipped test is a failure
@@ -54,6 +60,24 @@ final class Report {
                         out.print(line.substring(0, Math.min(line.length(), 300)).indent(10)));
     }
 
+    /** Counts a class that does not run, because its tests have passed with the same inputs. */
+    synchronized void addCached(Task task, int tests) {
+        if (tests > 0) {
+            cached.add(task);
+            cachedTests += tests;
+        }
+    }
+
+    /** Prints the number of cached classes of each suite. */
+    synchronized void printCached() {
+        cached.stream()
+                .collect(groupingBy(task -> task.suite().name(), TreeMap::new, counting()))
+                .forEach((suite, count) ->
+                        out.printf(
+                                "cached %9s %-22s %d %s%n",
+                                "", suite, count, count == 1 ? "class" : "classes"));
+    }
+
     private static String line(ClassResult result) {
         return "%6.1f s  %-22s %s"
                 .formatted(result.time().toMillis() / 1000.0, result.suite(), result.name());
@@ -61,20 +85,23 @@ final class Report {
 
     /** Whether a class of this simple name, with an optional {@code #method}, had tests. */
     synchronized boolean ran(String name) {
-        return results.stream().anyMatch(result -> result.name().equals(name));
+        return results.stream().anyMatch(result -> result.name().equals(name))
+                || cached.stream().anyMatch(task -> Task.simpleName(task.selector()).equals(name));
     }
 
     /**
      * Prints the summary; its last line has the totals.
      *
-     * @return whether a test passed and none failed
+     * @return whether a test passed, now or in the cache, and none failed
      */
     synchronized boolean summarize(Duration elapsed, Optional<Duration> budget) {
-        out.println("\nSlowest classes:");
-        results.stream()
-                .sorted(Comparator.comparing(ClassResult::time).reversed())
-                .limit(SLOWEST)
-                .forEach(result -> out.println("  " + line(result)));
+        list(
+                "Slowest classes:",
+                results.stream()
+                        .sorted(Comparator.comparing(ClassResult::time).reversed())
+                        .limit(SLOWEST)
+                        .map(Report::line)
+                        .toList());
         int passed = 0;
         var skipped = new ArrayList<String>();
         var failed = new ArrayList<String>();
@@ -98,8 +125,13 @@ final class Report {
         budget.filter(limit -> elapsed.compareTo(limit) > 0)
                 .ifPresent(limit ->
                         out.printf("WARNING: this tier's budget is %d s%n", limit.toSeconds()));
+        if (cachedTests > 0) {
+            out.printf(
+                    "%d cached: these tests have passed with the same inputs; --no-cache runs them%n",
+                    cachedTests);
+        }
         out.printf("%d passed, %d failed, %d skipped%n", passed, failed.size(), skipped.size());
-        return passed > 0 && failed.isEmpty();
+        return passed + cachedTests > 0 && failed.isEmpty();
     }
 
     private void list(String title, List<String> lines) {

@@ -1,7 +1,6 @@
 package dev.hedgerow.harness.runner;
 
 import dev.hedgerow.harness.AlsoReplicated;
-import dev.hedgerow.harness.Repository;
 import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -11,12 +10,14 @@ import java.util.List;
 import java.util.stream.Stream;
 
 /**
- * The tests that can share a worker JVM.
+ * The tests of one module.
  *
  * @param module the module's directory
  * @param replicated whether this is the second run, on a follower of the replicated store
  */
 record Suite(Path module, boolean replicated) {
+    static final String REPLICATED = "-Dstore=replicated";
+
     String name() {
         return module.getFileName() + (replicated ? "-replicated" : "");
     }
@@ -46,27 +47,23 @@ record Suite(Path module, boolean replicated) {
         return Files.readAllLines(source).contains("@" + AlsoReplicated.class.getSimpleName());
     }
 
-    /** The options of the worker JVM. Later ones win. */
-    List<String> options() throws IOException {
-        var options = new ArrayList<String>();
-        options.add("@" + Repository.file("testing/harness/jvm.options"));
-        options.add(
-                "-Djava.util.logging.config.file="
-                        + Repository.file("testing/harness/logging.properties"));
-        Path own = module.resolve("src/test/jvm.options");
-        if (Files.exists(own)) {
-            options.add("@" + own);
-        }
-        if (replicated) {
-            options.add("-Dstore=replicated");
-        }
-        options.add("-cp");
-        options.add(
-                String.join(
-                        File.pathSeparator,
-                        module.resolve("target/test-classes").toString(),
-                        module.resolve("target/classes").toString(),
-                        Files.readString(module.resolve("target/test.classpath"))));
-        return options;
+    /** The module's own JVM options, which may be missing. */
+    Path optionsFile() {
+        return module.resolve("src/test/jvm.options");
+    }
+
+    /** The text of {@link #optionsFile}, and the option that selects the store. */
+    String ownOptions() throws IOException {
+        String own = Files.exists(optionsFile()) ? Files.readString(optionsFile()) : "";
+        return replicated ? own + "\n" + REPLICATED : own;
+    }
+
+    /** The directories of the module's classes, and the jars that Maven has resolved for it. */
+    List<Path> classPath() throws IOException {
+        String jars = Files.readString(module.resolve("target/test.classpath")).strip();
+        return Stream.concat(
+                        Stream.of("target/test-classes", "target/classes").map(module::resolve),
+                        Stream.of(jars.split(File.pathSeparator, -1)).map(Path::of))
+                .toList();
     }
 }

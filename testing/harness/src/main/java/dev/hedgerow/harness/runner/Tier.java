@@ -29,8 +29,8 @@ enum Tier {
     /** The time budget on two cores, including the build. */
     Optional<Duration> budget() {
         return switch (this) {
-            case FAST -> Optional.of(Duration.ofMinutes(8));
-            case SYSTEM -> Optional.of(Duration.ofMinutes(20));
+            case FAST -> Optional.of(Duration.ofMinutes(7));
+            case SYSTEM -> Optional.of(Duration.ofMinutes(30));
             case ALL -> Optional.empty();
         };
     }

@@ -2,6 +2,7 @@ package dev.hedgerow.harness.runner;
 
 import static java.util.Objects.requireNonNull;
 
+import dev.hedgerow.harness.Seeds;
 import dev.hedgerow.harness.runner.WorkerEvent.Kind;
 import java.io.BufferedReader;
 import java.io.IOException;
@@ -10,6 +11,7 @@ import java.io.PrintStream;
 import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.nio.charset.StandardCharsets;
+import java.time.Duration;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Consumer;
@@ -40,9 +42,12 @@ final class Worker {
         PrintStream out = System.out;
         Launcher launcher = LauncherFactory.create();
         var in = new BufferedReader(new InputStreamReader(System.in, StandardCharsets.UTF_8));
+        String seeds = System.getProperty(Seeds.SOURCE) + System.getProperty("store", "");
         for (String line = in.readLine(); line != null; line = in.readLine()) {
+            // the seeds of a class must not depend on the classes that ran before it
+            System.setProperty(Seeds.SOURCE, seeds + line);
             run(launcher, line, arguments[0], event -> out.println(event.encode()));
-            out.println(new WorkerEvent(Kind.CLASS_FINISHED, line, "").encode());
+            out.println(new WorkerEvent(Kind.CLASS_FINISHED, line, Duration.ZERO, "").encode());
         }
         // threads that a test leaked must not keep the JVM alive
         System.exit(0);
@@ -60,7 +65,7 @@ final class Worker {
             // a method selector would need the parameter types
             request.filters(MethodFilter.includeMethodNamePatterns(Pattern.quote(selector)));
         }
-        String simpleName = className.substring(className.lastIndexOf('.') + 1);
+        String simpleName = Task.simpleName(className);
         launcher.execute(
                 request.build(), new Listener(simpleName, events, new ConcurrentHashMap<>()));
     }
@@ -76,7 +81,7 @@ final class Worker {
 
         @Override
         public void executionSkipped(TestIdentifier test, String reason) {
-            report(Kind.SKIPPED, test, reason);
+            report(Kind.SKIPPED, test, 0, reason);
         }
 
         @Override
@@ -88,24 +93,25 @@ final class Worker {
             switch (result.getStatus()) {
                 case SUCCESSFUL -> {
                     if (test.isTest()) {
-                        report(Kind.PASSED, test, "");
+                        report(Kind.PASSED, test, millis, "");
                     }
                 }
                 case ABORTED ->
                         report(
                                 Kind.SKIPPED,
                                 test,
+                                millis,
                                 result.getThrowable().map(Throwable::getMessage).orElse(""));
                 case FAILED -> {
                     var trace = new StringWriter();
                     result.getThrowable().ifPresent(e -> e.printStackTrace(new PrintWriter(trace)));
                     System.out.println(test.getDisplayName() + " failed: " + trace);
-                    report(Kind.FAILED, test, test.getDisplayName() + ": " + trace);
+                    report(Kind.FAILED, test, millis, test.getDisplayName() + ": " + trace);
                 }
             }
         }
 
-        private void report(Kind kind, TestIdentifier test, String detail) {
+        private void report(Kind kind, TestIdentifier test, long millis, String detail) {
             String name =
                     test.getSource().orElse(null) instanceof MethodSource method
                             ? className + "#" + method.getMethodName()
@@ -114,6 +120,7 @@ final class Worker {
                     new WorkerEvent(
                             kind,
                             name,
+                            Duration.ofMillis(millis),
                             detail.substring(0, Math.min(detail.length(), DETAIL_MAX))));
         }
     }

@@ -3,6 +3,7 @@ package dev.hedgerow.harness.runner;
 import java.net.URLDecoder;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
+import java.time.Duration;
 import java.util.Optional;
 
 /**
@@ -12,7 +13,7 @@ import java.util.Optional;
  * @param test {@code Class#method}, or the class alone
  * @param detail the stack trace of a failure, or the reason of a skip
  */
-record WorkerEvent(Kind kind, String test, String detail) {
+record WorkerEvent(Kind kind, String test, Duration time, String detail) {
     private static final String MARKER = "hedgerow-test-event ";
 
     enum Kind {
@@ -28,6 +29,7 @@ record WorkerEvent(Kind kind, String test, String detail) {
                         " ",
                         kind.name(),
                         URLEncoder.encode(test, StandardCharsets.UTF_8),
+                        time.toString(),
                         URLEncoder.encode(detail, StandardCharsets.UTF_8));
     }
 
@@ -42,6 +44,7 @@ record WorkerEvent(Kind kind, String test, String detail) {
                 new WorkerEvent(
                         Kind.valueOf(fields[0]),
                         URLDecoder.decode(fields[1], StandardCharsets.UTF_8),
-                        URLDecoder.decode(fields[2], StandardCharsets.UTF_8)));
+                        Duration.parse(fields[2]),
+                        URLDecoder.decode(fields[3], StandardCharsets.UTF_8)));
     }
 }

@@ -10,6 +10,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
@@ -26,40 +27,43 @@ final class WorkerProcess implements AutoCloseable {
 
     private static final Duration EXIT_TIMEOUT = Duration.ofSeconds(30);
 
-    private final String suite;
     private final Process process;
     private final BufferedReader output;
     private final Writer input;
     private final Duration timeout;
-    private boolean lost;
+    private boolean hasFailed;
 
     /**
+     * @param directory the working directory
+     * @param environment all variables of the process
      * @param options of the JVM, with its class path
      * @param tags a JUnit tag expression
      */
-    WorkerProcess(String suite, Path directory, List<String> options, String tags)
+    WorkerProcess(
+            Path directory, Map<String, String> environment, List<String> options, String tags)
             throws IOException {
         var command = new ArrayList<>(List.of(JAVA));
         command.addAll(options);
         command.addAll(List.of(Worker.class.getName(), tags));
         var builder = new ProcessBuilder(command).directory(directory.toFile());
+        builder.environment().clear();
+        builder.environment().putAll(environment);
         // the servers of a test exit before C2 has paid for its CPU time
         builder.environment().putIfAbsent("HEDGEROW_JAVA_OPTS", "-XX:TieredStopAtLevel=1");
-        this.suite = suite;
         this.timeout = tags.equals(Tier.ALL.tags()) ? LONG_CLASS_TIMEOUT : CLASS_TIMEOUT;
         this.process = builder.redirectErrorStream(true).start();
         this.output = process.inputReader(StandardCharsets.UTF_8);
         this.input = process.outputWriter(StandardCharsets.UTF_8);
     }
 
-    /** Whether the JVM can run another class. */
+    /** Whether the JVM can run another class. A class that failed may have left threads behind. */
     boolean isUsable() {
-        return !lost && process.isAlive();
+        return !hasFailed && process.isAlive();
     }
 
     /** Runs one class. A JVM that exits or hangs meanwhile is a failure of this class. */
-    ClassResult run(String selector, Path logs) throws IOException {
-        String name = selector.substring(selector.lastIndexOf('.') + 1);
+    ClassResult run(String suite, String selector, Path logs) throws IOException {
+        String name = Task.simpleName(selector);
         Path log = Files.createDirectories(logs.resolve(suite)).resolve(selector + ".log");
         var events = new ArrayList<WorkerEvent>();
         long start = System.nanoTime();
@@ -71,22 +75,25 @@ final class WorkerProcess implements AutoCloseable {
                                 kill();
                             }
                         });
+        boolean isLost;
         try (Writer writer = Files.newBufferedWriter(log)) {
             input.append(selector).append('\n').flush();
-            lost = !readEvents(writer, events);
+            isLost = !readEvents(writer, events);
         } finally {
             finished.complete(true);
         }
-        if (lost) {
+        Duration time = Duration.ofNanos(System.nanoTime() - start);
+        if (isLost) {
             String reason =
                     "the JVM exited, or was killed after %d minutes".formatted(timeout.toMinutes());
-            events.add(new WorkerEvent(Kind.FAILED, name, reason));
+            events.add(new WorkerEvent(Kind.FAILED, name, time, reason));
         }
         if (events.isEmpty()) {
             Files.delete(log);
         }
-        return new ClassResult(
-                suite, name, Duration.ofNanos(System.nanoTime() - start), events, log);
+        var result = new ClassResult(suite, selector, time, events, log);
+        hasFailed |= !result.events(Kind.FAILED).isEmpty();
+        return result;
     }
 
     /** Returns false if the output ends before the class does. */

@@ -13,15 +13,19 @@ import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.platform.launcher.core.LauncherFactory;
 
-/** The runner with real worker JVMs. JUnit finds the static nested classes only by their names. */
+/** Workers and the report. JUnit finds the static nested classes only by their names. */
 final class RunnerTest {
     @TempDir private Path logs;
     private final ByteArrayOutputStream printed = new ByteArrayOutputStream();
@@ -79,12 +83,24 @@ final class RunnerTest {
         }
     }
 
-    private ClassResult run(String selector, Tier tier) throws IOException {
-        var options =
-                List.of("-XX:TieredStopAtLevel=1", "-cp", System.getProperty("java.class.path"));
-        try (var worker = new WorkerProcess("suite", logs, options, tier.tags())) {
-            return worker.run(selector, logs);
+    private ClassResult runInWorker(Class<?> test) throws IOException {
+        var options = List.of("-XX:TieredStopAtLevel=1", "-cp", SampleCheckout.CLASS_PATH);
+        try (var worker = new WorkerProcess(logs, Map.of(), options, Tier.FAST.tags())) {
+            ClassResult result = worker.run("suite", test.getName(), logs);
+            assertThat(worker.isUsable()).isEqualTo(result.events(Kind.FAILED).isEmpty());
+            return result;
         }
+    }
+
+    private ClassResult run(String selector, Tier tier) throws IOException {
+        var events = new ArrayList<WorkerEvent>();
+        Worker.run(LauncherFactory.create(), selector, tier.tags(), events::add);
+        return new ClassResult(
+                "suite",
+                selector,
+                Duration.ZERO,
+                events,
+                Files.writeString(logs.resolve("log"), ""));
     }
 
     private boolean passes(ClassResult result, Optional<ExpectedSkips> skips) throws IOException {
@@ -103,7 +119,7 @@ final class RunnerTest {
 
     @Test
     void tiersAreNested() throws IOException {
-        assertThat(run(Tiers.class.getName(), Tier.FAST).events(Kind.PASSED)).hasSize(1);
+        assertThat(runInWorker(Tiers.class).events(Kind.PASSED)).hasSize(1);
         assertThat(run(Tiers.class.getName(), Tier.SYSTEM).events(Kind.PASSED)).hasSize(2);
         assertThat(run(Tiers.class.getName(), Tier.ALL).events(Kind.PASSED)).hasSize(3);
     }
@@ -121,9 +137,9 @@ final class RunnerTest {
 
     @Test
     void failureIsPrintedWithItsSeed() throws IOException {
-        assertThat(passes(Assertion.class)).isFalse();
+        assertThat(passes(runInWorker(Assertion.class), Optional.empty())).isFalse();
         assertThat(printed())
-                .contains("\"expected\"", "seed 4711", "Slowest classes", "budget is 480 s")
+                .contains("\"expected\"", "seed 4711", "Slowest classes", "budget is 420 s")
                 .endsWith("1 passed, 1 failed, 0 skipped\n");
     }
 
@@ -135,7 +151,7 @@ final class RunnerTest {
 
     @Test
     void jvmThatExitsFailsTheRun() throws IOException {
-        assertThat(passes(Exit.class)).isFalse();
+        assertThat(passes(runInWorker(Exit.class), Optional.empty())).isFalse();
         assertThat(printed()).contains("the JVM exited", "1 failed");
     }
 
@@ -166,5 +182,31 @@ final class RunnerTest {
         assertThat(selection.includes(Repository.file("features/reviews"), "a.b.AnyTest")).isTrue();
         assertThat(selection.includes(server, "a.live.reviews.MergeTest")).isTrue();
         assertThat(selection.includes(server, "a.live.bolt.BoltTest")).isFalse();
+    }
+
+    @Test
+    void everyClassIsInExactlyOneShard() {
+        for (String name : List.of("a.MergeTest", "a.BoltTest", "dev.hedgerow.store.PurgeTest")) {
+            assertThat(List.of("1/3", "2/3", "3/3"))
+                    .filteredOn(shard ->
+                            Selection.parse(List.of("graph", "--shard=" + shard))
+                                    .includes(Path.of("graph"), name))
+                    .hasSize(1);
+        }
+    }
+
+    @Test
+    void malformedOptionIsRejected() {
+        for (String option : List.of("--shard=0/2", "--shard=3/2", "--shard=1", "--shuffle=x")) {
+            assertThatThrownBy(() -> Selection.parse(List.of(option)))
+                    .hasMessageContaining("must be");
+        }
+    }
+
+    @Test
+    void shuffledRunDoesNotUseTheCache() {
+        assertThat(Selection.parse(List.of()).usesCache()).isTrue();
+        assertThat(Selection.parse(List.of("--no-cache")).usesCache()).isFalse();
+        assertThat(Selection.parse(List.of("--shuffle=7")).usesCache()).isFalse();
     }
 }
