@@ -4,11 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.hedgerow.harness.Repository;
 import java.io.IOException;
-import java.nio.file.FileVisitResult;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.SimpleFileVisitor;
-import java.nio.file.attribute.BasicFileAttributes;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -23,7 +20,6 @@ final class DocumentsTest {
     private static final Pattern RELATIVE_LINK =
             Pattern.compile("]\\((?![a-z]+:)([^)#\\s]*)#?([^)\\s]*)\\)");
     private static final Pattern HEADING = Pattern.compile("(?m)^#+ (.+)$");
-    private static final Pattern NOT_OURS = Pattern.compile("target|node_modules|\\.(?!github).+");
 
     @Test
     void readmeHasAtMost900Words() throws IOException {
@@ -40,7 +36,7 @@ final class DocumentsTest {
 
     @Test
     void relativeLinksLeadToFilesAndHeadings() throws IOException {
-        List<Path> pages = pages();
+        List<Path> pages = Checkout.files(".md");
         var dead = new ArrayList<String>();
         for (Path page : pages) {
             deadLinks(page).forEach(link -> dead.add(page + ": " + link));
@@ -84,32 +80,5 @@ final class DocumentsTest {
                 .map(heading -> heading.group(1).toLowerCase(Locale.ROOT))
                 .map(title -> title.replaceAll("[^\\w -]", "").replace(' ', '-'))
                 .toList();
-    }
-
-    private static List<Path> pages() throws IOException {
-        Path root = Repository.root();
-        var pages = new ArrayList<Path>();
-        Files.walkFileTree(
-                root,
-                new SimpleFileVisitor<>() {
-                    @Override
-                    public FileVisitResult preVisitDirectory(
-                            Path directory, BasicFileAttributes attributes) {
-                        boolean skipped =
-                                !directory.equals(root)
-                                        && NOT_OURS.matcher(String.valueOf(directory.getFileName()))
-                                                .matches();
-                        return skipped ? FileVisitResult.SKIP_SUBTREE : FileVisitResult.CONTINUE;
-                    }
-
-                    @Override
-                    public FileVisitResult visitFile(Path file, BasicFileAttributes attributes) {
-                        if (file.toString().endsWith(".md")) {
-                            pages.add(file);
-                        }
-                        return FileVisitResult.CONTINUE;
-                    }
-                });
-        return pages;
     }
 }

@@ -14,7 +14,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.regex.Pattern;
 import javax.tools.ToolProvider;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
@@ -24,19 +23,12 @@ final class RepositoryIsTidyTest {
     private static final int FILE_LINES_MAX = 800;
     private static final int METHOD_LINES_MAX = 60;
     private static final int TEST_METHOD_LINES_MAX = 80;
-    private static final Pattern UNFINISHED =
-            Pattern.compile(
-                    "TO" + "DO|FIX" + "ME|// XX" + "X|@Dis" + "abled|Thread\\.sl" + "eep\\(");
+    private static final int PATH_LITERALS_MAX = 20;
+    private static final List<String> UNFINISHED =
+            List.of("TO" + "DO", "FIX" + "ME", "// XX" + "X", "@Dis" + "abled", "Thread.sl" + "eep(");
 
     private static List<Path> sources() throws IOException {
-        Path root = Repository.root();
-        try (var files = Files.walk(root)) {
-            return files.filter(file -> file.toString().endsWith(".java"))
-                    .filter(file -> !file.toString().contains("/target/"))
-                    .filter(file -> !file.toString().contains("/node_modules/"))
-                    .sorted()
-                    .toList();
-        }
+        return Checkout.files(".java");
     }
 
     @Test
@@ -55,11 +47,32 @@ final class RepositoryIsTidyTest {
     void sourcesHaveNoOpenTasks() throws IOException {
         var found = new ArrayList<String>();
         for (Path source : sources()) {
-            if (UNFINISHED.matcher(Files.readString(source)).find()) {
+            if (UNFINISHED.stream().anyMatch(Files.readString(source)::contains)) {
                 found.add(source.toString());
             }
         }
         assertThat(found).isEmpty();
+    }
+
+    /** A route is declared once, in {@code api}. */
+    @Test
+    void fewPathsAreSpelledOutsideOfApi() throws IOException {
+        var found = new ArrayList<String>();
+        Path root = Repository.root();
+        for (Path source : sources()) {
+            if (isShippedOutsideOfApi(root.relativize(source).toString())) {
+                Files.readAllLines(source).stream()
+                        .filter(line -> line.contains("\"/v1/"))
+                        .forEach(line -> found.add(source.getFileName() + ": " + line.strip()));
+            }
+        }
+        assertThat(found).hasSizeLessThanOrEqualTo(PATH_LITERALS_MAX);
+    }
+
+    private static boolean isShippedOutsideOfApi(String source) {
+        return source.contains("/src/main/")
+                && !source.startsWith("testing/")
+                && !source.contains("/dev/hedgerow/api/");
     }
 
     @Test

@@ -12,7 +12,6 @@ import java.util.TreeSet;
 import java.util.function.UnaryOperator;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 /**
@@ -23,7 +22,7 @@ final class ScenariosTest {
     private static final Pattern SCENARIO = Pattern.compile("(?m)^- \\*\\*([A-Z]\\d+)\\*\\*");
 
     /** One test can cover several scenarios: {@code G2_G8_…}. */
-    private static final Pattern TEST = Pattern.compile("\\bvoid ((?:[A-Z]\\d+_)+)\\w+\\(");
+    private static final Pattern TEST = Pattern.compile("void ((?:[A-Z]\\d+_)+)\\w+\\(");
 
     /** The rest of a class of the long tier, or the name of such a method. */
     private static final Pattern LONG =
@@ -49,18 +48,16 @@ final class ScenariosTest {
 
     private static Set<String> idsOfTests(UnaryOperator<String> filter) throws IOException {
         var ids = new TreeSet<String>();
-        try (Stream<Path> files = Files.walk(Repository.root())) {
-            for (Path file : files.filter(ScenariosTest::isTest).toList()) {
-                TEST.matcher(filter.apply(Files.readString(file)))
-                        .results()
-                        .forEach(found -> ids.addAll(List.of(found.group(1).split("_"))));
+        for (Path file : Checkout.files(".java")) {
+            if (file.toString().contains("/src/test/")) {
+                String source = Files.readString(file);
+                if (TEST.matcher(source).find()) {
+                    TEST.matcher(filter.apply(source))
+                            .results()
+                            .forEach(found -> ids.addAll(List.of(found.group(1).split("_"))));
+                }
             }
         }
         return ids;
-    }
-
-    private static boolean isTest(Path file) {
-        String path = file.toString();
-        return path.endsWith(".java") && path.contains("/src/test/") && !path.contains("/target/");
     }
 }

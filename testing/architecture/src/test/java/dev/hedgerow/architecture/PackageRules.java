@@ -9,8 +9,6 @@ import com.tngtech.archunit.core.domain.JavaField;
 import com.tngtech.archunit.core.domain.JavaMember;
 import com.tngtech.archunit.core.domain.JavaModifier;
 import com.tngtech.archunit.core.domain.JavaType;
-import com.tngtech.archunit.core.importer.ImportOption;
-import com.tngtech.archunit.junit.AnalyzeClasses;
 import com.tngtech.archunit.junit.ArchTest;
 import java.util.ArrayDeque;
 import java.util.HashSet;
@@ -20,10 +18,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /** Names of classes, and the content of root packages. */
-@AnalyzeClasses(
-        packages = "dev.hedgerow",
-        importOptions = {ImportOption.DoNotIncludeTests.class})
-final class PackagesTest {
+final class PackageRules {
     private static final Pattern ROOT = Pattern.compile("dev\\.hedgerow\\.\\w+");
 
     /** Only tests use these. */
@@ -88,7 +83,7 @@ final class PackagesTest {
         assertThat(reached).hasSizeGreaterThan(100);
         while (!queue.isEmpty()) {
             signatures(queue.remove())
-                    .filter(PackagesTest::isOffered)
+                    .filter(PackageRules::isOffered)
                     .filter(reached::add)
                     .forEach(queue::add);
         }
@@ -113,13 +108,13 @@ final class PackagesTest {
     /** A nested type is public only if the types around it are. */
     private static boolean isPublic(JavaClass type) {
         return type.getModifiers().contains(JavaModifier.PUBLIC)
-                && type.getEnclosingClass().map(PackagesTest::isPublic).orElse(true);
+                && type.getEnclosingClass().map(PackageRules::isPublic).orElse(true);
     }
 
     private static Stream<JavaClass> signatures(JavaClass type) {
         return type.getMembers().stream()
                 .filter(member -> !member.getModifiers().contains(JavaModifier.PRIVATE))
-                .flatMap(PackagesTest::types)
+                .flatMap(PackageRules::types)
                 .flatMap(part -> part.getAllInvolvedRawTypes().stream());
     }
 

@@ -5,27 +5,17 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.tngtech.archunit.core.domain.JavaClasses;
 import com.tngtech.archunit.core.domain.JavaCodeUnit;
 import com.tngtech.archunit.core.domain.JavaField;
-import com.tngtech.archunit.core.importer.ClassFileImporter;
-import com.tngtech.archunit.core.importer.ImportOption;
-import dev.hedgerow.harness.Repository;
-import java.io.IOException;
-import java.nio.file.Files;
-import java.nio.file.Path;
+import com.tngtech.archunit.junit.ArchTest;
 import java.util.ArrayDeque;
-import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Stream;
-import org.junit.jupiter.api.Test;
 
-/** A route is declared once, in {@code api}, and people can reach it with a command. */
-final class EndpointsTest {
-
-    private static final int PATH_LITERALS_MAX = 20;
-
+/** People can reach each endpoint with a command. */
+final class EndpointRules {
     /** Endpoints without a command, by the reason. */
     private static final Map<String, List<String>> WITHOUT_COMMAND =
             Map.of(
@@ -52,38 +42,11 @@ final class EndpointsTest {
                     "for other programs: servers, probes, Prometheus, generators, consumers of changes",
                     List.of("JOIN_CLUSTER", "HEALTH", "METRICS", "OPENAPI", "FEED"));
 
-    @Test
-    void fewPathsAreSpelledOutsideOfApi() throws IOException {
-        var found = new ArrayList<String>();
-        Path root = Repository.root();
-        try (Stream<Path> files = Files.walk(root)) {
-            for (Path file :
-                    files.filter(each -> isShippedOutsideOfApi(root.relativize(each))).toList()) {
-                Files.readAllLines(file).stream()
-                        .filter(line -> line.contains("\"/v1/"))
-                        .forEach(line -> found.add(file.getFileName() + ": " + line.strip()));
-            }
-        }
-        assertThat(found).hasSizeLessThanOrEqualTo(PATH_LITERALS_MAX);
-    }
-
-    private static boolean isShippedOutsideOfApi(Path file) {
-        String name = file.toString();
-        return name.endsWith(".java")
-                && name.contains("/src/main/")
-                && !name.startsWith("testing/")
-                && !name.contains("/dev/hedgerow/api/");
-    }
-
-    @Test
-    void everyEndpointHasACommandOrAReason() {
-        JavaClasses classes =
-                new ClassFileImporter()
-                        .withImportOption(new ImportOption.DoNotIncludeTests())
-                        .importPackages(
-                                "dev.hedgerow.api", "dev.hedgerow.client", "dev.hedgerow.cli");
+    @ArchTest
+    static void everyEndpointHasACommandOrAReason(JavaClasses classes) {
         var missing = new TreeSet<String>();
         classes.stream()
+                .filter(type -> type.getPackageName().matches("dev\\.hedgerow\\.(api|client|cli)\\b.*"))
                 .filter(type ->
                         type.isInterface() && !type.getSimpleName().equals("ConsoleEndpoints"))
                 .flatMap(type -> type.getFields().stream())

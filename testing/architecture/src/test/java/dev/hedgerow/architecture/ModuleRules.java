@@ -3,8 +3,6 @@ package dev.hedgerow.architecture;
 import com.tngtech.archunit.core.domain.Dependency;
 import com.tngtech.archunit.core.domain.JavaClass;
 import com.tngtech.archunit.core.domain.JavaClasses;
-import com.tngtech.archunit.core.importer.ImportOption;
-import com.tngtech.archunit.junit.AnalyzeClasses;
 import com.tngtech.archunit.junit.ArchTest;
 import com.tngtech.archunit.lang.ArchCondition;
 import com.tngtech.archunit.lang.ArchRule;
@@ -16,10 +14,7 @@ import java.util.Set;
 import java.util.stream.Collectors;
 
 /** The module map: which modules can use each other. They use only root packages. */
-@AnalyzeClasses(
-        packages = "dev.hedgerow",
-        importOptions = {ImportOption.DoNotIncludeTests.class})
-final class ModulesTest {
+final class ModuleRules {
     private static final String ROOT = "dev.hedgerow.";
 
     /** The server's view of the database, which keeps its root package small (decision 0098). */
@@ -380,10 +375,16 @@ final class ModulesTest {
                                 && (target.equals(ROOT + used)
                                         || FOR_THE_SERVER.equals(target)
                                         || used.equals(BY_SUBJECT)));
-        events.add(new SimpleConditionEvent(use, allowed, use.getDescription()));
+        if (!allowed) {
+            events.add(SimpleConditionEvent.violated(use, use.getDescription()));
+        }
     }
 
     private static String moduleOf(String packageName) {
-        return packageName.startsWith(ROOT) ? packageName.split("\\.", -1)[2] : "";
+        if (!packageName.startsWith(ROOT)) {
+            return "";
+        }
+        int end = packageName.indexOf('.', ROOT.length());
+        return packageName.substring(ROOT.length(), end < 0 ? packageName.length() : end);
     }
 }
