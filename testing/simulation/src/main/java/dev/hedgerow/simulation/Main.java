@@ -1,6 +1,5 @@
 package dev.hedgerow.simulation;
 
-import dev.hedgerow.simulationruntime.DeterminismCheck;
 import dev.hedgerow.simulationruntime.SimulationFailure;
 import java.util.List;
 
@@ -70,7 +69,7 @@ public final class Main {
                 try {
                     workloadStatistics = workloadStatistics.plus(Scenarios.play(scenario, seed));
                     if (seed % COMPARED_EACH == 0) {
-                        DeterminismCheck.check(seed, scenario::play);
+                        Scenarios.checkDeterminism(scenario, seed);
                     }
                 } catch (SimulationFailure e) {
                     failures++;

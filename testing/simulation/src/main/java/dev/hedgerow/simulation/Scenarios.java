@@ -13,8 +13,8 @@ import dev.hedgerow.simulation.store.ClusterScenario;
 import dev.hedgerow.simulation.store.StoreScenario;
 import dev.hedgerow.simulation.update.TransactionScenario;
 import dev.hedgerow.simulation.update.UpdateScenario;
+import dev.hedgerow.simulationruntime.DeterminismCheck;
 import dev.hedgerow.simulationruntime.SimulatedWorld;
-import java.lang.System.Logger.Level;
 import java.util.List;
 
 /** Lists and runs all simulation scenarios. */
@@ -39,15 +39,20 @@ public final class Scenarios {
                     new ConsistencyScenario(1),
                     new ConsistencyScenario(3));
 
-    static {
-        // these messages are about injected faults
-        LogLevels.set("dev.hedgerow", Level.OFF);
-    }
-
     private Scenarios() {}
 
     /** Runs one seed of one scenario. */
     public static WorkloadStatistics play(Scenario scenario, long seed) {
-        return scenario.play(new SimulatedWorld(seed));
+        return play(scenario, new SimulatedWorld(seed));
+    }
+
+    /** Runs without logging: the messages would be about injected faults. */
+    private static WorkloadStatistics play(Scenario scenario, SimulatedWorld world) {
+        return LogLevels.silenced("dev.hedgerow", () -> scenario.play(world));
+    }
+
+    /** Runs one seed twice, and fails if the runs differ. */
+    static void checkDeterminism(Scenario scenario, long seed) {
+        DeterminismCheck.check(seed, world -> play(scenario, world));
     }
 }

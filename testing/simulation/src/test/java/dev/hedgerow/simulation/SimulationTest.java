@@ -15,7 +15,6 @@ import dev.hedgerow.simulation.query.QueryScenario;
 import dev.hedgerow.simulation.store.StoreScenario;
 import dev.hedgerow.simulation.update.TransactionScenario;
 import dev.hedgerow.simulation.update.UpdateScenario;
-import dev.hedgerow.simulationruntime.DeterminismCheck;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
@@ -163,14 +162,14 @@ final class SimulationTest {
 
     @Test
     void scenarioOfGraphsIsDeterministic() {
-        DeterminismCheck.check(Seeds.next(), new GraphScenario()::play);
+        Scenarios.checkDeterminism(new GraphScenario(), Seeds.next());
     }
 
     @Test
     @LongTier
     void everyScenarioIsDeterministic() {
         for (Scenario scenario : Scenarios.ALL) {
-            DeterminismCheck.check(Seeds.next(), scenario::play);
+            Scenarios.checkDeterminism(scenario, Seeds.next());
         }
     }
 
