@@ -11,6 +11,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
@@ -47,6 +48,10 @@ public final class MemoryDisk extends DiskFaults {
             new ConcurrentSkipListMap<>(Arrays::compareUnsigned);
 
     private final AtomicLong batches = new AtomicLong();
+
+    /** Counts the completed changes of {@link #live}, after which a cursor has to search again. */
+    private final AtomicLong changes = new AtomicLong();
+
     private final List<Batch> unsynced = new ArrayList<>();
     private final Clock clock;
     private final AtomicInteger power = new AtomicInteger();
@@ -65,9 +70,14 @@ public final class MemoryDisk extends DiskFaults {
         power.incrementAndGet();
         int kept = unsynced.isEmpty() ? 0 : random.nextInt(unsynced.size() + 1);
         unsynced.subList(0, kept).forEach(batch -> apply(batch, durable));
+        loseUnsynced();
+    }
+
+    private void loseUnsynced() {
         unsynced.clear();
         live.clear();
         live.putAll(durable);
+        changes.incrementAndGet();
     }
 
     /** Simulates a disk with too little space for writes. */
@@ -111,16 +121,14 @@ public final class MemoryDisk extends DiskFaults {
      * newest writes.
      */
     public Storage attachWithoutLog() {
-        unsynced.clear();
-        live.clear();
-        live.putAll(durable);
+        loseUnsynced();
         return new MemoryStorage(power.get(), Durability.REPLICATED_LOG);
     }
 
     public Storage attach() {
         // unsynced writes of a dead process are still in the page cache, and the recovery
         // writes them
-        unsynced.forEach(batch -> apply(batch, live));
+        unsynced.forEach(this::publish);
         sync();
         return new MemoryStorage(power.get(), Durability.OWN_LOG);
     }
@@ -143,6 +151,11 @@ public final class MemoryDisk extends DiskFaults {
                 created.put(write.key(), number);
             }
         }
+    }
+
+    private void publish(Batch batch) {
+        apply(batch, live);
+        changes.incrementAndGet();
     }
 
     private static void apply(Batch batch, NavigableMap<byte[], byte[]> to) {
@@ -268,7 +281,7 @@ public final class MemoryDisk extends DiskFaults {
                         Failure.INPUT_OUTPUT, "The store could not be written: the disk failed");
             }
             number(batch);
-            apply(batch, live);
+            publish(batch);
             if (durability == Durability.OWN_LOG || unsynced.size() >= BUFFERED_MAX) {
                 sync();
             }
@@ -338,6 +351,11 @@ public final class MemoryDisk extends DiskFaults {
         private boolean missed;
         private final long lastBatch = batches.get();
 
+        /** The entries after {@link #here}, as long as there are {@link #changesSeen} changes. */
+        private @Nullable Iterator<Map.Entry<byte[], byte[]>> following;
+
+        private long changesSeen;
+
         MemoryCursor(MemoryStorage storage, boolean inMemory) {
             this.storage = storage;
             this.inMemory = inMemory;
@@ -361,14 +379,25 @@ public final class MemoryDisk extends DiskFaults {
             while (here != null
                     && batches.get() > lastBatch
                     && created.getOrDefault(key(), 0L) > lastBatch) {
-                here = ascending ? live.higherEntry(key()) : live.lowerEntry(key());
+                here = ascending ? higher() : live.lowerEntry(key());
             }
+        }
+
+        /** Takes constant time in a scan that no write interrupts. */
+        private Map.@Nullable Entry<byte[], byte[]> higher() {
+            long now = changes.get();
+            if (following == null || changesSeen != now) {
+                changesSeen = now;
+                following = live.tailMap(key(), false).entrySet().iterator();
+            }
+            return following.hasNext() ? following.next() : null;
         }
 
         private void look() {
             steps.incrementAndGet();
             storage.checkSum();
             missed = inMemory && cold;
+            following = null;
         }
 
         @Override
@@ -379,13 +408,14 @@ public final class MemoryDisk extends DiskFaults {
         @Override
         public void next() {
             steps.incrementAndGet();
-            here = live.higherEntry(key());
+            here = higher();
             skipLater(true);
         }
 
         @Override
         public void previous() {
             steps.incrementAndGet();
+            following = null;
             here = live.lowerEntry(key());
             skipLater(false);
         }

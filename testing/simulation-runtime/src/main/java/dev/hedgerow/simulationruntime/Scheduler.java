@@ -1,7 +1,6 @@
 package dev.hedgerow.simulationruntime;
 
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.HashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -20,6 +19,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class Scheduler implements Executor {
     private final Thread carrier = Thread.currentThread();
+    private final Thread.Builder.OfVirtual builder = SchedulerHook.builder(this);
     private final RandomGenerator random;
     private final Trace trace;
     private final long eventsMax;
@@ -30,9 +30,7 @@ final class Scheduler implements Executor {
 
     private final Set<SimulatedThread> threads = new LinkedHashSet<>();
     private final Map<Runnable, SimulatedThread> byContinuation = new HashMap<>();
-    private final PriorityQueue<Timer> timers =
-            new PriorityQueue<>(
-                    Comparator.comparingLong(Timer::nanos).thenComparingLong(Timer::order));
+    private final PriorityQueue<Timer> timers = new PriorityQueue<>(Timer::compare);
     private volatile @Nullable SimulatedThread running;
     private volatile @Nullable SimulationFailure broken;
     private @Nullable SimulatedThread starting;
@@ -67,12 +65,10 @@ final class Scheduler implements Executor {
             this.action = action;
         }
 
-        private long nanos() {
-            return nanos;
-        }
-
-        private long order() {
-            return order;
+        private static int compare(Timer first, Timer second) {
+            return first.nanos == second.nanos
+                    ? Long.compare(first.order, second.order)
+                    : Long.compare(first.nanos, second.nanos);
         }
 
         void cancel() {
@@ -122,7 +118,7 @@ final class Scheduler implements Executor {
                     "%s was started in a life of %s that is over"
                             .formatted(name, processLifetime.server()));
         }
-        Thread virtual = SchedulerHook.builder(this).name(name).unstarted(() -> live(thread, body));
+        Thread virtual = builder.name(name).unstarted(() -> live(thread, body));
         thread.attach(virtual);
         threads.add(thread);
         trace.add(nanos, name, "start");

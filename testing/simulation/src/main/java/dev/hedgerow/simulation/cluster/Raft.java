@@ -54,6 +54,10 @@ final class Raft {
     private long term;
     private Optional<InstanceId> vote;
     private final List<RaftEntry> log;
+
+    /** The index of the newest configuration in the log; 0 if there is none. */
+    private long configurationIndex;
+
     private boolean isSynced = true;
     private long synced;
     private long commit;
@@ -81,6 +85,7 @@ final class Raft {
         term = stored.term();
         vote = stored.vote();
         log = new ArrayList<>(stored.log());
+        configurationIndex = configurationUpTo(log.size());
         synced = log.size();
         postponeElection();
     }
@@ -118,8 +123,14 @@ final class Raft {
         return new LogPosition(termAt(index), index);
     }
 
-    private long configurationIndex() {
-        return configurationUpTo(log.size());
+    /** Puts an entry at this index, and drops those that were there or after it. */
+    private void put(long index, RaftEntry entry) {
+        log.subList(Math.toIntExact(index - 1), log.size()).clear();
+        log.add(entry);
+        if (configurationIndex >= index || !entry.voters().isEmpty()) {
+            configurationIndex = configurationUpTo(index);
+        }
+        isSynced = false;
     }
 
     private long configurationUpTo(long last) {
@@ -132,8 +143,7 @@ final class Raft {
 
     /** A configuration is in force as soon as it is in the log. */
     List<Set<InstanceId>> voters() {
-        long index = configurationIndex();
-        return index == 0 ? List.of() : entry(index).voters();
+        return configurationIndex == 0 ? List.of() : entry(configurationIndex).voters();
     }
 
     private boolean isMajority(Predicate<InstanceId> servers) {
@@ -212,7 +222,7 @@ final class Raft {
      * section 4.2.2).
      */
     private boolean mayCampaign() {
-        long newest = configurationIndex();
+        long newest = configurationIndex;
         return isVoterAt(newest) || (commit < newest && isVoterAt(configurationUpTo(newest - 1)));
     }
 
@@ -242,9 +252,8 @@ final class Raft {
 
     /** Appends an entry of the leader and returns its index. */
     long append(RaftEntry entry) {
-        log.add(entry);
-        isSynced = false;
-        long index = log.size();
+        long index = log.size() + 1L;
+        put(index, entry);
         // a majority can store the entry before this server does
         others.forEach(this::sendEntries);
         sync();
@@ -278,7 +287,7 @@ final class Raft {
     /** Replaces the voters, unless this server does not lead or another change has not ended. */
     void change(Set<InstanceId> next) {
         var voters = voters();
-        boolean isIdle = commit >= configurationIndex() && termAt(commit) == term;
+        boolean isIdle = commit >= configurationIndex && termAt(commit) == term;
         if (role == Role.LEADER && isIdle && !voters.equals(List.of(next))) {
             append(RaftEntry.configuration(term, List.of(next, voters.getFirst())));
         }
@@ -286,7 +295,7 @@ final class Raft {
 
     private void endChange() {
         var voters = voters();
-        if (commit < configurationIndex()) {
+        if (commit < configurationIndex) {
             return;
         }
         if (voters.size() == 2) {
@@ -363,9 +372,7 @@ final class Raft {
             index++;
             if (termAt(index) != entry.term()) {
                 InvariantViolation.unless(index > commit, "%s drops committed entries", self);
-                log.subList(Math.toIntExact(index - 1), log.size()).clear();
-                log.add(entry);
-                isSynced = false;
+                put(index, entry);
             }
         }
         commit = Math.max(commit, Math.min(request.commit(), index));

@@ -10,6 +10,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.TreeMap;
+import java.util.TreeSet;
 
 /** Invariants that must hold after each transaction. */
 final class FleetInvariants {
@@ -41,6 +42,7 @@ final class FleetInvariants {
         registrySnapshot
                 .placements()
                 .forEach((id, row) -> checkPlacement(registrySnapshot, id, row, at));
+        checkLimits(registrySnapshot, at);
         var before = known.lowerEntry(at);
         if (before != null) {
             checkStep(before.getValue(), registrySnapshot);
@@ -62,9 +64,9 @@ final class FleetInvariants {
     private static void checkIndexes(RegistrySnapshot registrySnapshot, CommitTimestamp at) {
         var requested = registrySnapshot.wanted();
         if (!requested.equals(registrySnapshot.index())) {
-            var missing = new java.util.TreeSet<>(requested);
+            var missing = new TreeSet<>(requested);
             missing.removeAll(registrySnapshot.index());
-            var tooMany = new java.util.TreeSet<>(registrySnapshot.index());
+            var tooMany = new TreeSet<>(registrySnapshot.index());
             tooMany.removeAll(requested);
             throw new InvariantViolation(
                     "the indexes at %s lack %s and have %s too many"
@@ -97,12 +99,10 @@ final class FleetInvariants {
         return tier;
     }
 
-    private void checkPlacement(
-            RegistrySnapshot registry,
-            String id,
-            RegistrySnapshot.Placement row,
-            CommitTimestamp at) {
-        for (long number : row.cells()) {
+    private void checkLimits(RegistrySnapshot registry, CommitTimestamp at) {
+        var cells = new TreeSet<Long>();
+        registry.placements().values().forEach(row -> cells.addAll(row.cells()));
+        for (long number : cells) {
             int slots = tier(Objects.requireNonNull(registry.cells().get(number)).tier()).slots();
             InvariantViolation.unless(
                     registry.slotsOf(number) <= slots,
@@ -110,6 +110,17 @@ final class FleetInvariants {
                     slots,
                     number);
         }
+        InvariantViolation.unless(
+                registry.named() <= FleetWorkload.LIMITS.tenant(),
+                "a graph was placed above the quota at %s",
+                at);
+    }
+
+    private static void checkPlacement(
+            RegistrySnapshot registry,
+            String id,
+            RegistrySnapshot.Placement row,
+            CommitTimestamp at) {
         row.parent()
                 .filter(_ -> !row.names().isEmpty())
                 .ifPresent(parent -> checkSubgraph(registry, id, row, parent));
@@ -121,10 +132,6 @@ final class FleetInvariants {
                     id,
                     cell);
         }
-        InvariantViolation.unless(
-                registry.named() <= FleetWorkload.LIMITS.tenant(),
-                "%s was placed above the quota",
-                id);
     }
 
     private static void checkSubgraph(

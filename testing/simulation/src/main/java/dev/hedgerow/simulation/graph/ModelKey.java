@@ -1,15 +1,10 @@
 package dev.hedgerow.simulation.graph;
 
 import dev.hedgerow.graph.EntityKey;
-import java.util.Comparator;
 import java.util.List;
 
 /** The type and key of a node or edge in the model. */
 record ModelKey(String type, List<String> names) implements Comparable<ModelKey> {
-    private static final Comparator<ModelKey> ORDER =
-            Comparator.comparing(ModelKey::type)
-                    .thenComparing(modelKey -> String.join("\n", modelKey.names()));
-
     static ModelKey node(String type, String name) {
         return new ModelKey(type, List.of(name));
     }
@@ -44,7 +39,11 @@ record ModelKey(String type, List<String> names) implements Comparable<ModelKey>
 
     @Override
     public int compareTo(ModelKey other) {
-        return ORDER.compare(this, other);
+        int order = type.compareTo(other.type);
+        for (int i = 0; order == 0 && i < Math.min(names.size(), other.names.size()); i++) {
+            order = names.get(i).compareTo(other.names.get(i));
+        }
+        return order == 0 ? Integer.compare(names.size(), other.names.size()) : order;
     }
 
     @Override

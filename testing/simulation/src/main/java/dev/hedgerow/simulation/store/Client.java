@@ -139,7 +139,7 @@ final class Client {
         if (random.nextBoolean()) {
             options = options.withCheckedReads();
         }
-        Outcome<String> outcome;
+        Outcome<ObservedReads> outcome;
         try {
             outcome = ask(clientTransaction, store, options);
         } catch (HedgerowException e) {
@@ -150,7 +150,7 @@ final class Client {
         return true;
     }
 
-    private Outcome<String> ask(
+    private Outcome<ObservedReads> ask(
             ClientTransaction clientTransaction, Store store, TransactionOptions options) {
         if (!(clientTransaction.program() instanceof BulkLoadStep bulkLoadStep)) {
             return options.token().isEmpty() && random.nextBoolean()
@@ -164,8 +164,8 @@ final class Client {
     }
 
     /** Tries the transaction without blocking first, as an event loop does. */
-    private Outcome<String> askWithCallback(ClientTransaction clientTransaction, Store store) {
-        var verdict = new AtomicReference<Store.@Nullable AsyncOutcome<String>>();
+    private Outcome<ObservedReads> askWithCallback(ClientTransaction clientTransaction, Store store) {
+        var verdict = new AtomicReference<Store.@Nullable AsyncOutcome<ObservedReads>>();
         var decided = new CountDownLatch(1);
         try {
             store.transactAsync(
@@ -181,11 +181,11 @@ final class Client {
             throw new IllegalStateException("a simulated client is not interrupted", e);
         }
         return switch (verdict.get()) {
-            case Store.AsyncOutcome.Committed<String>(
-                            String text,
+            case Store.AsyncOutcome.Committed<ObservedReads>(
+                            ObservedReads reads,
                             CommitTimestamp commitTimestamp) ->
-                    new Outcome.Committed<>(text, commitTimestamp);
-            case Store.AsyncOutcome.Failed<String>(HedgerowException failure) -> throw failure;
+                    new Outcome.Committed<>(reads, commitTimestamp);
+            case Store.AsyncOutcome.Failed<ObservedReads>(HedgerowException failure) -> throw failure;
             case null, default ->
                     store.transact(TransactionOptions.DEFAULT, clientTransaction::run);
         };

@@ -25,7 +25,7 @@ final class ClientTransaction {
     private final RandomTransaction randomTransaction;
     private final Optional<Token> token;
     private final CommitTimestamp floor;
-    private final Map<Long, String> seen = new LinkedHashMap<>();
+    private final Map<Long, ObservedReads> seen = new LinkedHashMap<>();
     private State state = State.OPEN;
     private @Nullable CommitTimestamp commitTimestamp;
     private int tries;
@@ -90,34 +90,34 @@ final class ClientTransaction {
         state = State.REFUSED;
     }
 
-    /** Runs the body and adds a row to the ledger. Returns the reads as text. */
-    String run(Transaction tx) {
+    /** Runs the body and adds a row to the ledger. Returns the reads. */
+    ObservedReads run(Transaction tx) {
         var observedReads = new ObservedReads();
         randomTransaction.run(number, tx, observedReads);
-        return leaveRow(tx, observedReads.text());
+        return leaveRow(tx, observedReads);
     }
 
     /** Does the same with the rows of a finished bulk load. */
-    String publish(BulkLoadStep bulkLoadStep, BulkLoad load, Transaction tx) {
+    ObservedReads publish(BulkLoadStep bulkLoadStep, BulkLoad load, Transaction tx) {
         bulkLoadStep.publish(load, tx);
-        return leaveRow(tx, new ObservedReads().text());
+        return leaveRow(tx, new ObservedReads());
     }
 
-    private String leaveRow(Transaction tx, String text) {
+    private ObservedReads leaveRow(Transaction tx, ObservedReads reads) {
         if (!onlyReads()) {
-            seen.put(ObservedReads.hash(text), text);
+            long hash = reads.hash();
+            seen.put(hash, reads);
             tx.putVersionstamped(
-                    TestKeys.LEDGER,
-                    Tuple.of(number),
-                    Tuple.of(Tuple.COMMIT_STAMP, ObservedReads.hash(text)));
+                    TestKeys.LEDGER, Tuple.of(number), Tuple.of(Tuple.COMMIT_STAMP, hash));
             tx.setIdempotentResult(RandomTransaction.bytes(number));
         }
-        return text;
+        return reads;
     }
 
     /** The values that the attempt with this hash has read. */
     String seen(long hash) {
-        return seen.getOrDefault(hash, "(something else than in any of its runs)");
+        ObservedReads reads = seen.get(hash);
+        return reads == null ? "(something else than in any of its runs)" : reads.toString();
     }
 
     @Override

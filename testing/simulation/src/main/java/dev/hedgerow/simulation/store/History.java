@@ -17,7 +17,7 @@ import java.util.random.RandomGenerator;
  */
 final class History {
     /** The result of a read at a timestamp, for the comparison with the model. */
-    record Observation(RandomTransaction.ReadOnly look, CommitTimestamp stamp, String text) {}
+    record Observation(RandomTransaction.ReadOnly look, CommitTimestamp stamp, ObservedReads reads) {}
 
     private final List<ClientTransaction> attempts = new ArrayList<>();
     private final List<Observation> observations = new ArrayList<>();
@@ -69,12 +69,12 @@ final class History {
                 : Optional.of(known.get(random.nextInt(known.size())));
     }
 
-    void acknowledged(ClientTransaction clientTransaction, Outcome<String> outcome) {
+    void acknowledged(ClientTransaction clientTransaction, Outcome<ObservedReads> outcome) {
         CommitTimestamp commitTimestamp = outcome.stamp();
         switch (outcome) {
-            case Outcome.Committed<String>(String text, _) ->
-                    committed(clientTransaction, text, commitTimestamp);
-            case Outcome.Replayed<String>(byte[] receipt, _) -> {
+            case Outcome.Committed<ObservedReads>(ObservedReads reads, _) ->
+                    committed(clientTransaction, reads, commitTimestamp);
+            case Outcome.Replayed<ObservedReads>(byte[] receipt, _) -> {
                 InvariantViolation.unless(
                         Arrays.equals(receipt, RandomTransaction.bytes(clientTransaction.number())),
                         "%s was answered with the receipt of another",
@@ -96,9 +96,9 @@ final class History {
     }
 
     private void committed(
-            ClientTransaction clientTransaction, String text, CommitTimestamp commitTimestamp) {
+            ClientTransaction clientTransaction, ObservedReads reads, CommitTimestamp commitTimestamp) {
         if (clientTransaction.program() instanceof RandomTransaction.ReadOnly readOnly) {
-            observed(readOnly, clientTransaction.floor(), commitTimestamp, text);
+            observed(readOnly, clientTransaction.floor(), commitTimestamp, reads);
         } else {
             counts.acknowledge();
         }
@@ -109,20 +109,20 @@ final class History {
             RandomTransaction.ReadOnly readOnly,
             CommitTimestamp before,
             CommitTimestamp commitTimestamp,
-            String text) {
+            ObservedReads reads) {
         InvariantViolation.unless(
                 !before.isAfter(commitTimestamp),
                 "a read saw %s after %s had been acknowledged",
                 commitTimestamp,
                 before);
-        observations.add(new Observation(readOnly, commitTimestamp, text));
+        observations.add(new Observation(readOnly, commitTimestamp, reads));
         known(commitTimestamp);
     }
 
     /** A read of an old timestamp. */
     void observedPast(long seed, Reader past) {
         var readOnly = new RandomTransaction.ReadOnly(seed);
-        observations.add(new Observation(readOnly, past.stamp(), readOnly.text(past)));
+        observations.add(new Observation(readOnly, past.stamp(), readOnly.reads(past)));
     }
 
     private void known(CommitTimestamp commitTimestamp) {

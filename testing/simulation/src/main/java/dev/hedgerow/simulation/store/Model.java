@@ -41,7 +41,12 @@ final class Model {
         @Override
         public Optional<Entry> get(Key key) {
             var history = versions.get(key);
-            var newest = history == null ? null : history.floorEntry(commitTimestamp);
+            return history == null ? Optional.empty() : visible(key, history);
+        }
+
+        private Optional<Entry> visible(
+                Key key, NavigableMap<CommitTimestamp, Optional<byte[]>> history) {
+            var newest = history.floorEntry(commitTimestamp);
             return newest == null
                     ? Optional.empty()
                     : newest.getValue().map(value -> new Entry(key, value, newest.getKey()));
@@ -52,8 +57,13 @@ final class Model {
             if (range.isEmpty()) {
                 return List.of();
             }
-            var keys = within(versions, range, direction).keySet();
-            return keys.stream().flatMap(key -> get(key).stream()).limit(limit).toList();
+            var found = new ArrayList<Entry>();
+            var keys = within(versions, range, direction).entrySet().iterator();
+            while (found.size() < limit && keys.hasNext()) {
+                var next = keys.next();
+                visible(next.getKey(), next.getValue()).ifPresent(found::add);
+            }
+            return found;
         }
     }
 

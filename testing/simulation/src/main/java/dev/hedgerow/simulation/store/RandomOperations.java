@@ -17,6 +17,8 @@ final class RandomOperations {
 
     private static final int STEPS_MAX = 8;
 
+    private record Scan(KeyRange range, Direction direction, int limit) {}
+
     private final SplittableRandom random;
 
     RandomOperations(long seed) {
@@ -76,9 +78,7 @@ final class RandomOperations {
                 };
         Direction direction = random.nextBoolean() ? Direction.ASCENDING : Direction.DESCENDING;
         int limit = random.nextBoolean() ? random.nextInt(4) : random.nextInt(600);
-        observedReads.record(
-                "%s %s limit %d".formatted(range, direction, limit),
-                reader.scan(range, limit, direction));
+        observedReads.record(new Scan(range, direction, limit), reader.scan(range, limit, direction));
     }
 
     private void count(Transaction tx) {

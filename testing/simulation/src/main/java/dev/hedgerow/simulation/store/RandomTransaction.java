@@ -147,10 +147,10 @@ sealed interface RandomTransaction
             new RandomOperations(seed).read(reader, observedReads);
         }
 
-        String text(Reader reader) {
+        ObservedReads reads(Reader reader) {
             var observedReads = new ObservedReads();
             look(reader, observedReads);
-            return observedReads.text();
+            return observedReads;
         }
     }
 

@@ -57,15 +57,14 @@ final class SerializabilityChecker {
         var model = new Model();
         ledger(reader).forEach((commitTimestamp, row) -> replay(model, commitTimestamp, row));
         for (var observation : history.observations()) {
-            var observedReads = new ObservedReads();
-            observation.look().look(model.at(observation.stamp()), observedReads);
+            ObservedReads expected = observation.look().reads(model.at(observation.stamp()));
             InvariantViolation.unless(
-                    observedReads.text().equals(observation.text()),
+                    expected.isSameAs(observation.reads()),
                     "%s at %s saw%n%s%nbut the model has%n%s",
                     observation.look(),
                     observation.stamp(),
-                    observation.text(),
-                    observedReads.text());
+                    observation.reads(),
+                    expected);
         }
         for (Direction direction : Direction.values()) {
             var all = KeyRange.all(TestKeys.DATA);
@@ -102,36 +101,40 @@ final class SerializabilityChecker {
                 clientTransaction,
                 commitTimestamp,
                 clientTransaction.floor());
-        String text = run(model, commitTimestamp, clientTransaction);
-        InvariantViolation.unless(
-                ObservedReads.hash(text) == row.hash(),
-                "%s at %s saw%n%s%nbut in the order of stamps it sees%n%s",
-                clientTransaction,
-                commitTimestamp,
-                clientTransaction.seen(row.hash()),
-                text);
+        ObservedReads reads = run(model, commitTimestamp, clientTransaction);
+        if (reads.hash() != row.hash()) {
+            throw new InvariantViolation(
+                    "%s at %s saw%n%s%nbut in the order of stamps it sees%n%s"
+                            .formatted(
+                                    clientTransaction,
+                                    commitTimestamp,
+                                    clientTransaction.seen(row.hash()),
+                                    reads));
+        }
     }
 
-    private static String run(
+    private static ObservedReads run(
             Model model, CommitTimestamp commitTimestamp, ClientTransaction clientTransaction) {
         var transaction = new ModelTransaction(model, commitTimestamp);
         var observedReads = new ObservedReads();
         clientTransaction.program().run(clientTransaction.number(), transaction, observedReads);
         transaction.commit();
-        return observedReads.text();
+        return observedReads;
     }
 
     private static void assertSame(List<Entry> model, List<Entry> store) {
+        ObservedReads expected = reads(model);
+        ObservedReads found = reads(store);
         InvariantViolation.unless(
-                text(model).equals(text(store)),
+                expected.isSameAs(found),
                 "the store ends with%n%s%nand the model with%n%s",
-                text(store),
-                text(model));
+                found,
+                expected);
     }
 
-    private static String text(List<Entry> entries) {
+    private static ObservedReads reads(List<Entry> entries) {
         var observedReads = new ObservedReads();
         observedReads.record("all", entries);
-        return observedReads.text();
+        return observedReads;
     }
 }

@@ -54,10 +54,10 @@ final class SnapshotClient {
                     visible);
             checkInvariants(snapshot);
             var readOnly = new RandomTransaction.ReadOnly(random.nextLong());
-            String first = readOnly.text(snapshot);
+            ObservedReads first = readOnly.reads(snapshot);
             environment.clock().sleep(Duration.ofNanos(random.nextLong(5_000_000)));
             InvariantViolation.unless(
-                    readOnly.text(snapshot).equals(first),
+                    readOnly.reads(snapshot).isSameAs(first),
                     "a snapshot moved: %s",
                     snapshot.stamp());
             history.observed(readOnly, before, snapshot.stamp(), first);
