@@ -253,6 +253,7 @@ final class FollowerTest {
             synchronized (member) {
                 while (timer.getState() != Thread.State.BLOCKED) {
                     assertThat(timer.isAlive()).isTrue();
+                    cluster.environment.clock().sleep(Duration.ofMillis(5));
                 }
                 appendMembers(cluster, 2, RaftPeerRole.FOLLOWER);
             }

@@ -34,6 +34,8 @@ final class TestCluster implements AutoCloseable {
     static final TransactionOptions PATIENT =
             TransactionOptions.DEFAULT.withTimeout(TransactionOptions.TIMEOUT_MAX);
 
+    private static final Duration PAUSE = Duration.ofMillis(10);
+
     final Environment environment = Environment.system();
     private final Path folder;
     private final UUID group = UUID.randomUUID();
@@ -186,6 +188,7 @@ final class TestCluster implements AutoCloseable {
                     return log;
                 }
             }
+            environment.clock().sleep(PAUSE);
         }
         throw new AssertionError("no member leads");
     }
@@ -215,6 +218,7 @@ final class TestCluster implements AutoCloseable {
                     throw e;
                 }
             }
+            environment.clock().sleep(PAUSE);
         }
     }
 

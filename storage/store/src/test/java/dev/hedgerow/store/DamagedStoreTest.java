@@ -163,8 +163,10 @@ final class DamagedStoreTest {
                         .map(file -> file.getFileName().toString())
                         .filter(name -> name.matches("(MANIFEST|CURRENT).*|.*\\.(log|sst)"))
                         .toList();
+        // there is only one way to delete a file
+        int tries = damage == Damage.MISSING ? 1 : TRIES;
         for (String target : targets) {
-            for (int i = 0; i < TRIES; i++) {
+            for (int i = 0; i < tries; i++) {
                 Path store = copy(folder.resolve(target + i));
                 Path file = store.resolve(target);
                 byte[] before = Files.readAllBytes(file);

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.hedgerow.disk.Batch;
 import dev.hedgerow.disk.Storage;
+import dev.hedgerow.harness.Eventually;
 import dev.hedgerow.harness.SystemTier;
 import dev.hedgerow.kernel.Environment;
 import dev.hedgerow.kernel.Failure;
@@ -87,9 +88,7 @@ final class GarbageCollectionRestartTest {
             try (var _ =
                     ReplicaStore.local(
                             watched(place.storage(), true), Environment.system(), EAGER)) {
-                while (ended.get() == 0) {
-                    Thread.onSpinWait();
-                }
+                Eventually.holds(() -> assertThat(ended).hasPositiveValue());
             }
             int left = place.versions(SPACE);
             assertThat(left).isBetween(KEYS + 1, 2 * KEYS - 1);
@@ -98,9 +97,7 @@ final class GarbageCollectionRestartTest {
             try (var _ =
                     ReplicaStore.local(
                             watched(place.storage(), false), Environment.system(), EAGER)) {
-                while (steps.stream().noneMatch("01"::equals)) {
-                    Thread.onSpinWait();
-                }
+                Eventually.holds(() -> assertThat(List.copyOf(steps)).contains("01"));
             }
             assertThat(place.versions(SPACE)).isEqualTo(KEYS);
             assertThat(steps.stream().takeWhile(step -> !step.equals("01")))
