@@ -13,9 +13,10 @@ import java.util.stream.Stream;
  * The tests of one module.
  *
  * @param module the module's directory
+ * @param isLong whether the tests of the long tier run too
  * @param replicated whether this is the second run, on a follower of the replicated store
  */
-record Suite(Path module, boolean replicated) {
+record Suite(Path module, boolean isLong, boolean replicated) {
     static final String REPLICATED = "-Dstore=replicated";
 
     String name() {
@@ -47,9 +48,10 @@ record Suite(Path module, boolean replicated) {
         return Files.readAllLines(source).contains("@" + AlsoReplicated.class.getSimpleName());
     }
 
-    /** The module's own JVM options, which may be missing. */
+    /** The module's own JVM options, which may be missing. Long tests can have other ones. */
     Path optionsFile() {
-        return module.resolve("src/test/jvm.options");
+        Path forLong = module.resolve("src/test/long-jvm.options");
+        return isLong && Files.exists(forLong) ? forLong : module.resolve("src/test/jvm.options");
     }
 
     /** The text of {@link #optionsFile}, and the option that selects the store. */

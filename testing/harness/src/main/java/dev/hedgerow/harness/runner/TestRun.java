@@ -141,11 +141,12 @@ final class TestRun {
     }
 
     private List<Task> tasks(List<Path> modules) throws IOException {
+        boolean isLong = selection.tags().equals(Tier.ALL.tags());
         var tasks = new ArrayList<Task>();
         for (Path module : modules) {
-            add(new Suite(module, false), tasks);
+            add(new Suite(module, isLong, false), tasks);
             if (selection.tier() == Tier.ALL) {
-                add(new Suite(module, true), tasks);
+                add(new Suite(module, isLong, true), tasks);
             }
         }
         return tasks;

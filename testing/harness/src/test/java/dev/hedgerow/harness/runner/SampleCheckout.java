@@ -108,6 +108,6 @@ record SampleCheckout(Path root, Path library) {
 
     Task task(String module, String simpleName) {
         return new Task(
-                new Suite(root.resolve(module), false), "dev.hedgerow.sample." + simpleName);
+                new Suite(root.resolve(module), false, false), "dev.hedgerow.sample." + simpleName);
     }
 }

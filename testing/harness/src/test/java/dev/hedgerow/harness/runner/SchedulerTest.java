@@ -26,7 +26,7 @@ final class SchedulerTest {
                     Files.createDirectories(folder.resolve("src/test")).resolve("jvm.options"),
                     options);
         }
-        return new Task(new Suite(folder, false), module);
+        return new Task(new Suite(folder, false, false), module);
     }
 
     private List<JvmGroup> groups(Task... tasks) throws IOException {
@@ -42,7 +42,7 @@ final class SchedulerTest {
         Task store = task("store", "rocksdb/1", "");
         Task raft = task("raft", "ratis/1", "-XX:TieredStopAtLevel=4");
         Task graph = task("graph", "lucene/1", "");
-        var replicated = new Task(new Suite(graph.suite().module(), true), "graph");
+        var replicated = new Task(new Suite(graph.suite().module(), true, true), "graph");
 
         List<JvmGroup> groups = groups(store, raft, graph, replicated);
 
@@ -54,6 +54,16 @@ final class SchedulerTest {
                 .doesNotContain("ratis");
         assertThat(groups.get(1).options()).contains("@" + raft.suite().optionsFile());
         assertThat(groups.getLast().options()).contains("-Dstore=replicated");
+    }
+
+    @Test
+    void longOptionsApplyOnlyWithLongTests() throws IOException {
+        Task fast = task("simulation", "a/1", "# usual");
+        Path options = Files.writeString(fast.suite().optionsFile().resolveSibling("long-jvm.options"), "");
+        var slow = new Task(new Suite(fast.suite().module(), true, false), "simulation");
+
+        assertThat(groups(fast).getFirst().options()).doesNotContain("@" + options);
+        assertThat(groups(slow).getFirst().options()).contains("@" + options);
     }
 
     @Test
