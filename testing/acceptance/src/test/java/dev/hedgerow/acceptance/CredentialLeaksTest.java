@@ -77,7 +77,7 @@ class CredentialLeaksTest {
                                         "HOME",
                                         "",
                                         "HEDGEROW_JAVA_OPTS",
-                                        "-Duser.home=" + user.get("HOME")),
+                                        PackagedServer.javaOptions("-Duser.home=" + user.get("HOME"))),
                                 "console"))
                 .contains(server.url() + "/#code=");
     }

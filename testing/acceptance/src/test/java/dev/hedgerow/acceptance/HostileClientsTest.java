@@ -122,7 +122,9 @@ class HostileClientsTest {
     void killedServerLeavesNothingInTheTemporaryFolder() throws IOException {
         Path temporary = Files.createDirectory(folder.resolve("tmp"));
         try (PackagedServer server = AcceptanceFixture.server(folder)) {
-            server.set("HEDGEROW_JAVA_OPTS", "-Djava.io.tmpdir=" + temporary);
+            server.set(
+                    "HEDGEROW_JAVA_OPTS",
+                    PackagedServer.javaOptions("-Djava.io.tmpdir=" + temporary));
             for (int i = 0; i < 2; i++) {
                 server.start();
                 server.kill();

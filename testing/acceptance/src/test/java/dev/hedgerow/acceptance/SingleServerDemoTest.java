@@ -21,10 +21,9 @@ final class SingleServerDemoTest {
     @TempDir Path folder;
 
     private PackagedCommand.Result demo(Path temporary, String javaOptions) {
+        String options = PackagedServer.javaOptions("-Djava.io.tmpdir=" + temporary + javaOptions);
         return new PackagedCommand(PackagedServer.distribution(), folder)
-                .run(
-                        Map.of("HEDGEROW_JAVA_OPTS", "-Djava.io.tmpdir=" + temporary + javaOptions),
-                        "demo");
+                .run(Map.of("HEDGEROW_JAVA_OPTS", options), "demo");
     }
 
     /** The processes of a demo, which all have its temporary directory among their arguments. */

@@ -36,6 +36,11 @@ public final class PackagedServer extends ServerProcess {
         return Repository.file("dist/target/hedgerow");
     }
 
+    /** A value for {@code HEDGEROW_JAVA_OPTS}: the options of the test run, and then these. */
+    public static String javaOptions(String more) {
+        return System.getenv().getOrDefault("HEDGEROW_JAVA_OPTS", "") + " " + more;
+    }
+
     /** Stops the process with SIGSTOP. It does not know that time passes. */
     public void pause() {
         var _ = SystemCommand.run("kill", "-STOP", Long.toString(pid()));
