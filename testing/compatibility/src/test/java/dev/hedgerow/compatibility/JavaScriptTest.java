@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import dev.hedgerow.harness.LongTier;
+import dev.hedgerow.harness.Repository;
 import dev.hedgerow.harness.SystemTier;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -12,6 +13,7 @@ import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.Map;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -27,34 +29,36 @@ import org.junit.jupiter.params.provider.ValueSource;
 @Timeout(300)
 @SystemTier
 final class JavaScriptTest {
-    @TempDir Path folder;
+    private static final Path SCRIPTS = Repository.file("testing/compatibility/js");
+
+    @TempDir static Path folder;
+    @AutoClose private static DynamoDbFixture server;
 
     @BeforeAll
-    static void requireNpm() {
-        assumeTrue(Files.exists(Path.of("js/node_modules")), "npm has installed nothing");
+    static void start() {
+        assumeTrue(Files.exists(SCRIPTS.resolve("node_modules")), "npm has installed nothing");
+        server = new DynamoDbFixture(folder);
     }
 
     @ParameterizedTest
     @ValueSource(strings = {"document.js", "electro.js"})
     void scriptSucceeds(String script) throws IOException, InterruptedException {
-        try (var server = new DynamoDbFixture(folder)) {
-            var environment =
-                    Map.of(
-                            "ENDPOINT",
-                            server.endpoint().toString(),
-                            "AWS_ACCESS_KEY_ID",
-                            server.admin().id(),
-                            "AWS_SECRET_ACCESS_KEY",
-                            server.admin().secret().orElse(""));
-            assertThat(output(environment, "node", script)).contains("all as expected");
-        }
+        var environment =
+                Map.of(
+                        "ENDPOINT",
+                        server.endpoint().toString(),
+                        "AWS_ACCESS_KEY_ID",
+                        server.admin().id(),
+                        "AWS_SECRET_ACCESS_KEY",
+                        server.admin().secret().orElse(""));
+        assertThat(output(environment, "node", script)).contains("all as expected");
     }
 
     private static String output(Map<String, String> environment, String... command)
             throws IOException, InterruptedException {
         var builder =
                 new ProcessBuilder(command)
-                        .directory(Path.of("js").toAbsolutePath().toFile())
+                        .directory(SCRIPTS.toFile())
                         .redirectErrorStream(true);
         builder.environment().putAll(environment);
         Process process = builder.start();
@@ -67,23 +71,21 @@ final class JavaScriptTest {
     @Test
     @LongTier
     void inspectorCallsToolsForAgents() throws IOException, InterruptedException {
-        try (var server = new DynamoDbFixture(folder)) {
-            String url = server.packaged().url() + "/mcp";
-            String token = "Authorization: Bearer " + server.packaged().token().orElseThrow();
-            String[] inspector = {
-                "node_modules/.bin/mcp-inspector",
-                "--cli",
-                url,
-                "--transport",
-                "http",
-                "--header",
-                token
-            };
-            assertThat(output(Map.of(), with(inspector, "--method", "tools/list")))
-                    .contains("describe_schema");
-            String[] call = {"--method", "tools/call", "--tool-name", "in_flight"};
-            assertThat(output(Map.of(), with(inspector, call))).contains("\"isError\": false");
-        }
+        String url = server.packaged().url() + "/mcp";
+        String token = "Authorization: Bearer " + server.packaged().token().orElseThrow();
+        String[] inspector = {
+            SCRIPTS.resolve("node_modules/.bin/mcp-inspector").toString(),
+            "--cli",
+            url,
+            "--transport",
+            "http",
+            "--header",
+            token
+        };
+        assertThat(output(Map.of(), with(inspector, "--method", "tools/list")))
+                .contains("describe_schema");
+        String[] call = {"--method", "tools/call", "--tool-name", "in_flight"};
+        assertThat(output(Map.of(), with(inspector, call))).contains("\"isError\": false");
     }
 
     private static String[] with(String[] command, String... arguments) {

@@ -7,6 +7,7 @@ import dev.hedgerow.harness.LongTier;
 import dev.hedgerow.harness.Repository;
 import dev.hedgerow.harness.SystemTier;
 import dev.hedgerow.packagedserver.PackagedServer;
+import dev.hedgerow.packagedserver.PythonCommand;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -22,6 +23,7 @@ import org.junit.jupiter.api.Timeout;
 @Timeout(1200)
 @SystemTier
 final class PythonTest {
+    private static final Path TARGET = Repository.file("testing/compatibility/target");
 
     @Test
     void pythonClientPassesItsTests() throws IOException, InterruptedException {
@@ -35,21 +37,19 @@ final class PythonTest {
     }
 
     private static void pytest(String markers) throws IOException, InterruptedException {
-        Path missing = Path.of("target/python-is-missing");
+        Path missing = TARGET.resolve("python-is-missing");
         assumeFalse(Files.exists(missing), () -> read(missing));
         var builder =
-                new ProcessBuilder(
-                                Path.of("target/python/bin/python").toAbsolutePath().toString(),
-                                "-B",
+                PythonCommand.of(
+                                TARGET.resolve("python/bin/python"),
                                 "-m",
                                 "pytest",
                                 "-p",
                                 "no:cacheprovider",
                                 "-m",
                                 markers,
-                                "--durations=5")
-                        .directory(Repository.file("clients/python").toFile())
-                        .redirectErrorStream(true);
+                                "--durations=20")
+                        .directory(Repository.file("clients/python").toFile());
 
         builder.environment()
                 .put("HEDGEROW_DISTRIBUTION", PackagedServer.distribution().toString());

@@ -113,7 +113,7 @@ final class ReadmeTest {
 
     @Test
     void pageSaysTheSame() throws IOException {
-        Path module = Path.of("").toAbsolutePath();
+        Path module = Repository.file("testing/compatibility");
         String source =
                 Files.readString(
                         module.resolve("src/test/java/dev/hedgerow/compatibility/ReadmeTest.java"));

@@ -1,5 +1,6 @@
 package dev.hedgerow.neo4j;
 
+import static dev.hedgerow.neo4j.BoltFixture.MODULE;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
@@ -11,6 +12,7 @@ import dev.hedgerow.harness.LongTier;
 import dev.hedgerow.harness.Repository;
 import dev.hedgerow.harness.SystemTier;
 import dev.hedgerow.packagedserver.PackagedServer;
+import dev.hedgerow.packagedserver.PythonCommand;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -61,10 +63,9 @@ final class ApplicationsTest {
         server.close();
     }
 
-    private static void run(String user, String... command)
+    private static void run(String user, ProcessBuilder script)
             throws IOException, InterruptedException {
-        assertThat(output(user, server.token(), new ProcessBuilder(command)))
-                .contains("all as expected");
+        assertThat(output(user, server.token(), script)).contains("all as expected");
     }
 
     private static String output(String user, String token, ProcessBuilder builder)
@@ -85,29 +86,38 @@ final class ApplicationsTest {
         return output;
     }
 
-    private static void python(String environment, String script, String user)
+    private static void runPython(String environment, String script, String user)
             throws IOException, InterruptedException {
-        Path python = Path.of("target", environment, "bin/python");
+        run(user, python(environment, script));
+    }
+
+    private static ProcessBuilder python(String environment, String script) {
+        Path python = MODULE.resolve("target", environment, "bin/python");
         assumeTrue(Files.exists(python), "there is no Python 3.11 or later with 'venv'");
-        run(user, python.toString(), "-B", "python/" + script);
+        return PythonCommand.of(python, "python/" + script).directory(MODULE.toFile());
+    }
+
+    private static ProcessBuilder node(String... arguments) {
+        assumeTrue(Files.exists(MODULE.resolve("js/node_modules")), "npm has installed nothing");
+        var builder = new ProcessBuilder("node").directory(MODULE.toFile());
+        builder.command().addAll(List.of(arguments));
+        return builder;
     }
 
     @Test
     void pythonDriverWorksOnTheHomeGraph() throws IOException, InterruptedException {
-        python("langchain", "with_driver.py", "neo4j");
+        runPython("langchain", "with_driver.py", "neo4j");
     }
 
     @ParameterizedTest
     @ValueSource(strings = {"driver", "browser", "graphql"})
     void javaScriptWorks(String script) throws IOException, InterruptedException {
-        assumeTrue(Files.exists(Path.of("js/node_modules")), "npm has installed nothing");
-        run(server.graph(script), "node", "js/%s.js".formatted(script));
+        run(server.graph(script), node("js/%s.js".formatted(script)));
     }
 
     @Test
     void javaScriptOfTheGuideOpensAReviewWithOnlyItsDriver()
             throws IOException, InterruptedException {
-        assumeTrue(Files.exists(Path.of("js/node_modules")), "npm has installed nothing");
         String guide =
                 Files.readString(Repository.file("docs/how-to/versions/versions-in-cypher.md"));
         String script = guide.substring(guide.indexOf("```js") + 5, guide.lastIndexOf("```"));
@@ -129,15 +139,15 @@ final class ApplicationsTest {
                         output(
                                 server.graph("shop"),
                                 token,
-                                new ProcessBuilder("node", "--input-type=module", "-e", script)
-                                        .directory(Path.of("js").toFile())))
+                                node("--input-type=module", "-e", script)
+                                        .directory(MODULE.resolve("js").toFile())))
                 .startsWith("created tea review 1");
     }
 
     @Test
     @LongTier
     void neomodelWorks() throws IOException, InterruptedException {
-        python("neomodel", "with_neomodel.py", server.graph("neomodel"));
+        runPython("neomodel", "with_neomodel.py", server.graph("neomodel"));
     }
 
     @Test
@@ -146,7 +156,7 @@ final class ApplicationsTest {
         GraphClient graph = server.rest().graph(server.graph("knowledge"));
         var _ = graph.createBranch("agent/7", "main");
 
-        python("langchain", "with_langchain.py", "knowledge@agent/7");
+        runPython("langchain", "with_langchain.py", "knowledge@agent/7");
 
         try (Driver main = server.driver("knowledge")) {
             String facts = "MATCH (p:Person)-[r]->(m) RETURN p.id + ' ' + type(r) + ' ' + m.id";
@@ -176,32 +186,32 @@ final class ApplicationsTest {
     @Test
     @LongTier
     void langChainSearchesItsVectorStore() throws IOException, InterruptedException {
-        python("langchain", "with_langchain_vectors.py", server.graph("vectors"));
+        runPython("langchain", "with_langchain_vectors.py", server.graph("vectors"));
     }
 
     @Test
     @LongTier
     void llamaIndexSearchesItsStores() throws IOException, InterruptedException {
-        python("retrieval", "with_llama_index.py", server.graph("llama"));
+        runPython("retrieval", "with_llama_index.py", server.graph("llama"));
     }
 
     @Test
     @LongTier
     void graphitiAddsSearchesAndInvalidatesAFact() throws IOException, InterruptedException {
-        python("retrieval", "with_graphiti.py", server.graph("graphiti"));
+        runPython("retrieval", "with_graphiti.py", server.graph("graphiti"));
     }
 
     @Test
     @LongTier
     void lightRagKeepsItsGraph() throws IOException, InterruptedException {
-        python("retrieval", "with_lightrag.py", server.graph("rag"));
+        runPython("retrieval", "with_lightrag.py", server.graph("rag"));
     }
 
     @Test
     @LongTier
     void nanoGraphRagAndTheClientOfGdsWorkOnTwoBranchesAtOnce()
             throws IOException, InterruptedException {
-        python("retrieval", "with_communities.py", server.graph("communities"));
+        runPython("retrieval", "with_communities.py", server.graph("communities"));
     }
 
     @Test
@@ -251,11 +261,8 @@ final class ApplicationsTest {
     @LongTier
     void agentFrameworksWorkAsInTheirGuide(@TempDir Path files)
             throws IOException, InterruptedException {
-        Path python = Path.of("target/agents/bin/python");
-        assumeTrue(Files.exists(python), "there is no Python 3.11 or later with 'venv'");
-        var script =
-                new ProcessBuilder(
-                        python.toString(), "-B", "python/with_agents.py", files.toString());
+        ProcessBuilder script = python("agents", "with_agents.py");
+        script.command().add(files.toString());
         script.environment()
                 .putAll(
                         Map.of(
@@ -270,6 +277,6 @@ final class ApplicationsTest {
                                         System.getProperty("java.home") + "/bin",
                                         System.getenv("PATH"))));
 
-        assertThat(output("neo4j", server.token(), script)).contains("all as expected");
+        run("neo4j", script);
     }
 }

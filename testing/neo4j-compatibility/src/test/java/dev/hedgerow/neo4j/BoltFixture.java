@@ -1,6 +1,7 @@
 package dev.hedgerow.neo4j;
 
 import dev.hedgerow.client.HedgerowClient;
+import dev.hedgerow.harness.Repository;
 import dev.hedgerow.kernel.Environment;
 import dev.hedgerow.packagedserver.PackagedCommand;
 import dev.hedgerow.packagedserver.PackagedServer;
@@ -14,6 +15,9 @@ import org.neo4j.driver.GraphDatabase;
 
 /** The packaged server with Bolt, one for all tests of a class. */
 final class BoltFixture implements AutoCloseable {
+    /** Has the scripts and their libraries, and is their working directory. */
+    static final Path MODULE = Repository.file("testing/neo4j-compatibility");
+
     private final PackagedServer server;
     private final Path folder;
 

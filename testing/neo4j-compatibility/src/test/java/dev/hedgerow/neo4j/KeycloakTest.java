@@ -1,5 +1,6 @@
 package dev.hedgerow.neo4j;
 
+import static dev.hedgerow.neo4j.BoltFixture.MODULE;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
@@ -37,7 +38,7 @@ final class KeycloakTest {
 
     @Test
     void agentProposesAPersonApprovesAndTheAuditLogShowsBoth() throws Exception {
-        assumeTrue(Files.exists(Path.of("js/node_modules")), "npm has installed nothing");
+        assumeTrue(Files.exists(MODULE.resolve("js/node_modules")), "npm has installed nothing");
         int port;
         try (var free = new ServerSocket(0)) {
             port = free.getLocalPort();
@@ -46,7 +47,10 @@ final class KeycloakTest {
             String url = server.rest().address().url().toString();
             Process keycloak = keycloak(port, url);
             try {
-                var script = new ProcessBuilder("node", "js/keycloak.js").redirectErrorStream(true);
+                var script =
+                        new ProcessBuilder("node", "js/keycloak.js")
+                                .directory(MODULE.toFile())
+                                .redirectErrorStream(true);
                 script.environment()
                         .putAll(
                                 Map.of(
@@ -80,7 +84,7 @@ final class KeycloakTest {
     /** Returns when it serves. */
     private Process keycloak(int port, String url) throws IOException {
         Path home;
-        try (Stream<Path> versions = Files.list(Path.of("target/keycloak"))) {
+        try (Stream<Path> versions = Files.list(MODULE.resolve("target/keycloak"))) {
             home = versions.max(Comparator.naturalOrder()).orElseThrow();
         }
         DurableFiles.delete(home.resolve("data"));

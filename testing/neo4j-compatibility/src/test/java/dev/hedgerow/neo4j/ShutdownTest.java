@@ -1,5 +1,6 @@
 package dev.hedgerow.neo4j;
 
+import static dev.hedgerow.neo4j.BoltFixture.MODULE;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.catchThrowable;
@@ -21,6 +22,7 @@ import dev.hedgerow.kernel.Environment;
 import dev.hedgerow.kernel.Task;
 import dev.hedgerow.packagedserver.PackagedCluster;
 import dev.hedgerow.packagedserver.PackagedServer;
+import dev.hedgerow.packagedserver.PythonCommand;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -130,10 +132,10 @@ final class ShutdownTest {
     private static Process python(List<PackagedServer> members) throws IOException {
         Path python = Repository.file("testing/compatibility").resolve("target/python/bin/python");
         assumeTrue(Files.exists(python), "there is no Python 3.10 or later with 'venv'");
-        var script = new ProcessBuilder(python.toString(), "-B", "python/keep_writing.py");
+        var script = PythonCommand.of(python, "python/keep_writing.py").directory(MODULE.toFile());
         members.forEach(each -> script.command().add(each.url()));
         script.environment().put("HEDGEROW_TOKEN", members.getFirst().token().orElseThrow());
-        return script.redirectErrorStream(true).start();
+        return script.start();
     }
 
     private static long writeUntil(AtomicBoolean isDone, String url, String token) {
@@ -160,7 +162,7 @@ final class ShutdownTest {
                         List.of("--bolt-port", "0"))) {
             // Without -Xshare, the first exit after a build writes the class cache, which can take
             // long.
-            cluster.set("HEDGEROW_JAVA_OPTS", "-XX:TieredStopAtLevel=1 -Xshare:auto");
+            cluster.set("HEDGEROW_JAVA_OPTS", PackagedServer.javaOptions("-Xshare:auto"));
             cluster.start();
             HedgerowClient rest = cluster.client(0, WAIT);
             var _ = rest.graphs().create("g");
