@@ -16,6 +16,7 @@ import hedgerow
 ROOT = Path(__file__).parents[3]
 DISTRIBUTION = Path(os.environ.get("HEDGEROW_DISTRIBUTION", ROOT / "dist/target/hedgerow"))
 FLIGHTS = ROOT / "examples" / "flights"
+JAVA_OPTIONS = os.environ.get("HEDGEROW_JAVA_OPTS", "")
 
 SCHEMA = """
 node Customer {
@@ -36,9 +37,10 @@ edge Knows: Customer -> Customer { since: Date? }
 class Server:
     """The process of a packaged server. It keeps its port when it starts again."""
 
-    def __init__(self, folder: Path, *flags: str) -> None:
+    def __init__(self, folder: Path, *flags: str, java_options: str = "") -> None:
         self.home = folder
         self.flags = flags
+        self.options = f"{JAVA_OPTIONS} {java_options}"
         self.data = folder / "data"
         self.port = 0
         self.start()
@@ -60,7 +62,7 @@ class Server:
                     "off",
                     *self.flags,
                 ],
-                env={**os.environ, "HOME": str(self.home)},
+                env={**os.environ, "HOME": str(self.home), "HEDGEROW_JAVA_OPTS": self.options},
                 stdout=output,
                 stderr=subprocess.STDOUT,
             )
@@ -92,6 +94,26 @@ def server(tmp_path_factory: pytest.TempPathFactory) -> Iterator[Server]:
     server = Server(home, "--export-locations", lake, "--source-locations", lake, *archive)
     yield server
     server.kill()
+
+
+@pytest.fixture(scope="session")
+def password_server(tmp_path_factory: pytest.TempPathFactory) -> Iterator[Server]:
+    """Has C2 for its hottest methods, without which each password hash takes seconds."""
+    home = tmp_path_factory.mktemp("passwords")
+    (home / "files").mkdir()
+    c2 = "-XX:TieredStopAtLevel=4 -XX:Tier4InvocationThreshold=50000"
+    c2 += " -XX:Tier4CompileThreshold=500000 -XX:Tier4BackEdgeThreshold=500000"
+    server = Server(home, "--source-locations", str(home / "files"), java_options=c2)
+    yield server
+    server.kill()
+
+
+@pytest.fixture(scope="session", autouse=True)
+def _java_options() -> Iterator[None]:
+    """The servers of `hedgerow.open` ignore HEDGEROW_JAVA_OPTS, so this passes it on."""
+    with pytest.MonkeyPatch.context() as patch:
+        patch.setenv("JAVA_TOOL_OPTIONS", JAVA_OPTIONS)
+        yield
 
 
 @pytest.fixture(autouse=True)

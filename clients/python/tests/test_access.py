@@ -3,6 +3,7 @@
 import json
 import stat
 import threading
+from collections.abc import Iterator
 from datetime import timedelta
 from functools import partial
 from http.server import BaseHTTPRequestHandler, HTTPServer
@@ -16,8 +17,14 @@ import hedgerow
 from hedgerow import _login
 
 
+@pytest.fixture
+def db(password_server: Server) -> Iterator[hedgerow.Client]:
+    with password_server.connect() as client:
+        yield client
+
+
 def test_user_signs_in_approves_and_is_disabled(
-    db: hedgerow.Client, server: Server, tmp_path: Path, monkeypatch: pytest.MonkeyPatch
+    db: hedgerow.Client, password_server: Server, tmp_path: Path, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     graph = db.create_graph("approved")
     graph.protect(approvals=1)
@@ -32,7 +39,7 @@ def test_user_signs_in_approves_and_is_disabled(
     monkeypatch.setenv("HOME", str(tmp_path))
     monkeypatch.delenv("HEDGEROW_TOKEN", raising=False)
 
-    hedgerow.login(server.url, user="noor", password="a long password").close()
+    hedgerow.login(password_server.url, user="noor", password="a long password").close()
 
     assert stat.S_IMODE((tmp_path / ".hedgerow/login.json").stat().st_mode) == 0o600
     with hedgerow.connect() as noor:

@@ -9,6 +9,7 @@ from __future__ import annotations
 import ast
 from collections.abc import Iterator
 from pathlib import Path
+from typing import Any
 
 import yaml
 
@@ -74,11 +75,14 @@ def methods() -> Iterator[set[str]]:
             yield from (base | words(each, private) for name, each in own.items() if name[0] != "_")
 
 
+def openapi_paths() -> Any:
+    return yaml.load((ROOT / OPENAPI).read_bytes(), yaml.CSafeLoader)["paths"]
+
+
 def test_every_endpoint_has_a_method_or_a_reason() -> None:
-    paths = yaml.safe_load((ROOT / OPENAPI).read_text(encoding="utf-8"))["paths"]
     spelled = list(methods())
     missing = set()
-    for path, operations in paths.items():
+    for path, operations in openapi_paths().items():
         segments = {each for each in path.split("/")[2:] if each[0] != "{"}
         for method, operation in operations.items():
             needed = segments | {method.upper()}

@@ -6,9 +6,8 @@ from collections.abc import Callable, Iterable
 from pathlib import Path
 
 import pytest
-import yaml
-from conftest import ROOT, SCHEMA, Server
-from test_endpoints import OPENAPI, WITHOUT_METHOD
+from conftest import SCHEMA, Server
+from test_endpoints import WITHOUT_METHOD, openapi_paths
 
 import hedgerow
 from hedgerow import _transport, access
@@ -67,36 +66,30 @@ def create(db: hedgerow.Client, graph: hedgerow.Graph, files: Path, name: str) -
     graph.reviews.open(name)
 
 
-def test_lists_have_all_pages(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
-    files = tmp_path / "files"
-    files.mkdir()
+def test_lists_have_all_pages(password_server: Server, monkeypatch: pytest.MonkeyPatch) -> None:
+    files = password_server.home / "files"
     (files / "items.csv").write_text("id\n1\n")
     names = [f"item{number}" for number in range(5)]
-    server = Server(tmp_path, "--source-locations", str(files))
-    try:
-        with server.connect() as db:
-            graph = db.create_graph("g", SCHEMA)
-            graph.query("CREATE (c:Customer {id_: 'c0'})-[:Knows {since: date()}]->(c)")
-            graph.create_branch("other")
-            db.create_graph("m")
-            for name in names:
-                create(db, graph, files, name)
-            graph.reviews.open("other")
+    with password_server.connect() as db:
+        graph = db.create_graph("g", SCHEMA)
+        graph.query("CREATE (c:Customer {id_: 'c0'})-[:Knows {since: date()}]->(c)")
+        graph.create_branch("other")
+        db.create_graph("m")
+        for name in names:
+            create(db, graph, files, name)
+        graph.reviews.open("other")
 
-            monkeypatch.setattr(_transport, "_PAGE", 2)
-            monkeypatch.setattr(access, "_PAGE", 2)
-            for endpoint, lister in LISTS.items():
-                found = repr(list(lister(db, graph)))
-                assert all(name in found for name in names), f"{endpoint}: {found}"
-    finally:
-        server.kill()
+        monkeypatch.setattr(_transport, "_PAGE", 2)
+        monkeypatch.setattr(access, "_PAGE", 2)
+        for endpoint, lister in LISTS.items():
+            found = repr(list(lister(db, graph)))
+            assert all(name in found for name in names), f"{endpoint}: {found}"
 
 
 def test_every_paged_endpoint_is_covered_or_exempt() -> None:
-    paths = yaml.safe_load((ROOT / OPENAPI).read_text(encoding="utf-8"))["paths"]
     paged = {
         operation["operationId"]
-        for operations in paths.values()
+        for operations in openapi_paths().values()
         for operation in operations.values()
         if any(each.get("name") == "after" for each in operation.get("parameters", ()))
     }
