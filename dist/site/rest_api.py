@@ -79,7 +79,7 @@ def endpoint(components, method, path, operation):
 
 def pages(root):
     """Yields the title, path and Markdown of each page."""
-    api = yaml.safe_load((root / DOCUMENT).read_text("utf-8"))
+    api = yaml.load((root / DOCUMENT).read_bytes(), yaml.CSafeLoader)
     first = "Send your token as `Authorization: Bearer hg_…`. [REST API](../docs/reference/rest-api.md) has examples with curl."
     yield "Conventions", "rest/conventions.md", f"{api['info']['description']}\n\n{first}"
     for tag in api["tags"]:

@@ -82,14 +82,15 @@ final class SiteTest {
     @ValueSource(strings = {"docs/missing.md", "docs/README.md#missing"})
     void brokenLinkFailsTheBuild(String link, @TempDir Path clone)
             throws IOException, InterruptedException {
-        for (String folder : List.of("clients", "server")) {
-            Files.createSymbolicLink(clone.resolve(folder), Repository.file(folder));
-        }
         Path site = Files.createDirectories(clone.resolve("dist/site"));
         try (var files = Files.list(Repository.file("dist/site"))) {
             for (Path file : files.toList()) {
                 Files.copy(file, site.resolve(file.getFileName()));
             }
+        }
+        // The generated references would take nearly all the time.
+        for (String generator : List.of("python_api.py", "rest_api.py")) {
+            Files.writeString(site.resolve(generator), "SOURCES = '.'\ndef pages(root): return []");
         }
         Files.createDirectories(clone.resolve("docs/reference"));
         Files.writeString(clone.resolve("docs/reference/rest-api.md"), "# REST");
