@@ -12,12 +12,14 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.SplittableRandom;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -169,8 +171,9 @@ class TablesKillTest {
     private void nothingIsLost(List<JsonNode> items, List<TableWriter> writers) {
         Set<String> found = new HashSet<>();
         items.forEach(item -> assertThat(found.add(id(item))).as("%s twice", item).isTrue());
-        assertThat(found).as("acknowledged; seed %d", seed).containsAll(puts);
-        assertThat(found).as("acknowledged; seed %d", seed).containsAll(transfers.keySet());
+        assertThat(Stream.concat(puts.stream(), transfers.keySet().stream()))
+                .as("acknowledged and lost; seed %d", seed)
+                .allMatch(found::contains);
         var open = new HashSet<String>();
         writers.forEach(writer -> writer.openPut().ifPresent(open::add));
         for (JsonNode item : of(items, "put")) {
@@ -236,6 +239,10 @@ class TablesKillTest {
                                     "ExpressionAttributeValues",
                                     Map.of(":kind", TableWriter.text(kind)))));
         }
-        assertThat(indexed).as("seed %d", seed).containsExactlyInAnyOrderElementsOf(items);
+        assertThat(sorted(indexed)).as("seed %d", seed).isEqualTo(sorted(items));
+    }
+
+    private static List<JsonNode> sorted(List<JsonNode> items) {
+        return items.stream().sorted(Comparator.comparing(TablesKillTest::id)).toList();
     }
 }
