@@ -108,7 +108,7 @@ final class ClassArchives {
     }
 
     List<String> forClient(Command command) throws IOException {
-        return archive("cli-", 12_000, command);
+        return archive("cli-", 9_000, command);
     }
 
     /**

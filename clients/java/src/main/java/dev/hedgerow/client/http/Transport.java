@@ -29,7 +29,9 @@ import java.util.function.Function;
 import java.util.function.IntFunction;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
+import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLException;
+import javax.net.ssl.SSLParameters;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.core.JacksonException;
 
@@ -97,6 +99,10 @@ public final class Transport {
                         .connectTimeout(Duration.ofSeconds(5));
         if (address.urls().stream().anyMatch(url -> "https".equals(url.getScheme()))) {
             client.sslContext(CertificateCheck.context(address.trust()));
+        } else {
+            // The default context loads all ciphers and CA certificates, which delays each command.
+            client.sslContext(new SSLContext(null, null, "unused") {});
+            client.sslParameters(new SSLParameters());
         }
         this.http = client.build();
         this.healthChecks = new HealthChecks(http, environment);
