@@ -18,6 +18,9 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
+import java.util.zip.ZipEntry;
+import java.util.zip.ZipFile;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -72,17 +75,41 @@ final class ArchiveTest {
         }
     }
 
-    @Test
-    void cacheIsUsedOnlyIntactAndWithItsOwnJars() throws IOException, InterruptedException {
+    private static Path installedHome() throws IOException, InterruptedException {
         var _ = install();
-        Path home;
         try (var found =
                 Files.find(
                         installed.resolve("smoke-test"),
                         5,
                         (path, _) -> path.endsWith("hedgerow_server"))) {
-            home = found.findFirst().orElseThrow();
+            return found.findFirst().orElseThrow();
         }
+    }
+
+    @Test
+    void wheelsHaveEachNativeLibraryOnlyForThisMachine() throws IOException, InterruptedException {
+        Path lib = installedHome().resolve("lib");
+        var libraries = new ArrayList<>(List.of(Objects.requireNonNull(lib.resolve("native").toFile().list())));
+        try (var jars = Files.newDirectoryStream(lib, "*.jar")) {
+            for (Path jar : jars) {
+                try (var content = new ZipFile(jar.toFile())) {
+                    content.stream()
+                            .map(ZipEntry::getName)
+                            .filter(name -> name.matches(".*\\.(so|a|dylib|jnilib|dll)"))
+                            .forEach(libraries::add);
+                }
+            }
+        }
+
+        for (String library : List.of("rocksdbjni", "zstd", "snappyjava", "lz4", "jlinenative")) {
+            assertThat(libraries).filteredOn(name -> name.contains(library)).hasSize(1);
+        }
+        assertThat(libraries).noneMatch(name -> name.matches(".*(musl|tcnative|\\.dll).*"));
+    }
+
+    @Test
+    void cacheIsUsedOnlyIntactAndWithItsOwnJars() throws IOException, InterruptedException {
+        Path home = installedHome();
         Path cache = home.resolve("cache/server.aot");
         assertThat(usesCache(home)).isTrue();
 
@@ -188,13 +215,10 @@ final class ArchiveTest {
         var sums = new ArrayList<String>();
         for (String name : List.of("one", "another")) {
             Path clone = directory.resolve(name);
-            var _ =
-                    SystemCommand.run(
-                            "git",
-                            "clone",
-                            "--quiet",
-                            Repository.file("").toString(),
-                            clone.toString());
+            // A clone would have the last commit, which is not among the inputs of a cached pass.
+            var _ = SystemCommand.run("sh", "-c",
+                    "cd \"$0\" && git ls-files -z -co --exclude-standard | tar --null -T - -cf - | tar -xf - -C \"$1\"",
+                    Repository.root().toString(), Files.createDirectory(clone).toString());
             var _ = SystemCommand.run(clone.resolve("hedgerow").toString(), "package");
             // No two trainings are the same.
             sums.add(
