@@ -169,7 +169,7 @@ public record LoadRequest(
     }
 
     /**
-     * Limits for memory and disk space of a load or a large merge.
+     * Limits for memory, disk space and step sizes of a load, a large merge or a backfill.
      *
      * @param folder the directory for temporary files, which are unlinked at once
      * @param transactionBytes the approximate size up to which a load or merge is one ordinary
@@ -178,9 +178,23 @@ public record LoadRequest(
      *     five
      * @param bulkRows from this many rows on, an update commits as a batch, new rows of an open
      *     graph stay encoded, and a deleted branch gets range tombstones
+     * @param progressRows the rows between two progress reports, at which the work can be cancelled
+     * @param backfillRows the most rows in one transaction of a backfill
      */
-    public record Limits(Path folder, long transactionBytes, int partBytes, int bulkRows) {
+    public record Limits(
+            Path folder,
+            long transactionBytes,
+            int partBytes,
+            int bulkRows,
+            int progressRows,
+            int backfillRows) {
         public static final int BULK_ROWS = 1_000;
+        private static final int PROGRESS_ROWS = 10_000;
+        private static final int BACKFILL_ROWS = 1_000;
+
+        public Limits(Path folder, long transactionBytes, int partBytes, int bulkRows) {
+            this(folder, transactionBytes, partBytes, bulkRows, PROGRESS_ROWS, BACKFILL_ROWS);
+        }
 
         /** The default limits, with temporary files in the folder. */
         public static Limits in(Path folder) {
@@ -188,7 +202,16 @@ public record LoadRequest(
         }
 
         public Limits withBulkRows(int rows) {
-            return new Limits(folder, transactionBytes, partBytes, rows);
+            return new Limits(
+                    folder, transactionBytes, partBytes, rows, progressRows, backfillRows);
+        }
+
+        public Limits withProgressRows(int rows) {
+            return new Limits(folder, transactionBytes, partBytes, bulkRows, rows, backfillRows);
+        }
+
+        public Limits withBackfillRows(int rows) {
+            return new Limits(folder, transactionBytes, partBytes, bulkRows, progressRows, rows);
         }
 
         /** Returns these limits, lowered if the heap is smaller than about a GiB. */
@@ -197,7 +220,9 @@ public record LoadRequest(
                     folder,
                     Math.min(transactionBytes, heapBytes / 64),
                     (int) Math.min(partBytes, heapBytes / 32),
-                    bulkRows);
+                    bulkRows,
+                    progressRows,
+                    backfillRows);
         }
 
         /** The default limits, with temporary files in the system's temporary folder. */

@@ -3,6 +3,7 @@ package dev.hedgerow.graph;
 import dev.hedgerow.kernel.CommitTimestamp;
 import dev.hedgerow.kernel.Failure;
 import dev.hedgerow.kernel.HedgerowException;
+import dev.hedgerow.store.BulkLoad;
 import dev.hedgerow.store.EntryBatches;
 import dev.hedgerow.store.ForwardingStore;
 import dev.hedgerow.store.Key;
@@ -26,6 +27,7 @@ public final class InterceptingStore extends ForwardingStore {
     private final AtomicReference<@Nullable Runnable> beforeCommit = new AtomicReference<>();
     private final AtomicInteger runs = new AtomicInteger();
     private final AtomicInteger reads = new AtomicInteger();
+    private final AtomicInteger bulkLoads = new AtomicInteger();
     private final ReadCount accesses = new ReadCount();
     private volatile boolean countsAccesses;
     private volatile boolean losesReply;
@@ -78,6 +80,17 @@ public final class InterceptingStore extends ForwardingStore {
             throw HedgerowException.of(Failure.OUTCOME_UNKNOWN);
         }
         return outcome;
+    }
+
+    @Override
+    public BulkLoad bulkLoad(List<KeyRange> ranges) {
+        bulkLoads.incrementAndGet();
+        return super.bulkLoad(ranges);
+    }
+
+    /** The number of bulk loads that have begun. */
+    int bulkLoads() {
+        return bulkLoads.get();
     }
 
     /** The number of entries that snapshots have read since the last call. */

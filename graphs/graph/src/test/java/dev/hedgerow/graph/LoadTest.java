@@ -12,6 +12,7 @@ import dev.hedgerow.graph.Graphs.CreateGraph;
 import dev.hedgerow.graph.WriteOutcome.Committed;
 import dev.hedgerow.graph.WriteOutcome.Rejected;
 import dev.hedgerow.harness.AlsoReplicated;
+import dev.hedgerow.harness.LongTier;
 import dev.hedgerow.kernel.CommitTimestamp;
 import dev.hedgerow.kernel.Violation;
 import java.io.ByteArrayInputStream;
@@ -47,7 +48,7 @@ class LoadTest {
     private static RowSource airports(int count) {
         var text = new StringBuilder("iata,name,city,latitude\n");
         for (int i = 0; i < count; i++) {
-            text.append("A%d,Airport %d,NA,%d.25\n".formatted(i, i, i % 90));
+            text.append("A" + i + ",Airport " + i + ",NA," + i % 90 + ".25\n");
         }
         return csv(CsvLayout.node("Airport=airports.csv"), text.toString());
     }
@@ -55,8 +56,8 @@ class LoadTest {
     private static RowSource routes(int count, int airports) {
         var text = new StringBuilder("origin,destination,count\n");
         for (int i = 0; i < count; i++) {
-            text.append(
-                    "A%d,A%d,%d\n".formatted(i % airports, (i * 7 + i / airports) % airports, i));
+            int destination = (i * 7 + i / airports) % airports;
+            text.append("A" + i % airports + ",A" + destination + "," + i + "\n");
         }
         return csv(
                 CsvLayout.edge("Route=routes.csv:from=origin,to=destination,flights=count"),
@@ -143,19 +144,31 @@ class LoadTest {
 
     @EveryStore
     void G10_loadBeyondATransactionIsOneCommitToo(StoreKind kind) {
-        try (var test = new TestGraph(kind, folder, FLIGHTS)) {
+        loadInBulk(kind, new LoadRequest.Limits(folder, 300 << 10, 640 << 10, 2), 800);
+    }
+
+    @EveryStore
+    @LongTier
+    void loadBeyondTheDefaultSizeOfATransactionIsOneCommit(StoreKind kind) {
+        loadInBulk(kind, LoadRequest.Limits.in(folder), 40_000);
+    }
+
+    private void loadInBulk(StoreKind kind, LoadRequest.Limits limits, int airports) {
+        int routes = airports * 3 / 2;
+        try (var test = new TestGraph(kind, folder.resolve("store"), FLIGHTS, limits)) {
             CommitTimestamp before = test.graph.head(Branch.MAIN);
             var request =
                     LoadRequest.of(
-                            Branch.MAIN, List.of(routes(60_000, 40_000), airports(40_000)), "ann");
+                            Branch.MAIN, List.of(routes(routes, airports), airports(airports)), "ann");
 
             Committed done = test.graph.load(request).orThrow();
 
-            assertThat(done.counts().total()).isEqualTo(100_000);
+            assertThat(test.store.bulkLoads()).isOne();
+            assertThat(done.counts().total()).isEqualTo(routes + airports);
             assertThat(test.graph.log(Branch.MAIN, Optional.empty(), 9)).hasSize(2);
             try (GraphView view = test.graph.view(ViewAddress.MAIN);
                     GraphView then = test.graph.view(new ViewAddress.AtCommit(before))) {
-                assertThat(view.nodes(view.schema().node("Airport").orElseThrow())).hasSize(40_000);
+                assertThat(view.nodes(view.schema().node("Airport").orElseThrow())).hasSize(airports);
                 assertThat(then.nodes(then.schema().node("Airport").orElseThrow())).isEmpty();
             }
         }

@@ -37,6 +37,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** Reverts to earlier states, in one transaction and as bulk loads. */
 class RevertToTest {
     private static final int NAMES = 9;
+    private static final int PROGRESS_ROWS = 100;
 
     @TempDir private Path folder;
     private final long seed = Seeds.next();
@@ -47,7 +48,7 @@ class RevertToTest {
                 kind,
                 folder.resolve("large"),
                 TestGraph.PEOPLE,
-                new LoadRequest.Limits(folder, -1, 2_000, 2));
+                new LoadRequest.Limits(folder, -1, 2_000, 2).withProgressRows(PROGRESS_ROWS));
     }
 
     private static MergeRequest.RevertTo to(String branch, CommitTimestamp commit) {
@@ -249,8 +250,9 @@ class RevertToTest {
     void largeRevertCanBeCancelledAndIsOneCommit(StoreKind kind) {
         try (var test = large(kind)) {
             CommitTimestamp good = test.commit(test.person("hub")).commit();
+            int count = 2 * PROGRESS_ROWS + 10;
             var rows = new ArrayList<Row>();
-            for (int i = 0; i < 21_000; i++) {
+            for (int i = 0; i < count; i++) {
                 rows.add(test.person("p" + i, "age", i));
             }
             var load = LoadRequest.of(Branch.MAIN, List.of(RowSource.of("ops", rows)), "ann");
@@ -267,7 +269,7 @@ class RevertToTest {
             revertTo(test, to(Branch.MAIN, good));
             assertThat(test.state(Branch.MAIN)).hasSize(1);
             revertTo(test, to(Branch.MAIN, loaded.commit()));
-            assertThat(test.state(Branch.MAIN)).hasSize(21_001);
+            assertThat(test.state(Branch.MAIN)).hasSize(count + 1);
             assertThat(test.graph.log(Branch.MAIN, Optional.empty(), 9)).hasSize(5);
         }
     }

@@ -12,6 +12,7 @@ import dev.hedgerow.graph.Graph;
 import dev.hedgerow.graph.GraphView;
 import dev.hedgerow.graph.Graphs;
 import dev.hedgerow.graph.Graphs.CreateGraph;
+import dev.hedgerow.graph.LoadRequest;
 import dev.hedgerow.graph.Node;
 import dev.hedgerow.graph.ViewAddress;
 import dev.hedgerow.graph.WriteOutcome;
@@ -66,9 +67,18 @@ class ApplySchemaTest {
     private static final String CONVERTED =
             "node Person { name: String @key  age: String @unique }";
     private static final Duration LONG = Duration.ofMinutes(4);
-    private static final int PEOPLE = 2_500;
+
+    /** The rows of a page of a backfill. */
+    private static final int PAGE = 10;
+
+    private static final int PEOPLE = 25;
 
     private final Environment environment = Environment.system();
+
+    private Graphs graphs(Store store) {
+        return new Graphs(
+                store, environment, LoadRequest.Limits.temporary().withBackfillRows(PAGE));
+    }
 
     /** Several processes, one after another, on one store. */
     private final class Site implements AutoCloseable {
@@ -84,7 +94,7 @@ class ApplySchemaTest {
 
         Site(int people) {
             var request = new CreateGraph("default", "people", NARROW, "people.pg", "ann");
-            graph = new Graphs(store, environment).create(request);
+            graph = graphs(store).create(request);
             var rows = new ArrayList<Row>();
             for (int i = 0; i < people; i++) {
                 rows.add(person(Map.of("name", "p" + i, "age", i)));
@@ -97,7 +107,7 @@ class ApplySchemaTest {
             if (!TestStores.isReplicated()) {
                 store.close();
                 store = TestStores.open(disk, environment);
-                graph = new Graphs(store, environment).open(graph.id());
+                graph = graphs(store).open(graph.id());
             }
         }
 
@@ -108,7 +118,7 @@ class ApplySchemaTest {
         OperationId begin(String schema) {
             var operations = new Operations(store, environment);
             return operations.enqueue(
-                    type(new Graphs(store, environment)),
+                    type(graphs(store)),
                     new ApplySchema.Request(
                             graph.id().value(),
                             Branch.MAIN,
@@ -126,7 +136,7 @@ class ApplySchemaTest {
             var schema = Schemas.parse("s.pg", text);
             var request =
                     new ApplySchema.Request(graph.id().value(), branch, text, 0, List.of(), false);
-            ApplySchema type = type(new Graphs(store, environment));
+            ApplySchema type = type(graphs(store));
             OperationId id =
                     store.transact(tx ->
                             type.start(
@@ -158,7 +168,7 @@ class ApplySchemaTest {
             var runner =
                     new OperationsRunner(
                             operations,
-                            List.of(type(new Graphs(mortal, environment))),
+                            List.of(type(graphs(mortal))),
                             1,
                             Failpoints.none());
             mortal.dieAt(death, afterCommit);
@@ -185,7 +195,7 @@ class ApplySchemaTest {
             var runner =
                     new OperationsRunner(
                             operations,
-                            List.of(type(new Graphs(store, environment), cancel)),
+                            List.of(type(graphs(store), cancel)),
                             1,
                             Failpoints.none());
             runner.start(instance, ++incarnation);
@@ -247,7 +257,7 @@ class ApplySchemaTest {
     /** Returns whether the process was killed before the end of the operation. */
     private boolean convertsAfterACrash(int write, boolean after) {
         // two pages
-        int people = 510;
+        int people = PAGE + 2;
         try (var site = new Site(people)) {
             OperationId id = site.begin(CONVERTED);
             site.live(id, write, after);
@@ -276,7 +286,7 @@ class ApplySchemaTest {
             assertThat(site.graph.log(Branch.MAIN, Optional.empty(), 100))
                     .filteredOn(commit -> commit.message().startsWith("schema"))
                     .hasSize(1);
-            for (String taken : List.of("0", "1", "509", "7000")) {
+            for (String taken : List.of("0", "1", "11", "7000")) {
                 assertThat(site.write(person(Map.of("name", "twin", "age", taken))))
                         .isInstanceOf(WriteOutcome.Rejected.class);
             }
@@ -406,7 +416,7 @@ class ApplySchemaTest {
     private static void assertBegunOrNot(Site site, int write) {
         int version = site.graph.branch(Branch.MAIN).schemaVersion();
         assertThat(version).isBetween(1, 2);
-        assertThat(aged(site.graph, 2_400)).as("killed at %d", write).hasSize(1);
+        assertThat(aged(site.graph, PEOPLE - 1)).as("killed at %d", write).hasSize(1);
         String property = version == 1 ? "age" : "years";
         WriteOutcome written =
                 site.graph.write(
@@ -431,7 +441,7 @@ class ApplySchemaTest {
         assertThat(aged(graph, 7_000)).hasSize(1);
         assertThat(aged(graph, 7_001)).hasSize(1);
         assertThat(aged(graph, 9)).isEmpty();
-        assertThat(aged(graph, 2_400)).hasSize(1);
+        assertThat(aged(graph, PEOPLE - 1)).hasSize(1);
     }
 
     @Test
@@ -477,13 +487,13 @@ class ApplySchemaTest {
     void impossibleOperationFailsWithAReasonAndIsNotRetried() {
         try (var site = new Site()) {
             OperationId id =
-                    site.begin("node Person { name: String @key  age: I32? @range(0..2000) }");
+                    site.begin("node Person { name: String @key  age: I32? @range(0..20) }");
             site.live(id, Integer.MAX_VALUE, false);
 
             Operation ended = new Operations(site.store, environment).require(id);
             assertThat(ended.state()).isEqualTo(State.FAILED);
             assertThat(ended.fault().orElseThrow().code()).isEqualTo(Failure.SCHEMA_INVALID);
-            assertThat(ended.fault().orElseThrow().sentence()).contains("Person[p2001]");
+            assertThat(ended.fault().orElseThrow().sentence()).contains("Person[p21]");
             assertThat(
                             site.graph.write(
                                     WriteRequest.of(

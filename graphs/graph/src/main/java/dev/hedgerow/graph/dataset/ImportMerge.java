@@ -61,7 +61,6 @@ import org.jspecify.annotations.Nullable;
  */
 final class ImportMerge implements AutoCloseable {
     private static final int KEY_BYTES = 150;
-    private static final int PROGRESS_ROWS = 10_000;
     private static final byte[] NEW = {};
     private static final byte[] STORED = {1};
 
@@ -76,6 +75,7 @@ final class ImportMerge implements AutoCloseable {
     private final ImportConflicts conflicts;
     private final String incarnation;
     private final boolean hasReferences;
+    private final int progressRows;
     private final Map<Integer, LoadedType> types = new LinkedHashMap<>();
     private final Map<Integer, String> typedTables = new HashMap<>();
     private final MemoryReservation memory = new MemoryReservation();
@@ -139,6 +139,7 @@ final class ImportMerge implements AutoCloseable {
             }
         }
         LoadRequest.Limits limits = datasets.context.loads();
+        progressRows = limits.progressRows();
         moved = new MovedRelationships(limits);
         orphans = new ExternalSorter(limits.folder(), limits.partBytes());
         sources = new SortedRecords(limits.folder());
@@ -152,7 +153,7 @@ final class ImportMerge implements AutoCloseable {
         var compared = new AtomicLong();
         Consumer<MergedRow> report =
                 _ -> {
-                    if (compared.incrementAndGet() % PROGRESS_ROWS == 0) {
+                    if (compared.incrementAndGet() % progressRows == 0) {
                         progress.accept(compared.get());
                     }
                 };

@@ -33,9 +33,6 @@ import java.util.function.LongConsumer;
  * the progress of its parent at the fork point.
  */
 public final class IndexBackfill {
-    /** The number of rows in one transaction. */
-    private static final int PAGE = 1_000;
-
     private final GraphContext graphContext;
 
     public IndexBackfill(GraphContext graphContext) {
@@ -116,12 +113,13 @@ public final class IndexBackfill {
         return new Page(fill(tx, branchOverlay, rowMapper, unfilled.getFirst()), false);
     }
 
-    private static int fill(
+    private int fill(
             Transaction tx,
             BranchOverlay branchOverlay,
             RowMapper rowMapper,
             IncompleteIndex incompleteIndex) {
         int type = incompleteIndex.type().number();
+        int size = graphContext.loads().backfillRows();
         TypeRowCodec typeRowCodec = rowMapper.of(incompleteIndex.type());
         Optional<Ref> last =
                 branchOverlay
@@ -130,11 +128,11 @@ public final class IndexBackfill {
                         .map(entry -> Ref.of(incompleteIndex.type(), entry.tuple().tuple(1)));
         Iterator<Entry> entries =
                 branchOverlay
-                        .scan(space -> after(space, incompleteIndex.type(), last), PAGE + 1)
+                        .scan(space -> after(space, incompleteIndex.type(), last), size + 1)
                         .iterator();
         Ref at = null;
         int count = 0;
-        while (count < PAGE && entries.hasNext()) {
+        while (count < size && entries.hasNext()) {
             Entry entry = entries.next();
             at = GraphKeys.ref(incompleteIndex.type(), entry.key());
             var place =
@@ -145,7 +143,7 @@ public final class IndexBackfill {
         }
         tx.put(
                 branchOverlay.space().filled(type, incompleteIndex.index().number()),
-                count < PAGE || at == null ? Tuple.of(true) : Tuple.of(false, at.tuple()));
+                count < size || at == null ? Tuple.of(true) : Tuple.of(false, at.tuple()));
         return count;
     }
 

@@ -53,9 +53,6 @@ import org.jspecify.annotations.Nullable;
  * instance writes once, on one thread.
  */
 final class LoadWriter implements AutoCloseable {
-    /** The number of steps between two progress reports. */
-    private static final int PROGRESS_INTERVAL = 10_000;
-
     private final BulkLoadSink target;
     private final BranchOverlay branchOverlay;
     private final RowMapper rowMapper;
@@ -171,7 +168,7 @@ final class LoadWriter implements AutoCloseable {
     }
 
     private void step() {
-        if (++steps % PROGRESS_INTERVAL == 0) {
+        if (++steps % limits.progressRows() == 0) {
             input.progress().accept(steps);
         }
     }

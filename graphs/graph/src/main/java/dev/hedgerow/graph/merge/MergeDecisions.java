@@ -66,8 +66,6 @@ import org.jspecify.annotations.Nullable;
  * index of incoming relationships.
  */
 final class MergeDecisions implements AutoCloseable {
-    private static final int PROGRESS_INTERVAL = 10_000;
-
     /** The value of a record of which only the key matters. */
     private static final byte[] KEY_ONLY = {};
 
@@ -393,7 +391,7 @@ final class MergeDecisions implements AutoCloseable {
 
     /** Phases that compare no rows report too, because a report is where a merge is cancelled. */
     private void reportProgress(long steps) {
-        if (steps % PROGRESS_INTERVAL == 0) {
+        if (steps % limits.progressRows() == 0) {
             progress.accept(comparedRows);
         }
     }

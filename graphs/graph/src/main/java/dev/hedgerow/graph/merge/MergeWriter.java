@@ -54,7 +54,6 @@ import org.jspecify.annotations.Nullable;
  * stop nothing; the caller does not publish such a result.
  */
 final class MergeWriter implements AutoCloseable {
-    private static final int PROGRESS_INTERVAL = 10_000;
     private static final byte[] NOTHING = {};
 
     private final MergeInputs inputs;
@@ -64,6 +63,7 @@ final class MergeWriter implements AutoCloseable {
     private final BulkLoadSink target;
     private final Violations violations;
     private final LongConsumer progress;
+    private final int progressRows;
     private final LoadedNodes nodes;
     private final ExternalSorter missingTargets;
 
@@ -95,6 +95,7 @@ final class MergeWriter implements AutoCloseable {
         this.target = target;
         this.violations = violations;
         this.progress = progress;
+        progressRows = limits.progressRows();
         RowMapper rows = inputs.states().rows();
         nodes = new LoadedNodes(limits.folder());
         missingTargets = new ExternalSorter(limits.folder(), limits.partBytes());
@@ -150,7 +151,7 @@ final class MergeWriter implements AutoCloseable {
     }
 
     private void put(LoadedRow row) {
-        if (++written % PROGRESS_INTERVAL == 0) {
+        if (++written % progressRows == 0) {
             progress.accept(written);
         }
         TypeRowCodec type = row.type().rows();

@@ -99,7 +99,8 @@ final class RowBackfill {
      * @throws HedgerowException SCHEMA_INVALID with the first rows that prevent the change
      */
     void run(SchemaMigrationResult.Progress progress) {
-        int size = PAGE;
+        int sizeMax = Math.min(PAGE, context.loads().backfillRows());
+        int size = sizeMax;
         var last = new Page.Written(0, 0, 0);
         while (true) {
             progress.at(last.rows(), last.total());
@@ -110,7 +111,7 @@ final class RowBackfill {
                         ((Outcome.Committed<Page>)
                                         context.store().transact(OPTIONS, tx -> next(tx, rows)))
                                 .value();
-                size = Math.min(PAGE, 2 * size);
+                size = Math.min(sizeMax, 2 * size);
                 context.schemas()
                         .backfilled()
                         .add(page instanceof Page.Written written ? written.size() : 0);

@@ -44,13 +44,17 @@ class LargeMergeTest {
     private static final MergeRequest TO_MAIN = MergeRequest.of("dev", Branch.MAIN, "ann");
     private static final MergeRequest TO_DEV = MergeRequest.of(Branch.MAIN, "dev", "ann");
 
-    /** So many rows that some steps of the merge report their progress several times. */
-    private static final int PROGRESS_ROWS = 21_000;
-
     @TempDir private Path folder;
 
+    private LoadRequest.Limits inBulk() {
+        return new LoadRequest.Limits(folder, -1, 2_000, 2);
+    }
+
     private TestGraph branched(StoreKind kind) {
-        var limits = new LoadRequest.Limits(folder, -1, 2_000, 2);
+        return branched(kind, inBulk());
+    }
+
+    private TestGraph branched(StoreKind kind, LoadRequest.Limits limits) {
         var test = new TestGraph(kind, folder.resolve("large"), TestGraph.PEOPLE, limits);
         test.commit(
                 test.person("ann", "age", 40, "city", "Ulm"),
@@ -125,8 +129,19 @@ class LargeMergeTest {
 
     @EveryStore
     void G7_cancelledMergeWritesNothingAndReleasesItsLock(StoreKind kind) {
-        try (var test = branched(kind)) {
-            load(test, "dev", people(test, PROGRESS_ROWS));
+        cancelEverywhere(kind, inBulk().withProgressRows(100));
+    }
+
+    @EveryStore
+    @LongTier
+    void mergeCanBeCancelledAtTheDefaultIntervalOfItsReports(StoreKind kind) {
+        cancelEverywhere(kind, inBulk());
+    }
+
+    private void cancelEverywhere(StoreKind kind, LoadRequest.Limits limits) {
+        try (var test = branched(kind, limits)) {
+            // so many rows that some steps of the merge report their progress several times
+            load(test, "dev", people(test, limits.progressRows() * 21 / 10));
             int cancelled =
                     test.cancelEverywhere(report -> test.graph.merge(TO_MAIN, _ -> report.run()));
             assertThat(cancelled).isGreaterThanOrEqualTo(6);
