@@ -53,6 +53,7 @@ public final class ExportWriter {
     private final BiConsumer<String, byte[]> files;
     private final LongConsumer progress;
     private final ResourceAccount account;
+    private final long partBytes;
     private final Set<String> folders = new HashSet<>();
     private final List<Manifest.File> emitted = new ArrayList<>();
     private long written;
@@ -71,10 +72,20 @@ public final class ExportWriter {
             BiConsumer<String, byte[]> files,
             LongConsumer progress,
             ResourceAccount account) {
+        this(format, files, progress, account, PART_BYTES);
+    }
+
+    ExportWriter(
+            Manifest.Format format,
+            BiConsumer<String, byte[]> files,
+            LongConsumer progress,
+            ResourceAccount account,
+            long partBytes) {
         this.format = format;
         this.files = files;
         this.progress = progress;
         this.account = account;
+        this.partBytes = partBytes;
     }
 
     /**
@@ -229,7 +240,7 @@ public final class ExportWriter {
             part.endRow();
             written++;
             bytes += (long) Long.BYTES * columns.size();
-            if (bytes >= PART_BYTES) {
+            if (bytes >= partBytes) {
                 flush();
                 part = begin();
             } else if (bytes > covered) {

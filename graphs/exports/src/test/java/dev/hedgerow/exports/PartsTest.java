@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.hedgerow.files.Row;
+import dev.hedgerow.harness.LongTier;
 import dev.hedgerow.kernel.ResourceAccount;
 import dev.hedgerow.schema.Schema;
 import dev.hedgerow.schema.Schemas;
@@ -22,7 +23,10 @@ import org.junit.jupiter.params.provider.EnumSource;
 
 /** Large types and awkward names. The tests of {@code graph} cover the values. */
 class PartsTest {
-    private static final int ROWS = 40_000;
+    private static final int PART_BYTES = 1 << 20;
+
+    /** A fifth more than a part holds. */
+    private static final int ROWS = 2_500;
 
     @TempDir Path folder;
 
@@ -35,15 +39,19 @@ class PartsTest {
         }
     }
 
-    private Manifest large(Manifest.Format format, long memory) {
+    private ExportWriter writer(Manifest.Format format, long memory) {
+        return new ExportWriter(
+                format, this::save, _ -> {}, ResourceAccount.upTo(memory), PART_BYTES);
+    }
+
+    private static Manifest write(ExportWriter writer, int rows) {
         Schema schema = Schemas.parse("s", "node T { id: I64 @key  text: String }");
-        return new ExportWriter(format, this::save, _ -> {}, ResourceAccount.upTo(memory))
-                .write(
+        return writer.write(
                         new ExportWriter.Subject("g", "id", 0, "c", List.of()),
                         schema,
                         (_, _, sink) -> {
                             byte[] text = "x".repeat(500).getBytes(StandardCharsets.UTF_8);
-                            for (int i = 0; i < ROWS; i++) {
+                            for (int i = 0; i < rows; i++) {
                                 sink.number(0, i);
                                 sink.text(1, text, 0, text.length);
                                 sink.endRow();
@@ -54,9 +62,22 @@ class PartsTest {
     @ParameterizedTest
     @EnumSource
     void largeTypeIsSplitAndAWrongPartIsNoticed(Manifest.Format format) throws IOException {
-        assertThat(large(format, 70 << 20).tables().getFirst().parts()).isEqualTo(2);
+        assertTwoParts(format, writer(format, PART_BYTES * 9L / 2), ROWS);
+    }
+
+    @ParameterizedTest
+    @EnumSource
+    @LongTier
+    void partOfTheDefaultSizeFitsItsMemory(Manifest.Format format) throws IOException {
+        var writer = new ExportWriter(format, this::save, _ -> {}, ResourceAccount.upTo(70 << 20));
+        assertTwoParts(format, writer, 40_000);
+    }
+
+    private void assertTwoParts(Manifest.Format format, ExportWriter writer, int rows)
+            throws IOException {
+        assertThat(write(writer, rows).tables().getFirst().parts()).isEqualTo(2);
         assertThat(read().stream().map(row -> ((Row.NodeRow) row).values()).distinct())
-                .hasSize(ROWS);
+                .hasSize(rows);
 
         save(
                 format.part("nodes/T", 0),
@@ -66,7 +87,7 @@ class PartsTest {
 
     @Test
     void exportWithoutMemoryLeavesNoManifest() {
-        assertThatThrownBy(() -> large(Manifest.Format.PARQUET, 1 << 20))
+        assertThatThrownBy(() -> write(writer(Manifest.Format.PARQUET, 1 << 20), ROWS))
                 .hasMessageContaining("of memory");
         assertThatThrownBy(this::read).hasMessageContaining("not a complete export");
     }
