@@ -478,6 +478,14 @@ public record InputFile(
             BiConsumer<RowSource.Part, Boolean> consumer,
             Position reports,
             Optional<LongConsumer> shortRows) {
+        return scan(consumer, reports, shortRows, CHARACTERS_FREE);
+    }
+
+    long scan(
+            BiConsumer<RowSource.Part, Boolean> consumer,
+            Position reports,
+            Optional<LongConsumer> shortRows,
+            long charactersFree) {
         boolean replacesNulls = !nulls.isEmpty() && isTyped();
         try (RowSource source = open(shortRows)) {
             long rows = 0;
@@ -486,7 +494,7 @@ public record InputFile(
             long nextCharacters = CHARACTERS_PER_REPORT;
             long longest = 0;
             ResourceAccount account = ImportResources.account();
-            long max = Math.max(CHARACTERS_FREE, EXPANSION_MAX * size());
+            long max = Math.max(charactersFree, EXPANSION_MAX * size());
             for (var part = source.nextPart(); part.isPresent(); part = source.nextPart()) {
                 long length = length(part.get());
                 if (length > longest) {

@@ -163,9 +163,10 @@ final class GraphFormatTest {
         long seed = Seeds.next();
         System.out.println("seed " + seed);
         var random = new SplittableRandom(seed);
-        GraphFormat format = GraphFormat.of(write(parts(name), false)).orElseThrow();
+        Map<String, String> parts = parts(name);
+        GraphFormat format = GraphFormat.of(write(parts, false)).orElseThrow();
         for (int round = 0; round < Scale.of(1_000, 40); round++) {
-            List<Path> files = write(parts(name), round % 10 == 0);
+            List<Path> files = write(parts, round % 10 == 0);
             Path file = files.get(random.nextInt(files.size()));
             byte[] bytes = Files.readAllBytes(file);
             if (bytes.length > 0) {

@@ -3,6 +3,7 @@ package dev.hedgerow.imports;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.hedgerow.harness.LongTier;
 import dev.hedgerow.schema.Schemas;
 import java.io.IOException;
 import java.net.URISyntaxException;
@@ -139,7 +140,16 @@ class LosslessImportTest {
     }
 
     @Test
-    void smallFileThatRepeatsAMegabyteIsRefused() {
+    void smallFileThatRepeatsAMegabyteIsRefused() throws URISyntaxException {
+        InputFile file = inputs(parquet("repeated-megabyte")).getFirst();
+
+        assertThatThrownBy(() -> file.scan((_, _) -> {}, (_, _) -> {}, Optional.empty(), 32 << 20))
+                .hasMessageContaining("expands to more than 32 MiB");
+    }
+
+    @Test
+    @LongTier
+    void proposalEndsAtAGigabyteOfRepeatedValues() {
         assertThatThrownBy(() -> proposal(parquet("repeated-megabyte")))
                 .hasMessageContaining("expands to more than");
     }
