@@ -18,6 +18,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Random;
 import java.util.UUID;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -34,7 +35,11 @@ class TypedValuesTest {
     }
 
     private static @Nullable Object typed(String type, @Nullable Object raw) {
-        return switch (Values.typed(property(type), raw, "here")) {
+        return typed(property(type), raw);
+    }
+
+    private static @Nullable Object typed(Property property, @Nullable Object raw) {
+        return switch (Values.typed(property, raw, "here")) {
             case Values.Typed(@Nullable Object value) -> value;
             case Values.Refused(var violation) -> throw new AssertionError(violation.toString());
         };
@@ -112,13 +117,13 @@ class TypedValuesTest {
     void f32KeepsItsFloatThroughItsShortestDecimal() {
         long seed = 7;
         var random = new Random(seed);
-        for (int i = 0; i < 200_000; i++) {
-            float f = Float.intBitsToFloat(random.nextInt());
-            if (Float.isFinite(f)) {
-                Object value = typed32(f);
-                assertThat(((Double) value).floatValue()).as("seed %d", seed).isEqualTo(f);
-            }
-        }
+        var changed =
+                Stream.generate(() -> Float.intBitsToFloat(random.nextInt()))
+                        .limit(200_000)
+                        .filter(Float::isFinite)
+                        .filter(f -> ((Double) typed32(f)).floatValue() != f);
+
+        assertThat(changed).as("seed %d", seed).isEmpty();
     }
 
     private static Object typed32(float f) {
@@ -300,8 +305,8 @@ class TypedValuesTest {
         for (int i = 0; i < 500; i++) {
             Object value = values.of(property.type());
             Object json = Values.toJson(value, i % 2 == 0);
-            assertThat(typed(type, json)).as("seed %d, %s", seed, json).isEqualTo(value);
-            assertThat(typed(type, value)).isEqualTo(value);
+            assertThat(typed(property, json)).as("seed %d, %s", seed, json).isEqualTo(value);
+            assertThat(typed(property, value)).isEqualTo(value);
         }
     }
 }
