@@ -83,7 +83,17 @@ public final class GraphVersions {
 
     /** The same with search indexes, whose memory counts against the budget too. */
     public GraphVersions(Clock clock, long budget, SearchIndexes search) {
-        this(clock, budget, search, Optional.empty());
+        this(clock, budget, search, Optional.empty(), VersionReader.CHANGES_MIN);
+    }
+
+    /** The same with another {@link VersionReader#CHANGES_MIN}. */
+    GraphVersions(Clock clock, long budget, int changesMin) {
+        this(
+                clock,
+                budget,
+                SearchIndexes.inMemory(budget / 2, clock),
+                Optional.empty(),
+                changesMin);
     }
 
     /**
@@ -92,7 +102,12 @@ public final class GraphVersions {
      * @param folder for the files
      */
     public GraphVersions(Environment environment, long budget, Path folder, SearchIndexes search) {
-        this(environment.clock(), budget, search, Optional.of(new Disk(environment, folder)));
+        this(
+                environment.clock(),
+                budget,
+                search,
+                Optional.of(new Disk(environment, folder)),
+                VersionReader.CHANGES_MIN);
     }
 
     /** The same with search indexes in memory. */
@@ -100,7 +115,8 @@ public final class GraphVersions {
         this(environment, budget, folder, SearchIndexes.inMemory(budget / 2, environment.clock()));
     }
 
-    private GraphVersions(Clock clock, long budget, SearchIndexes search, Optional<Disk> disk) {
+    private GraphVersions(
+            Clock clock, long budget, SearchIndexes search, Optional<Disk> disk, int changesMin) {
         this.clock = clock;
         this.search = search;
         this.epochs = new ErasureEpochs(search);
@@ -109,7 +125,7 @@ public final class GraphVersions {
         this.cache =
                 new VersionCache(
                         budget, () -> search.bytes() + buildMemory.bytes() + merged.bytes());
-        this.reader = new VersionReader(budget, search, buildMemory, disk);
+        this.reader = new VersionReader(budget, changesMin, search, buildMemory, disk);
         this.vectors = new VersionVectors(reader);
     }
 
@@ -330,7 +346,7 @@ public final class GraphVersions {
             Optional<GraphVersion> found = cached(forkTarget);
             if (found.isEmpty()
                     && target.view()
-                            .distanceFrom(fork.lineage(), VersionReader.CHANGES_MIN)
+                            .distanceFrom(fork.lineage(), reader.changesMin())
                             .isPresent()) {
                 found = derive(forkTarget, base);
             }

@@ -57,6 +57,7 @@ final class VersionReader {
      */
     private static final int BRANCH_CHANGED_SHARE = 2;
 
+    /** So many changes are always derived, however few rows the graph has. */
     static final int CHANGES_MIN = 10_000;
 
     /** The memory of a version is counted again when it may have grown by this share. */
@@ -90,6 +91,7 @@ final class VersionReader {
     private static final long RESIDENT_BYTES_MIN = 4 << 20;
 
     private final long budget;
+    private final int changesMin;
     private final SearchIndexes search;
     private final BuildMemory memory;
     private final @Nullable FileStorage files;
@@ -104,9 +106,15 @@ final class VersionReader {
     /**
      * @param disk empty if all versions stay in memory
      */
-    VersionReader(long budget, SearchIndexes search, BuildMemory memory, Optional<Disk> disk) {
+    VersionReader(
+            long budget,
+            int changesMin,
+            SearchIndexes search,
+            BuildMemory memory,
+            Optional<Disk> disk) {
         this.search = search;
         this.budget = budget;
+        this.changesMin = changesMin;
         this.memory = memory;
         this.files =
                 disk.map(each -> files(budget, each.environment(), each.folder())).orElse(null);
@@ -134,8 +142,12 @@ final class VersionReader {
                         : BRANCH_CHANGED_SHARE);
     }
 
+    int changesMin() {
+        return changesMin;
+    }
+
     private long costMax(long rows, int share) {
-        return Math.max(CHANGES_MIN, Math.min(rows / share, budget / BYTES_PER_KEY));
+        return Math.max(changesMin, Math.min(rows / share, budget / BYTES_PER_KEY));
     }
 
     /** The version of a view; empty if the base's branch was deleted, or its file is damaged. */

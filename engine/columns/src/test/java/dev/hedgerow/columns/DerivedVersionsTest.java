@@ -61,6 +61,9 @@ class DerivedVersionsTest {
 
     private static final int ROWS = 20_000;
 
+    /** A fifth of {@link VersionReader#CHANGES_MIN}. */
+    private static final int CHANGES_MIN = 2_000;
+
     private final Environment environment = Environment.system();
     private final Store store =
             Stores.open(new MemoryDisk(environment.clock()).attach(), environment);
@@ -129,8 +132,12 @@ class DerivedVersionsTest {
 
     /** More rows than are ever derived, in many chunks. */
     private void fill() {
+        fill(ROWS);
+    }
+
+    private void fill(int count) {
         var rows = new ArrayList<Row>();
-        for (int id = 0; id < ROWS; id++) {
+        for (int id = 0; id < count; id++) {
             rows.add(item(id, "the text of the item with the number " + id));
         }
         write("main", rows);
@@ -163,7 +170,7 @@ class DerivedVersionsTest {
             for (int id = 0; id < 100; id++) {
                 changes.add(edge(RowOperation.DEFAULT, "Link", id, level));
             }
-            changes.add(node(RowOperation.DELETE, "Item", Map.of("id", ROWS - 1 - level)));
+            changes.add(node(RowOperation.DELETE, "Item", Map.of("id", rows + 1 + level)));
             write(name, changes);
             at = new ViewAddress.Head(name);
         }
@@ -172,9 +179,10 @@ class DerivedVersionsTest {
 
     @Test
     void coldBranchesShareOneScanOfMain() {
-        fill();
-        ViewAddress first = line("a", 2, 3_000);
-        ViewAddress second = line("b", 2, 3_000);
+        versions = new GraphVersions(environment.clock(), 64 << 20, CHANGES_MIN);
+        fill(2 * CHANGES_MIN);
+        ViewAddress first = line("a", 2, 600);
+        ViewAddress second = line("b", 2, 600);
 
         assertEqualsTheStore(first);
         assertEqualsTheStore(second);
@@ -184,10 +192,11 @@ class DerivedVersionsTest {
 
     @Test
     void branchThatChangedAThirdOfTheRowsIsDerivedInOneStep() {
-        write("main", IntStream.range(0, 3 * ROWS).mapToObj(id -> item(id, "")).toList());
+        versions = new GraphVersions(environment.clock(), 64 << 20, CHANGES_MIN);
+        write("main", IntStream.range(0, 6 * CHANGES_MIN).mapToObj(id -> item(id, "")).toList());
         var _ = get(ViewAddress.MAIN);
 
-        assertEqualsTheStore(line("a", 2, 11_000));
+        assertEqualsTheStore(line("a", 2, CHANGES_MIN + 200));
         assertThat(versions.statistics().scanned()).isOne();
         assertThat(versions.statistics().derived()).isOne();
     }
@@ -549,11 +558,11 @@ class DerivedVersionsTest {
 
     @Test
     void holdersOfOldVersionsAreEndedByTenantWhenTheBudgetIsExhausted() {
-        versions = new GraphVersions(environment.clock(), 8 << 20);
+        versions = new GraphVersions(environment.clock(), 2 << 20);
         var ended = new ArrayList<String>();
         var releases = new HashMap<String, Runnable>();
         for (int round = 0; round < 40; round++) {
-            String text = "%04d".formatted(round).repeat(500);
+            String text = "%04d".formatted(round).repeat(125);
             write("main", IntStream.range(0, 200).mapToObj(id -> item(id, text + id)).toList());
             String account = round == 0 ? "quiet/app" : "greedy/t" + round;
             releases.put(
@@ -564,7 +573,7 @@ class DerivedVersionsTest {
                             new GraphVersions.Holder(
                                     account, Optional.of(() -> ended.add(account)))));
             ended.stream().map(releases::remove).filter(Objects::nonNull).forEach(Runnable::run);
-            assertThat(versions.bytes()).isLessThan(9 << 20);
+            assertThat(versions.bytes()).isLessThan(9 << 18);
         }
 
         assertThat(ended).hasSizeBetween(15, 35).allMatch(account -> account.startsWith("greedy/"));

@@ -37,6 +37,8 @@ final class FreshIndex implements AutoCloseable {
                 var document = new ArrayList<Field>();
                 for (String field : fields) {
                     Object value = row.get(1 + fields.indexOf(field));
+                    // An empty value has no terms, and makes the norms dense and the flush fast.
+                    document.add(new TextField(field, "", Field.Store.NO));
                     (value instanceof List<?> list ? list.stream() : Stream.ofNullable(value))
                             .filter(String.class::isInstance)
                             .forEach(text ->

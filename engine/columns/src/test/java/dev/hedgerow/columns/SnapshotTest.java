@@ -51,10 +51,12 @@ class SnapshotTest {
             edge Knows: Person -> Person { since: I64? }
             """;
 
-    private static final int PERSONS = 4_000;
 
-    /** Less than the graph needs, which has about 1 MiB. */
-    private static final long SMALL = 300_000;
+    /** Three chunks. */
+    private static final int PERSONS = 2_100;
+
+    /** Less than the graph needs, which has about 500 KiB. */
+    private static final long SMALL = 160_000;
 
     private final Environment environment = Environment.system();
     @TempDir private Path folder;
