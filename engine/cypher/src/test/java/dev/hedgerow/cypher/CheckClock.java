@@ -54,12 +54,14 @@ public final class CheckClock implements Clock {
     }
 
     private void look() {
-        longest = Math.max(longest, threads.getCurrentThreadCpuTime() - begun);
+        long now = threads.getCurrentThreadCpuTime();
+        longest = Math.max(longest, now - begun);
+        begun = now;
         if (used() > heapMax) {
             System.gc();
             live = Math.max(live, used());
+            begun = threads.getCurrentThreadCpuTime();
         }
-        begun = threads.getCurrentThreadCpuTime();
     }
 
     public static long used() {

@@ -39,6 +39,10 @@ class HostileQueriesTest {
     private static final int RUNS = 20;
 
     private static final long MEMORY = 64L << 20;
+
+    /** For the queries that fill their memory, which full garbage collections then measure. */
+    private static final long SMALL_MEMORY = 16L << 20;
+
     private static final String ENDLESS = "range(0, 1000000000)";
 
     private final CheckClock clock = new CheckClock(Long.MAX_VALUE);
@@ -387,8 +391,8 @@ class HostileQueriesTest {
         fill(changed);
         System.gc();
         long before = CheckClock.used();
-        var heap = new CheckClock(before + 2 * MEMORY);
-        var limits = new QueryLimits(Duration.ofSeconds(20), MEMORY);
+        var heap = new CheckClock(before + 2 * SMALL_MEMORY);
+        var limits = new QueryLimits(Duration.ofSeconds(20), SMALL_MEMORY);
         heap.reset();
         assertThatThrownBy(
                         () -> {
@@ -399,6 +403,6 @@ class HostileQueriesTest {
                 .isInstanceOfSatisfying(
                         HedgerowException.class,
                         e -> assertThat(e.failure()).isEqualTo(Failure.LIMIT_EXCEEDED));
-        assertThat(heap.live()).isLessThan(before + 2 * MEMORY);
+        assertThat(heap.live()).isLessThan(before + 2 * SMALL_MEMORY);
     }
 }

@@ -25,9 +25,13 @@ final class NestedQueryTest {
     private final MemoryGraph graph = new MemoryGraph();
 
     private List<List<@Nullable Object>> run(String text, Duration timeout) {
+        return run(text, timeout, MEMORY);
+    }
+
+    private List<List<@Nullable Object>> run(String text, Duration timeout, long memory) {
         var rows = new ArrayList<List<@Nullable Object>>();
         var limits =
-                new QueryLimits(timeout, MEMORY, new Cancellation(), ResourceAccount.upTo(MEMORY));
+                new QueryLimits(timeout, memory, new Cancellation(), ResourceAccount.upTo(memory));
         new Cypher(Environment.system())
                 .prepare(text, graph)
                 .run(graph, Map.of(), limits, rows::add);
@@ -37,13 +41,13 @@ final class NestedQueryTest {
     @ParameterizedTest
     @ValueSource(
             strings = {
-                "CALL apoc.cypher.run('UNWIND range(1, 200000) AS i RETURN i', {}) YIELD value RETURN count(value)",
-                "UNWIND range(1, 200000) AS i RETURN sum(apoc.cypher.runFirstColumnSingle('RETURN i / i', {i: i}))",
-                "UNWIND range(1, 200000) AS i CALL apoc.when(true, 'RETURN 1') YIELD value RETURN count(value)",
-                "CALL apoc.cypher.run('UNWIND range(1, 2000000000) AS i RETURN i', {}) YIELD value WITH value LIMIT 200000 RETURN count(value)"
+                "CALL apoc.cypher.run('UNWIND range(1, 50000) AS i RETURN i', {}) YIELD value RETURN count(value)",
+                "UNWIND range(1, 50000) AS i RETURN sum(apoc.cypher.runFirstColumnSingle('RETURN i / i', {i: i}))",
+                "UNWIND range(1, 50000) AS i CALL apoc.when(true, 'RETURN 1') YIELD value RETURN count(value)",
+                "CALL apoc.cypher.run('UNWIND range(1, 2000000000) AS i RETURN i', {}) YIELD value WITH value LIMIT 50000 RETURN count(value)"
             })
     void nestedRowsAndRunsReturnTheirMemory(String text) {
-        assertThat(run(text, Duration.ofMinutes(1))).containsExactly(List.of(200_000L));
+        assertThat(run(text, Duration.ofMinutes(1), 2 << 20)).containsExactly(List.of(50_000L));
     }
 
     @ParameterizedTest

@@ -109,13 +109,13 @@ MATCH p = (n:N {i: 1})-[r]->() UNWIND range(1, 20) AS i UNWIND [null, true, 1, 1
             })
     void queryBeyondItsMemorySucceedsOnlyWithFiles(String end) {
         String query =
-                "UNWIND range(1, 100000) AS i WITH 'key-' + toString(i * 7919 % 100003) AS key "
+                "UNWIND range(1, 34000) AS i WITH 'key-' + toString(i * 7919 % 100003) AS key "
                         + end;
 
-        assertThat(rows(query, 3 << 20, new MemorySpill(3 << 19)))
-                .containsExactly(List.of(100_000L));
-        assertThatThrownBy(() -> rows(query, 3 << 20, SpillSpace.NONE))
-                .hasMessageContaining("needs more than 3 MiB");
+        assertThat(rows(query, 1 << 20, new MemorySpill(1 << 19)))
+                .containsExactly(List.of(34_000L));
+        assertThatThrownBy(() -> rows(query, 1 << 20, SpillSpace.NONE))
+                .hasMessageContaining("needs more than 1 MiB");
     }
 
     @Test
