@@ -41,6 +41,7 @@ import java.util.OptionalLong;
 import java.util.Random;
 import java.util.UUID;
 import java.util.function.Function;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import javax.crypto.Mac;
 import javax.crypto.spec.SecretKeySpec;
@@ -54,6 +55,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 @SystemTier
 final class BulkPathsTest {
     private static final WriteAccess ANN = _ -> new WriteAccess.Author("ann", "", Optional.empty());
+    private static final Pattern INCARNATION = Pattern.compile("#[0-9a-z]{8,13}\\b");
     private static final String TYPED =
             """
             node P { id: I64 @key  n: I64  s: String?  f: F64?  tags: [String]?  day: Date?
@@ -168,7 +170,8 @@ final class BulkPathsTest {
 
     /** Each load draws a random incarnation. */
     private static String masked(Object value) {
-        return value.toString().replaceAll("#[0-9a-z]{8,13}\\b", "#");
+        String text = value.toString();
+        return text.contains("#") ? INCARNATION.matcher(text).replaceAll("#") : text;
     }
 
     private List<String> stored(Side side, String kinds) {

@@ -49,7 +49,11 @@ class ComparisonTest {
                     "MATCH (p:Person)-[:In]->(c:City) RETURN c.name, count(*)",
                     "MATCH (p:Person) RETURN p.age",
                     "MATCH (p:Person) RETURN count(*), sum(p.age)");
-    private static final int ROUNDS = 150;
+
+    /** A merge reads the log since its base, so one long history would take quadratic time. */
+    private static final int HISTORIES = 5;
+
+    private static final int ROUNDS = 30;
     private static final Duration LONG = Duration.ofMinutes(1);
 
     private static QueryRequest request(String cypher) {
@@ -62,24 +66,32 @@ class ComparisonTest {
     void comparisonWithAMergeEqualsAMergeIntoACopy() {
         long seed = Seeds.next();
         try (var test = new QueryFixture()) {
-            var created = new CreateGraph("default", "people", SCHEMA, "people.pg", "ann");
-            Graph graph = test.graphs.create(created);
             var random = new Random(seed);
-            change(graph, Branch.MAIN, random);
-            graph.createBranch(CreateBranch.of("dev", "ann"));
             int compared = 0;
-            for (int round = 0; round < ROUNDS; round++) {
-                change(graph, random.nextBoolean() ? Branch.MAIN : "dev", random);
-                if (random.nextInt(10) == 0) {
-                    var back = MergeRequest.of(Branch.MAIN, "dev", "ann");
-                    var _ = graph.merge(back.otherwise(new Resolution.Theirs()));
-                }
-                compared += compare(test, graph, random, round) ? 1 : 0;
+            for (int history = 0; history < HISTORIES; history++) {
+                var created = new CreateGraph("default", "g" + history, SCHEMA, "g.pg", "ann");
+                compared += play(test, test.graphs.create(created), random);
             }
-            assertThat(compared).isGreaterThan(ROUNDS / 2);
+            assertThat(compared).isGreaterThan(HISTORIES * ROUNDS / 2);
         } catch (AssertionError | RuntimeException e) {
             throw new AssertionError("failed with -Dseed=" + seed, e);
         }
+    }
+
+    /** Returns the number of merges that were compared. */
+    private static int play(QueryFixture test, Graph graph, Random random) {
+        change(graph, Branch.MAIN, random);
+        graph.createBranch(CreateBranch.of("dev", "ann"));
+        int compared = 0;
+        for (int round = 0; round < ROUNDS; round++) {
+            change(graph, random.nextBoolean() ? Branch.MAIN : "dev", random);
+            if (random.nextInt(10) == 0) {
+                var back = MergeRequest.of(Branch.MAIN, "dev", "ann");
+                var _ = graph.merge(back.otherwise(new Resolution.Theirs()));
+            }
+            compared += compare(test, graph, random, round) ? 1 : 0;
+        }
+        return compared;
     }
 
     private static boolean compare(QueryFixture test, Graph graph, Random random, int round) {

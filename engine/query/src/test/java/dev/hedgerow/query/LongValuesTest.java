@@ -251,13 +251,14 @@ final class LongValuesTest {
     @Test
     void projectionOfLongValuesNeedsMemoryForFewOfThem() {
         create(true);
+        // a full batch of them has three times the memory of a query
         String text = "a".repeat(200_000);
         var _ = run(queries, "main", "CREATE (:Doc {k: 1, text: $text})", Map.of("text", text));
 
         assertThat(
                         rows(
-                                "MATCH (d:Doc) UNWIND range(1, 3000) AS i WITH d.text AS t RETURN sum(size(t))"))
-                .hasToString("[[600000000]]");
+                                "MATCH (d:Doc) UNWIND range(1, 1100) AS i WITH d.text AS t RETURN sum(size(t))"))
+                .hasToString("[[220000000]]");
     }
 
     @Test
