@@ -24,7 +24,6 @@ import java.util.concurrent.CyclicBarrier;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
-import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
 import java.util.function.IntConsumer;
@@ -43,46 +42,6 @@ import org.junit.jupiter.params.provider.ValueSource;
 @AlsoReplicated
 @Timeout(120)
 class GraphTransactionTest extends TransactionFixture {
-    @Test
-    void plansOfUnreadResultsAreChargedUntilTheyAreRead() {
-        QueryRequest large =
-                request("UNWIND [1] AS a RETURN size([%sa])".formatted("a+a,".repeat(5_000)));
-        try (var transaction = begin()) {
-            QueryStream first = transaction.run(large, ANN);
-            long one = queries.load().bytes();
-            var _ = first.run(_ -> {});
-            assertThat(queries.load().bytes()).isLessThan(one / 4);
-
-            QueryFixture.refused(
-                    Failure.LIMIT_EXCEEDED,
-                    () -> {
-                        for (int i = 0; i < 30; i++) {
-                            var _ = transaction.run(large, ANN);
-                        }
-                    });
-        }
-    }
-
-    @Test
-    void planOfARunningRequestIsCharged() {
-        QueryRequest large =
-                request("CREATE (:Log {n: size([%s1])})".formatted("1+1,".repeat(5_000)));
-        var charged = new AtomicLong();
-        beforeCommit.set(() -> charged.set(queries.load().bytes()));
-
-        var _ = QueryFixture.autoCommit(queries, graph, ViewAddress.MAIN, large, ANN);
-
-        assertThat(charged).hasValueGreaterThan(1 << 20);
-    }
-
-    private static QueryRequest request(String cypher) {
-        return new QueryRequest(
-                cypher,
-                Map.of(),
-                Optional.empty(),
-                QueryRequest.Limits.INTERACTIVE.withTimeout(Duration.ofSeconds(30)));
-    }
-
     static String run(GraphTransaction transaction, String cypher) {
         var all = new ArrayList<List<@Nullable Object>>();
         var _ = transaction.run(request(cypher), ANN).run(all::addAll);

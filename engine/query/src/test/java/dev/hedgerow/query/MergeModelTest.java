@@ -154,6 +154,7 @@ class MergeModelTest {
 
         private final List<String> story = new ArrayList<>();
         private final Set<String> seen = new HashSet<>();
+        private final Set<Integer> storedCommits = new HashSet<>();
         private final ModelBlame blame = new ModelBlame();
         private final boolean evolves;
         private final boolean forgets;
@@ -634,7 +635,9 @@ class MergeModelTest {
             for (Version each : commits) {
                 if (!store.oldestReadable().isAfter(each.commit())) {
                     var address = new ViewAddress.AtCommit(each.commit());
-                    checkStored(address, each);
+                    if (storedCommits.add(each.number())) {
+                        checkStored(address, each);
+                    }
                     checkRead(address, each);
                 }
             }

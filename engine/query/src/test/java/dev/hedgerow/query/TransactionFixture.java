@@ -20,7 +20,9 @@ import dev.hedgerow.store.Store;
 import dev.hedgerow.store.Transaction;
 import dev.hedgerow.store.TransactionOptions;
 import dev.hedgerow.testsupport.TestStores;
+import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
@@ -114,5 +116,13 @@ abstract class TransactionFixture {
 
     final GraphTransaction serializable() {
         return begin(queries, Kind.EXPLICIT, true);
+    }
+
+    static QueryRequest request(String cypher) {
+        return new QueryRequest(
+                cypher,
+                Map.of(),
+                Optional.empty(),
+                QueryRequest.Limits.INTERACTIVE.withTimeout(Duration.ofSeconds(30)));
     }
 }
