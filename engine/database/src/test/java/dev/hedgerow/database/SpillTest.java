@@ -116,6 +116,7 @@ class SpillTest {
                                 disk.toString(),
                                 Path.of(System.getProperty("java.home"), "bin", "java").toString(),
                                 "-XX:TieredStopAtLevel=1",
+                                "-XX:+UseSerialGC",
                                 "-cp",
                                 System.getProperty("java.class.path"),
                                 SmallDiskQueries.class.getName(),
