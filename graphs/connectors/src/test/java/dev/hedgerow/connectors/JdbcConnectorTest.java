@@ -64,6 +64,7 @@ final class JdbcConnectorTest {
     @AfterAll
     static void stopServer() {
         server.stop();
+        System.clearProperty("h2.bindAddress");
     }
 
     @BeforeEach
