@@ -43,9 +43,16 @@ final class JsonBodies {
     private static final int NAME_LENGTH_MAX = 4_096;
     private static final int NUMBER_LENGTH_MAX = 1_000;
 
+    /** Shared, because each mapper introspects every record of the API again. */
+    static final JsonBodies DEFAULT = new JsonBodies(Limits.Bodies.DEFAULT.depthMax());
+
     private final JsonMapper mapper;
 
-    JsonBodies(int depthMax) {
+    static JsonBodies of(int depthMax) {
+        return depthMax == Limits.Bodies.DEFAULT.depthMax() ? DEFAULT : new JsonBodies(depthMax);
+    }
+
+    private JsonBodies(int depthMax) {
         StreamReadConstraints constraints =
                 StreamReadConstraints.builder()
                         .maxNestingDepth(depthMax)

@@ -21,8 +21,6 @@ import java.util.Optional;
  * and have the same responses. The request that causes them is the one that counts for quotas.
  */
 public final class LocalRequests {
-    private static final int DEPTH_MAX = 64;
-
     /** For responses while they are encoded and parsed again. Their trees need several times it. */
     private final Quota memory =
             new Quota("tool calls", Integer.MAX_VALUE, HeapBudget.TOOLS.bytes());
@@ -34,7 +32,7 @@ public final class LocalRequests {
                     HeapBudget.TOOLS.bytes() / 4 * 3);
 
     private final Routes routes;
-    private final JsonBodies json = new JsonBodies(DEPTH_MAX);
+    private final JsonBodies json = JsonBodies.DEFAULT;
 
     public LocalRequests(List<HttpRoute> routes) {
         this.routes = new Routes(routes);

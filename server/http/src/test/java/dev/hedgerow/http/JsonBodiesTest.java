@@ -26,14 +26,14 @@ final class JsonBodiesTest {
                     }
                 };
 
-        new JsonBodies(8).write(stream, List.of(1, 2));
+        JsonBodies.of(8).write(stream, List.of(1, 2));
 
         assertThat(stream.toString(StandardCharsets.UTF_8)).isEqualTo("[1,2]");
         assertThat(flushed.size()).isZero();
     }
 
     private static Query query(String rest) {
-        return new JsonBodies(8)
+        return JsonBodies.of(8)
                 .read(
                         ("{\"cypher\": \"\"" + rest + "}").getBytes(StandardCharsets.UTF_8),
                         Query.class);

@@ -54,7 +54,7 @@ public final class McpRoute {
     private final Environment environment;
     private final Ids ids;
     private final Optional<Path> directory;
-    private final McpJsonMapper json = new JacksonMcpJsonMapper(new JsonMapper());
+    private final McpJsonMapper json = new JacksonMcpJsonMapper(JsonMapper.shared());
 
     /** By whether they serve a memory. */
     private final Map<Boolean, Servers> servers = new ConcurrentHashMap<>();

@@ -55,7 +55,7 @@ final class ToolSet {
     private final Map<String, ToolFunction> functions;
     private final boolean isMemory;
     private final LocalRequests requests;
-    private final JsonMapper json = new JsonMapper();
+    private final JsonMapper json = JsonMapper.shared();
 
     static ToolSet general(LocalRequests requests, Clock clock) {
         var functions = new LinkedHashMap<String, ToolFunction>();
