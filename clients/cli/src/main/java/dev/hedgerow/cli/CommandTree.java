@@ -68,7 +68,8 @@ import picocli.CommandLine;
 
 /**
  * Builds picocli's model of the commands. Picocli reads annotations by reflection, which would
- * dominate the CPU time of a short command, so a run builds only the command that it names.
+ * dominate the CPU time of a short command, so a run builds only the top-level command that it
+ * names, and reads the arguments of only those commands whose names are among its words.
  */
 final class CommandTree {
     private static final int DEFAULT_WIDTH = 100;
@@ -77,7 +78,12 @@ final class CommandTree {
 
     /** The smallest model that can execute the arguments. */
     static CommandLine forArguments(Options options, Session session, List<String> arguments) {
-        return build(options, session, needed(arguments));
+        // A completion script has every option, and an argument file can name any command.
+        boolean needsAll =
+                arguments.stream()
+                        .anyMatch(word -> word.equals("completion") || word.startsWith("@"));
+        var binder = new SubcommandBinder(session, name -> needsAll || arguments.contains(name));
+        return build(options, session, binder, needed(arguments));
     }
 
     private static List<String> needed(List<String> arguments) {
@@ -92,10 +98,10 @@ final class CommandTree {
         return single ? List.of(first) : all;
     }
 
-    private static CommandLine build(Options options, Session session, List<String> names) {
+    private static CommandLine build(
+            Options options, Session session, SubcommandBinder binder, List<String> names) {
         Terminal terminal = session.terminal();
         CommandLine root = new CommandLine(options);
-        var binder = new SubcommandBinder(session);
         for (String name : names) {
             CommandLine command = binder.add(root, name, holder(name, options, session, root));
             groupsBelow(name, session).forEach(group -> binder.addGroup(command, group));

@@ -36,6 +36,26 @@ final class CommandReferenceTest {
         return CommandTree.forArguments(options, session, List.of(arguments));
     }
 
+    private static CommandLine wholeTree() {
+        return tree("completion", "bash");
+    }
+
+    @Test
+    void runReadsOnlyTheArgumentsOfTheCommandThatItNames() {
+        assertThat(commands(tree("help", "graph", "rename")))
+                .filteredOn(command -> !command.positionalParameters().isEmpty())
+                .extracting(command -> command.qualifiedName())
+                .containsExactlyInAnyOrder("hedgerow help", "hedgerow graph rename");
+    }
+
+    @Test
+    void argumentFileCanNameAnyCommand() {
+        assertThat(commands(tree("graph", "@words")))
+                .filteredOn(command -> !command.positionalParameters().isEmpty())
+                .extracting(command -> command.name())
+                .contains("create", "rename");
+    }
+
     @Test
     void runBuildsOnlyTheCommandThatItNames() {
         assertThat(tree("--version").getSubcommands()).isEmpty();
@@ -45,7 +65,7 @@ final class CommandReferenceTest {
 
     @Test
     void commandReferenceIsCurrent() throws IOException {
-        CommandLine root = tree("help");
+        CommandLine root = wholeTree();
         var page =
                 new StringBuilder(
                         """
@@ -72,7 +92,7 @@ final class CommandReferenceTest {
 
     @Test
     void everyArgumentAndOptionIsDescribed() {
-        assertThat(commands(tree("help")).skip(1))
+        assertThat(commands(wholeTree()).skip(1))
                 .allSatisfy(command -> {
                     assertThat(HelpText.of(command).summary()).isNotBlank();
                     for (ArgSpec argument : HelpLayout.arguments(command)) {
@@ -87,7 +107,7 @@ final class CommandReferenceTest {
     void stableSurfaceIsCurrent() throws IOException {
         GeneratedFile.assertCurrent(
                 "docs/reference/surface/cli.txt",
-                commands(tree("help"))
+                commands(wholeTree())
                         .filter(each -> each.parent() == null || each.subcommands().isEmpty())
                         .filter(each -> !Previews.contains(each))
                         .sorted(Comparator.comparing(each -> each.qualifiedName()))

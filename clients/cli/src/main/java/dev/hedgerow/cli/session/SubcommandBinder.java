@@ -7,6 +7,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.concurrent.Callable;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine;
@@ -23,9 +24,15 @@ import picocli.CommandLine.Model.OptionSpec;
 public final class SubcommandBinder {
     private final Session session;
     private final CurrentGraph currentGraph;
+    private final Predicate<String> needsArguments;
 
-    public SubcommandBinder(Session session) {
+    /**
+     * @param needsArguments by the last word of a command. The others are only names, for lists of
+     *     commands and for suggestions.
+     */
+    public SubcommandBinder(Session session, Predicate<String> needsArguments) {
         this.session = session;
+        this.needsArguments = needsArguments;
         this.currentGraph = session.current();
     }
 
@@ -108,6 +115,9 @@ public final class SubcommandBinder {
     }
 
     private CommandSpec bound(PlainCommand command) {
+        if (!needsArguments.test(command.name())) {
+            return CommandSpec.create();
+        }
         var arguments = new RequestArguments(command.endpoint(), this::value);
         Callable<Integer> call = () -> command.action().run(session, arguments);
         CommandSpec spec = CommandSpec.wrapWithoutInspection(call);
@@ -116,6 +126,9 @@ public final class SubcommandBinder {
     }
 
     private CommandSpec bound(Object holder, Method method) {
+        if (!needsArguments.test(nameOf(method))) {
+            return CommandSpec.create();
+        }
         CommandSpec own = CommandSpec.forAnnotatedObject(method);
         Callable<Object> call =
                 () -> {
