@@ -28,6 +28,7 @@ public final class AnsweringServer implements AutoCloseable {
     private final ByteArrayOutputStream err = new ByteArrayOutputStream();
     private String otherwise = "{}";
     private int status = 200;
+    private Environment world = Environment.system();
 
     public AnsweringServer() {
         try {
@@ -72,6 +73,11 @@ public final class AnsweringServer implements AutoCloseable {
         status = code;
     }
 
+    /** Makes the pauses of commands between their retries take no real time. */
+    void skipPauses() {
+        world = new Environment(new SleptClock(), world.threads(), world.random());
+    }
+
     /** All requests so far: method, address and body. */
     public List<String> asked() {
         return asked;
@@ -87,7 +93,7 @@ public final class AnsweringServer implements AutoCloseable {
         var terminal = Terminal.plain(target, new PrintStream(err, true, StandardCharsets.UTF_8));
         Map<String, String> environment = new LinkedHashMap<>(more);
         environment.putIfAbsent("HEDGEROW_URL", url());
-        return Main.run(List.of(arguments), terminal, Environment.system(), environment);
+        return Main.run(List.of(arguments), terminal, world, environment);
     }
 
     public String url() {

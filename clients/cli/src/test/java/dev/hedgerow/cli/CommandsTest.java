@@ -55,11 +55,9 @@ class CommandsTest {
     }
 
     @ParameterizedTest
-    @EnumSource(
-            mode = EnumSource.Mode.EXCLUDE,
-            // these errors are retried for a while
-            names = {"NOT_READY", "SHUTTING_DOWN", "OVERLOADED"})
+    @EnumSource
     void everyFailureHasTheExitCodeOfItsKind(Failure failure) {
+        server.skipPauses();
         server.status(400);
         server.answers(
                 "/v1/graphs/g", "{\"code\": \"%s\", \"detail\": \"d\"}".formatted(failure.code()));

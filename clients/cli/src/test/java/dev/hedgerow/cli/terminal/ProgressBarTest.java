@@ -4,13 +4,10 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.hedgerow.api.Operation;
-import dev.hedgerow.kernel.Clock;
+import dev.hedgerow.cli.SleptClock;
 import java.io.ByteArrayOutputStream;
 import java.time.Duration;
-import java.time.Instant;
 import java.util.Optional;
-import java.util.concurrent.locks.Condition;
-import java.util.concurrent.locks.Lock;
 import org.junit.jupiter.api.Test;
 
 class ProgressBarTest {
@@ -36,30 +33,5 @@ class ProgressBarTest {
         printed.reset();
         bar.show(new Operation.Progress(done, Optional.of(10_000L), unit, "2 MB"));
         return printed.toString(UTF_8);
-    }
-
-    /** Time passes only in {@link #sleep}. */
-    private static final class SleptClock implements Clock {
-        private long nanos;
-
-        @Override
-        public long nanos() {
-            return nanos;
-        }
-
-        @Override
-        public Instant instant() {
-            return Instant.EPOCH.plusNanos(nanos);
-        }
-
-        @Override
-        public void sleep(Duration duration) {
-            nanos += duration.toNanos();
-        }
-
-        @Override
-        public boolean await(Lock lock, Condition condition, Duration max) {
-            throw new UnsupportedOperationException();
-        }
     }
 }
