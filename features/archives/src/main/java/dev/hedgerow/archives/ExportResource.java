@@ -128,10 +128,23 @@ record ExportResource(Core core, ExportGraph operation) {
 
         @Override
         public void write(int b) {
-            if (b != '\n') {
-                line.write(b);
-                return;
+            write(new byte[] {(byte) b}, 0, 1);
+        }
+
+        @Override
+        public void write(byte[] bytes, int offset, int length) {
+            int start = offset;
+            for (int i = offset; i < offset + length; i++) {
+                if (bytes[i] == '\n') {
+                    line.write(bytes, start, i - start);
+                    endLine();
+                    start = i + 1;
+                }
             }
+            line.write(bytes, start, offset + length - start);
+        }
+
+        private void endLine() {
             unflushed += line.size();
             sink.raw(line.toByteArray());
             line.reset();

@@ -8,10 +8,10 @@ import dev.hedgerow.kernel.CommitTimestamp;
 import dev.hedgerow.kernel.Failure;
 import dev.hedgerow.kernel.HedgerowException;
 import dev.hedgerow.operations.State;
-import java.io.BufferedInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
+import java.nio.ByteBuffer;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
@@ -43,6 +43,10 @@ final class PublishedRemote implements Remote {
     private CommitTimestamp position = CommitTimestamp.ZERO;
     private Iterator<LogFile> unread = Collections.emptyIterator();
     private InputStream lines = InputStream.nullInputStream();
+
+    /** What has been read from {@link #lines} and is in no line yet. */
+    private final ByteBuffer buffer = ByteBuffer.allocate(1 << 16).limit(0);
+
     private boolean hasPosition;
     private long expanded;
 
@@ -131,7 +135,7 @@ final class PublishedRemote implements Remote {
                     file.verify(copy);
                     // If the header is invalid, close() still finds the file.
                     lines = Files.newInputStream(copy);
-                    lines = new BufferedInputStream(new GZIPInputStream(lines));
+                    lines = new GZIPInputStream(lines);
                 } else {
                     return List.of();
                 }
@@ -144,16 +148,27 @@ final class PublishedRemote implements Remote {
     /** The next line of the open file, with its line end; empty at the end. */
     private byte[] line() throws IOException {
         var line = new ByteArrayOutputStream();
-        for (int next = lines.read(); next >= 0; next = next == '\n' ? -1 : lines.read()) {
-            line.write(next);
-            if (++expanded % (1 << 16) == 0) {
-                downloads.reserve(line.size());
+        boolean isComplete = false;
+        while (!isComplete && (buffer.hasRemaining() || refill())) {
+            int start = buffer.position();
+            while (!isComplete && buffer.hasRemaining()) {
+                isComplete = buffer.get() == '\n';
             }
-            if (expanded > LOG_BYTES_MAX) {
-                throw Untrusted.damaged("a log file expands to more than 1 GiB");
-            }
+            line.write(buffer.array(), start, buffer.position() - start);
+            downloads.reserve(line.size());
         }
         return line.toByteArray();
+    }
+
+    /** Returns false at the end of the open file. */
+    private boolean refill() throws IOException {
+        int count = lines.readNBytes(buffer.array(), 0, buffer.capacity());
+        buffer.position(0).limit(count);
+        expanded += count;
+        if (expanded > LOG_BYTES_MAX) {
+            throw Untrusted.damaged("a log file expands to more than 1 GiB");
+        }
+        return count > 0;
     }
 
     /** A cut connection repeats only its own file. */
@@ -188,6 +203,7 @@ final class PublishedRemote implements Remote {
                     e, "Cannot close a change log file downloaded from the origin");
         }
         lines = InputStream.nullInputStream();
+        buffer.limit(0);
         expanded = 0;
     }
 }
