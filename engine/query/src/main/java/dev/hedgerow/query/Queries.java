@@ -101,6 +101,7 @@ public final class Queries {
      * @param csv what {@code LOAD CSV} may read
      * @param models compute vectors for {@code @embed} and {@code hedgerow.embed}
      * @param bulkRows see {@link LoadRequest.Limits#bulkRows}
+     * @param transactionBytes see {@link LoadRequest.Limits#transactionBytes}
      */
     public record Settings(
             long bytes,
@@ -110,7 +111,8 @@ public final class Queries {
             Duration slow,
             CsvSource csv,
             Models models,
-            int bulkRows) {
+            int bulkRows,
+            long transactionBytes) {
         /** Settings without {@code LOAD CSV} and embedding models. */
         public Settings(
                 long bytes, Optional<Path> files, long workingBytes, int parallel, Duration slow) {
@@ -122,7 +124,8 @@ public final class Queries {
                     slow,
                     CsvSource.NONE,
                     Models.NONE,
-                    LoadRequest.Limits.BULK_ROWS);
+                    LoadRequest.Limits.BULK_ROWS,
+                    LoadRequest.Limits.TRANSACTION_BYTES);
         }
     }
 

@@ -15,6 +15,7 @@ import dev.hedgerow.graph.Graph;
 import dev.hedgerow.graph.GraphView;
 import dev.hedgerow.graph.Graphs;
 import dev.hedgerow.graph.Graphs.CreateGraph;
+import dev.hedgerow.graph.LoadRequest;
 import dev.hedgerow.graph.MergeRequest;
 import dev.hedgerow.graph.ViewAddress;
 import dev.hedgerow.harness.Scale;
@@ -119,7 +120,8 @@ final class ComputedVectorsTest {
                                 Duration.ofDays(1),
                                 CsvSource.NONE,
                                 models,
-                                2),
+                                2,
+                                LoadRequest.Limits.TRANSACTION_BYTES),
                         environment);
         runner = new OperationsRunner(operations, queries.operationTypes(), 2, Failpoints.none());
         runner.start(new Ids(environment).instance(), 1);

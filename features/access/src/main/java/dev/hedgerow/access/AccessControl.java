@@ -22,14 +22,21 @@ public final class AccessControl implements Feature {
 
     /**
      * @param providerHosts to which the server may connect for sign-ins
+     * @param passwordIterations of PBKDF2 for new passwords, which only tests lower
      */
     public record Settings(
-            AllowedHosts providerHosts, Duration auditRetention, boolean auditsReads) {}
+            AllowedHosts providerHosts,
+            Duration auditRetention,
+            boolean auditsReads,
+            int passwordIterations) {
+        /** From OWASP's Password Storage Cheat Sheet. */
+        public static final int PASSWORD_ITERATIONS = 600_000;
+    }
 
     public AccessControl(Core core, Settings settings) {
         this.core = core;
         this.settings = settings;
-        var accounts = new Accounts(core);
+        var accounts = new Accounts(core, settings.passwordIterations());
         var providers =
                 new Providers(
                         core, new ProviderClient(settings.providerHosts(), core.environment()));

@@ -46,9 +46,9 @@ final class Accounts {
     private final Passwords passwords;
     private final Throttle throttle;
 
-    Accounts(Core core) {
+    Accounts(Core core, int passwordIterations) {
         this.core = core;
-        this.passwords = new Passwords(core.environment());
+        this.passwords = new Passwords(passwordIterations, core.environment());
         this.throttle = new Throttle(core.environment().clock());
     }
 

@@ -18,25 +18,23 @@ import javax.crypto.SecretKeyFactory;
 import javax.crypto.spec.PBEKeySpec;
 
 /**
- * PBKDF2-HMAC-SHA256 (RFC 8018) with the iterations that OWASP recommends. It gets at most two
- * cores, and half of all.
+ * PBKDF2-HMAC-SHA256 (RFC 8018). Each row records its number of iterations. Hashing gets at most
+ * two cores, and half of all.
  */
 final class Passwords {
-    private static final int ITERATIONS = 600_000;
     private static final int SALT_BYTES = 16;
     private static final int HASH_BYTES = 32;
     private static final int LENGTH_MIN = 8;
     static final int LENGTH_MAX = 1_024;
     private static final Duration WAIT_MAX = Duration.ofSeconds(6);
 
-    /** A missing user costs as much time as a wrong password. */
-    private static final Tuple NOBODY = Tuple.of(ITERATIONS, new byte[SALT_BYTES], new byte[0]);
-
+    private final int iterations;
     private final Environment environment;
     private final Semaphore cores =
             new Semaphore(Math.clamp(Runtime.getRuntime().availableProcessors() / 2, 1, 2), true);
 
-    Passwords(Environment environment) {
+    Passwords(int iterations, Environment environment) {
+        this.iterations = iterations;
         this.environment = environment;
     }
 
@@ -51,11 +49,12 @@ final class Passwords {
         }
         var salt = new byte[SALT_BYTES];
         environment.random().nextBytes(salt);
-        return Tuple.of(ITERATIONS, salt, derive(password, salt, ITERATIONS));
+        return Tuple.of(iterations, salt, derive(password, salt, iterations));
     }
 
     boolean matches(Optional<Tuple> stored, String password) {
-        Tuple row = stored.orElse(NOBODY);
+        // A missing user costs as much time as a wrong password.
+        Tuple row = stored.orElseGet(() -> Tuple.of(iterations, new byte[SALT_BYTES], new byte[0]));
         return password.length() <= LENGTH_MAX
                 && MessageDigest.isEqual(
                         derive(password, row.bytes(1), Math.toIntExact(row.number(0))),

@@ -189,6 +189,7 @@ public record LoadRequest(
             int progressRows,
             int backfillRows) {
         public static final int BULK_ROWS = 1_000;
+        public static final long TRANSACTION_BYTES = 15L << 20;
         private static final int PROGRESS_ROWS = 10_000;
         private static final int BACKFILL_ROWS = 1_000;
 
@@ -198,7 +199,11 @@ public record LoadRequest(
 
         /** The default limits, with temporary files in the folder. */
         public static Limits in(Path folder) {
-            return new Limits(folder, 15L << 20, 32 << 20, BULK_ROWS);
+            return new Limits(folder, TRANSACTION_BYTES, 32 << 20, BULK_ROWS);
+        }
+
+        public Limits withTransactionBytes(long bytes) {
+            return new Limits(folder, bytes, partBytes, bulkRows, progressRows, backfillRows);
         }
 
         public Limits withBulkRows(int rows) {

@@ -181,7 +181,8 @@ final class DataDirectory {
                         Duration.ofSeconds(1),
                         CsvSource.NONE,
                         models,
-                        LoadRequest.Limits.BULK_ROWS);
+                        LoadRequest.Limits.BULK_ROWS,
+                        LoadRequest.Limits.TRANSACTION_BYTES);
         var engine = new Engine(store, cells, uploads, settings, environment);
         engine.graphs()
                 .onUse(graph -> {

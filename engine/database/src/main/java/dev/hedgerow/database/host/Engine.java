@@ -89,6 +89,7 @@ public final class Engine {
                         store,
                         machine,
                         LoadRequest.Limits.in(uploads)
+                                .withTransactionBytes(settings.transactionBytes())
                                 .within(HeapBudget.heap())
                                 .withBulkRows(settings.bulkRows()),
                         new CypherExpressions(machine));

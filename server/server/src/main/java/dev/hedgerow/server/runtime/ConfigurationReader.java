@@ -210,7 +210,8 @@ public final class ConfigurationReader {
                 new AccessControl.Settings(
                         new EgressReader(this, data).hosts(ServerOption.OIDC_HOSTS),
                         duration(ServerOption.AUDIT_RETENTION, "1d", "36500d"),
-                        word(ServerOption.AUDIT_READS, List.of("true", "false")).equals("true"));
+                        word(ServerOption.AUDIT_READS, List.of("true", "false")).equals("true"),
+                        AccessControl.Settings.PASSWORD_ITERATIONS);
         boolean insecure = word(ServerOption.INSECURE, List.of("true", "false")).equals("true");
         Optional<TlsOptions> tls = tls();
         checkBind(bind, insecure || tls.isPresent());
@@ -273,7 +274,8 @@ public final class ConfigurationReader {
                         .orElse(List.of()),
                 parsed(ServerOption.EMBEDDING_HUB, ModelSettings::baseUrl)
                         .orElse(URI.create(ServerOption.EMBEDDING_HUB.fallback())),
-                LoadRequest.Limits.BULK_ROWS);
+                LoadRequest.Limits.BULK_ROWS,
+                LoadRequest.Limits.TRANSACTION_BYTES);
     }
 
     /** Empty if the parser rejects the value, which is then reported. */

@@ -93,6 +93,7 @@ public record ServerConfiguration(
      * @param models for embeddings; the first is the default
      * @param hub from which models are downloaded
      * @param bulkRows the threshold of the bulk write paths, which only tests lower
+     * @param transactionBytes the threshold of bulk loads and large merges, likewise
      */
     public record QuerySettings(
             int memory,
@@ -101,7 +102,8 @@ public record ServerConfiguration(
             List<String> csvHosts,
             List<ModelSettings> models,
             URI hub,
-            int bulkRows) {
+            int bulkRows,
+            long transactionBytes) {
         public QuerySettings {
             csvFolders = List.copyOf(csvFolders);
             csvHosts = List.copyOf(csvHosts);

@@ -222,7 +222,8 @@ public final class ServerRuntime implements AutoCloseable {
                 new CsvFiles(
                         configuration.queries().csvFolders(), configuration.queries().csvHosts()),
                 models,
-                configuration.queries().bulkRows());
+                configuration.queries().bulkRows(),
+                configuration.queries().transactionBytes());
     }
 
     /**

@@ -1,12 +1,17 @@
 package dev.hedgerow.server.live;
 
+import static dev.hedgerow.access.AccessControl.Settings.PASSWORD_ITERATIONS;
+import static dev.hedgerow.graph.LoadRequest.Limits.BULK_ROWS;
+import static dev.hedgerow.graph.LoadRequest.Limits.TRANSACTION_BYTES;
+
+import dev.hedgerow.access.AccessControl;
 import dev.hedgerow.bolt.BoltLimits;
 import dev.hedgerow.cluster.ClusterSetup;
 import dev.hedgerow.core.access.Quotas;
 import dev.hedgerow.embeddings.ModelSettings;
-import dev.hedgerow.graph.LoadRequest;
 import dev.hedgerow.http.HttpRoute;
 import dev.hedgerow.http.Limits;
+import dev.hedgerow.kernel.CommitTimestamp;
 import dev.hedgerow.kernel.Environment;
 import dev.hedgerow.server.Server;
 import dev.hedgerow.server.runtime.ClusterStart;
@@ -18,6 +23,7 @@ import dev.hedgerow.server.runtime.ServerConfiguration.TlsOptions;
 import dev.hedgerow.server.runtime.ServerFiles;
 import dev.hedgerow.server.runtime.ServerRuntime;
 import dev.hedgerow.server.runtime.ServerTls;
+import dev.hedgerow.store.KeyRange;
 import dev.hedgerow.store.StoreOptions;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
@@ -41,6 +47,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
+import java.util.stream.StreamSupport;
 import jdk.management.VirtualThreadSchedulerMXBean;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.JsonNode;
@@ -126,6 +133,12 @@ public final class LiveServer implements AutoCloseable {
     private static final Mode ALONE = new Mode(ClusterOptions.ALONE, false, Optional.empty());
     private static final Mode IN_CLUSTER = new Mode(ClusterOptions.ALONE, true, Optional.empty());
 
+    /** The parameters of a server that have no flag. */
+    private record Tuning(int bulkRows, long transactionBytes, int passwordIterations) {
+        /** As in production, except for passwords: a real hash takes seconds without C2. */
+        static final Tuning DEFAULT = new Tuning(BULK_ROWS, TRANSACTION_BYTES, 1);
+    }
+
     /**
      * How the server starts.
      *
@@ -137,14 +150,14 @@ public final class LiveServer implements AutoCloseable {
             Optional<TlsOptions> tls,
             List<String> models,
             List<String> flags,
-            int bulkRows) {
+            Tuning tuning) {
         Mode(
                 ClusterOptions cluster,
                 boolean founds,
                 Optional<TlsOptions> tls,
                 List<String> models,
                 List<String> flags) {
-            this(cluster, founds, tls, models, flags, LoadRequest.Limits.BULK_ROWS);
+            this(cluster, founds, tls, models, flags, Tuning.DEFAULT);
         }
 
         Mode(
@@ -198,11 +211,26 @@ public final class LiveServer implements AutoCloseable {
 
     /** As {@link #withFlags}, with the bulk paths for every write of two or more rows. */
     public static LiveServer withBulkPaths(Path folder, List<String> flags) throws IOException {
+        return alone(folder, flags, new Tuning(2, TRANSACTION_BYTES, 1));
+    }
+
+    /** A server whose loads and merges of more than 64 KiB are bulk loads. */
+    public static LiveServer withSmallTransactions(Path folder) throws IOException {
+        return alone(folder, List.of(), new Tuning(BULK_ROWS, 64 << 10, 1));
+    }
+
+    /** As {@link #withFlags}, with password hashes that cost as much as in production. */
+    public static LiveServer withSlowHashes(Path folder, List<String> flags) throws IOException {
+        return alone(folder, flags, new Tuning(BULK_ROWS, TRANSACTION_BYTES, PASSWORD_ITERATIONS));
+    }
+
+    private static LiveServer alone(Path folder, List<String> flags, Tuning tuning)
+            throws IOException {
         return new LiveServer(
                 folder,
                 Limits.DEFAULT,
                 Quotas.DEFAULT,
-                new Mode(ClusterOptions.ALONE, false, Optional.empty(), List.of(), flags, 2));
+                new Mode(ClusterOptions.ALONE, false, Optional.empty(), List.of(), flags, tuning));
     }
 
     /** A server with embedding models, as in its setting. */
@@ -281,7 +309,8 @@ public final class LiveServer implements AutoCloseable {
                                 ? flagged.queries().models()
                                 : ModelSettings.parse(mode.models()),
                         URI.create("http://hub.invalid"),
-                        mode.bulkRows()),
+                        mode.tuning().bulkRows(),
+                        mode.tuning().transactionBytes()),
                 new ServerConfiguration.StoreSettings(
                         Optional.empty(), StoreOptions.Memory.DEFAULT.storage()),
                 quotas,
@@ -289,7 +318,11 @@ public final class LiveServer implements AutoCloseable {
                 mode.cluster(),
                 flagged.cell(),
                 flagged.egress(),
-                flagged.access());
+                new AccessControl.Settings(
+                        flagged.access().providerHosts(),
+                        flagged.access().auditRetention(),
+                        flagged.access().auditsReads(),
+                        mode.tuning().passwordIterations()));
     }
 
     private ServerConfiguration read(List<String> flags) throws IOException {
@@ -513,6 +546,17 @@ public final class LiveServer implements AutoCloseable {
             throw new IllegalStateException(made + " " + written);
         }
         return made.text("id");
+    }
+
+    /** The commits that have published a bulk load into a graph of the default tenant. */
+    public List<String> bulkLoads(String graph) {
+        KeyRange keys = runtime.core().graphs().find("default", graph).orElseThrow().keys();
+        var versions = runtime.core().store().versions().scan(keys, CommitTimestamp.MAX);
+        return StreamSupport.stream(versions.spliterator(), false)
+                .filter(version -> !version.stamp().equals(version.commit()))
+                .map(version -> version.commit().toString())
+                .distinct()
+                .toList();
     }
 
     /** Waits for the end of an operation and returns it. */

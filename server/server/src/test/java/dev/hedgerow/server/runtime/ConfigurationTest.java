@@ -54,6 +54,11 @@ class ConfigurationTest {
     }
 
     @Test
+    void passwordsAreHashedAsSecurityPolicyStates() {
+        assertThat(read().access().passwordIterations()).isEqualTo(600_000);
+    }
+
+    @Test
     void boltPortIsRequiredOnlyIfItIsGiven() {
         assertThat(read().listening().bolt())
                 .contains(new ServerConfiguration.Bolt(7687, false, Set.of(), false));

@@ -109,7 +109,7 @@ final class AuditedServer {
                         new Uploads(core, reviews.reviews(), uploads),
                         new AccessControl(
                                 core,
-                                new AccessControl.Settings(hosts, Duration.ofDays(400), false)));
+                                new AccessControl.Settings(hosts, Duration.ofDays(400), false, 1)));
         routes =
                 Stream.concat(
                                 core

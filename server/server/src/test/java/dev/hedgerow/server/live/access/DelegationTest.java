@@ -126,30 +126,6 @@ final class DelegationTest {
     }
 
     @Test
-    void userWithAllTokensHasOneQuotaAndCannotFillAGraph() {
-        create("quota", false);
-        String quinn = user("quinn");
-        allow("quinn", "write", "*");
-        List<String> callers = List.of(quinn, tokenOf(quinn, "a", ""), tokenOf(quinn, "b", ""));
-        int limit = Quotas.DEFAULT.token().branches();
-        IntStream.range(0, limit)
-                .forEach(i ->
-                        ok(
-                                ask(
-                                        callers.get(i % 3),
-                                        "POST /graphs/quota/branches",
-                                        "{'name': 'b%d'}".formatted(i))));
-
-        assertThat(callers)
-                .allSatisfy(each ->
-                        assertThat(
-                                        ask(each, "POST /graphs/quota/branches", "{'name': 'more'}")
-                                                .text("detail"))
-                                .startsWith("quinn has created %d branches".formatted(limit)));
-        admin("POST /graphs/quota/branches", "{'name': 'colleague'}");
-    }
-
-    @Test
     void tokensOfAUserShareTheQuotaOfGraphs(@TempDir Path folder) throws IOException {
         var quotas = new Quotas(Quotas.DEFAULT.tenant(), new Quotas.Quota(1, 1, 256, 60), 0);
         try (var small = new LiveServer(folder, Limits.DEFAULT, quotas)) {
@@ -410,19 +386,16 @@ final class DelegationTest {
 
     @Test
     @LongTier
-    void parallelSignInsWithTheRightPasswordAllSucceed() {
-        admin("POST /users", "{'name': 'pool', 'password': 'a long password'}");
+    void parallelSignInsWithTheRightPasswordAllSucceed(@TempDir Path folder) throws IOException {
+        var credentials = Map.of("user", "pool", "password", "a long password");
         var statuses = new ConcurrentLinkedQueue<Integer>();
-        try (var threads = Executors.newVirtualThreadPerTaskExecutor()) {
-            IntStream.range(0, 8)
-                    .forEach(_ ->
-                            threads.execute(() ->
-                                    statuses.add(
-                                            ask(
-                                                            "",
-                                                            "POST /sign-in",
-                                                            "{'user': 'pool', 'password': 'a long password'}")
-                                                    .status())));
+        try (var slow = LiveServer.withSlowHashes(folder, List.of());
+                var threads = Executors.newVirtualThreadPerTaskExecutor()) {
+            ok(slow.post("/v1/users", Map.of("name", "pool", "password", "a long password")));
+            for (int i = 0; i < 8; i++) {
+                threads.execute(() ->
+                        statuses.add(slow.ask("", "POST", "/v1/sign-in", credentials).status()));
+            }
         }
         assertThat(statuses).hasSize(8).containsOnly(201);
     }

@@ -555,7 +555,11 @@ final class SignInTest {
 
     @Test
     @LongTier
-    void thousandWrongPasswordsAreMostlyNotHashedAndLeaveQueriesRunning() {
+    void thousandWrongPasswordsAreMostlyNotHashedAndLeaveQueriesRunning() throws IOException {
+        server.close();
+        server =
+                LiveServer.withSlowHashes(
+                        folder.resolve("control"), List.of("--oidc-hosts", provider.host()));
         server.post("/v1/graphs", Map.of("name", "g"));
         var answers = new ConcurrentLinkedQueue<String>();
         var sent = new AtomicInteger();

@@ -290,6 +290,7 @@ final class PagesTest {
 
     @AfterAll
     static void stop() {
+        client.close();
         proxy.stop(0);
         server.close();
     }

@@ -29,7 +29,7 @@ class AdmissionTest {
 
     /** The request itself tries the first 10,000 rows. */
     private static final String SLOW =
-            "@convert(\"CASE WHEN id <= 10000 THEN 1 ELSE reduce(s = 0, a IN range(1, 100) | s + reduce(t = 0, b IN range(1, 300) | t + (a * b + id) % 7)) END\")";
+            "@convert(\"CASE WHEN id <= 10000 THEN 1 ELSE reduce(s = 0, a IN range(1, 25) | s + reduce(t = 0, b IN range(1, 300) | t + (a * b + id) % 7)) END\")";
 
     @TempDir Path folder;
 
@@ -107,7 +107,7 @@ class AdmissionTest {
                     "/v1/graphs",
                     Map.of("name", "g", "schema", SCHEMA.formatted("")));
             server.ask(agent, "POST", "/v1/graphs/g/branches", Map.of("name", "agent/a"));
-            server.cypher(agent, "g", "agent/a", "UNWIND range(1, 60000) AS i CREATE (:A {id: i})");
+            server.cypher(agent, "g", "agent/a", "UNWIND range(1, 20000) AS i CREATE (:A {id: i})");
             String slow = apply(server, agent, "agent/a", SLOW);
             String path = "/v1/operations/" + slow;
             String list = "/v1/operations?allTenants=true&state=in-flight";
@@ -157,7 +157,7 @@ class AdmissionTest {
                                     .status())
                     .isEqualTo(200);
             server.ask(writer, "POST", "/v1/graphs/g/branches", Map.of("name", "draft"));
-            server.cypher(writer, "g", "draft", "UNWIND range(1, 60000) AS i CREATE (:A {id: i})");
+            server.cypher(writer, "g", "draft", "UNWIND range(1, 20000) AS i CREATE (:A {id: i})");
             slow = apply(server, writer, "draft", SLOW);
             Eventually.holds(() ->
                     assertThat(

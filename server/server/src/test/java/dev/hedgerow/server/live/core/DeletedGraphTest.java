@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.hedgerow.core.access.Quotas;
 import dev.hedgerow.database.host.GraphDeletion;
 import dev.hedgerow.graph.storage.GraphKeys;
+import dev.hedgerow.harness.Eventually;
 import dev.hedgerow.harness.FileSearch;
 import dev.hedgerow.http.Limits;
 import dev.hedgerow.kernel.Environment;
@@ -233,9 +234,8 @@ class DeletedGraphTest {
     /** The size of a tenant is measured once a second. */
     private static void awaitWrite(LiveServer server, String code) {
         var unchanged = Map.of("cypher", "MERGE (:Town {code: 'A'})");
-        while (!server.post("/v1/graphs/kept/query", unchanged).code().equals(code)) {
-            Thread.onSpinWait();
-        }
+        Eventually.holds(() ->
+                assertThat(server.post("/v1/graphs/kept/query", unchanged).code()).isEqualTo(code));
     }
 
     private static int query(LiveServer server, String graph) {

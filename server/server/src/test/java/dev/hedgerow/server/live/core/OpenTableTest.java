@@ -22,6 +22,7 @@ import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tables in an open graph, beyond what {@code TableLoadTest} compares with {@code MERGE}. */
@@ -34,7 +35,7 @@ final class OpenTableTest {
 
     @BeforeAll
     void start(@TempDir Path folder) throws IOException {
-        server = new LiveServer(folder);
+        server = LiveServer.withSmallTransactions(folder);
     }
 
     @AfterAll
@@ -220,8 +221,8 @@ final class OpenTableTest {
     }
 
     @ParameterizedTest
-    @ValueSource(ints = {3, 100_000})
-    void repeatedInsertCountsOnce(int size) {
+    @CsvSource({"3, 0", "2000, 1"})
+    void repeatedInsertCountsOnce(int size, int bulkLoads) {
         String[] insert = {
             "mode=insert",
             IntStream.range(0, size)
@@ -231,6 +232,7 @@ final class OpenTableTest {
         };
         Map<String, String> key = Map.of("Idempotency-Key", "once");
         String first = counts(load(key, insert));
+        assertThat(server.bulkLoads(graph)).hasSize(bulkLoads);
 
         assertThat(counts(load(key, insert)))
                 .isEqualTo(first)

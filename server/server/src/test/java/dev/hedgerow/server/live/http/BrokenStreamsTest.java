@@ -32,11 +32,11 @@ import org.junit.jupiter.api.io.TempDir;
 @SystemTier
 class BrokenStreamsTest {
     private static final String NOTES = "node Note { @key(number) number: I64  text: String }";
-    private static final int ROWS = 20_000;
-    private static final int BATCH = 5_000;
+    private static final int ROWS = 2_500;
+    private static final int BATCH = 500;
 
     /** More than the operating system buffers for a client that does not read. */
-    private static final String TEXT = "x".repeat(1_000);
+    private static final String TEXT = "x".repeat(8_000);
 
     private static final Limits IMPATIENT =
             Limits.DEFAULT.with(

@@ -25,32 +25,38 @@ import java.nio.file.Path;
 import java.security.KeyStore;
 import java.security.cert.CertificateFactory;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLSocket;
 import javax.net.ssl.TrustManagerFactory;
-import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.io.TempDir;
 
 /** REST and the DynamoDB API over TLS, as clients with different knowledge see them. */
 @SystemTier
+@TestInstance(TestInstance.Lifecycle.PER_CLASS)
 final class TlsTest {
     private static final List<Path> NONE = List.of();
 
-    @TempDir private Path folder;
+    private final List<HedgerowClient> clients = new ArrayList<>();
+    private Path folder;
     private LiveServer server;
 
-    @BeforeEach
-    void start() throws IOException {
+    @BeforeAll
+    void start(@TempDir Path folder) throws IOException {
+        this.folder = folder;
         server = LiveServer.withTls(folder);
     }
 
-    @AfterEach
+    @AfterAll
     void stop() {
+        clients.forEach(HedgerowClient::close);
         server.close();
     }
 
@@ -60,10 +66,9 @@ final class TlsTest {
 
     private HedgerowClient client(URI url, Optional<Path> authorities, List<Path> servers) {
         var trust = new TrustedCertificates(authorities, servers);
-        return HedgerowClient.connect(
-                new Address(List.of(url), Optional.of(server.token()), trust),
-                server.environment(),
-                Duration.ofSeconds(5));
+        var address = new Address(List.of(url), Optional.of(server.token()), trust);
+        clients.add(HedgerowClient.connect(address, server.environment(), Duration.ofSeconds(5)));
+        return clients.getLast();
     }
 
     private static void assertWorks(HedgerowClient client) {
@@ -180,7 +185,9 @@ final class TlsTest {
             String token = other.token();
             var trust = new TrustedCertificates(authority(), NONE);
             var address = new Address(List.of(url), Optional.of(token), trust);
-            assertWorks(HedgerowClient.connect(address));
+            try (var client = HedgerowClient.connect(address)) {
+                assertWorks(client);
+            }
         }
     }
 }

@@ -14,6 +14,7 @@ import dev.hedgerow.operations.Steps;
 import dev.hedgerow.operations.Target;
 import dev.hedgerow.server.live.BoltSocket;
 import dev.hedgerow.server.live.FedGraph;
+import dev.hedgerow.server.live.GraphTour;
 import dev.hedgerow.server.live.LiveFleet;
 import dev.hedgerow.server.live.LiveServer;
 import dev.hedgerow.server.live.Requests;
@@ -690,8 +691,6 @@ class CellsTest {
     }
 
     private void await(String path, String text) {
-        while (!west.get(path).body().contains(text)) {
-            Thread.onSpinWait();
-        }
+        GraphTour.await(west, () -> west.get(path).body().contains(text));
     }
 }

@@ -35,7 +35,7 @@ final class AuthorityTest {
 
     @BeforeAll
     void start(@TempDir Path folder) throws IOException {
-        server = new LiveServer(folder);
+        server = LiveServer.withSmallTransactions(folder);
         admin = server.token();
         robin = token("robin", "write", "agent/");
         wren = token("wren", "write", "agent/");
@@ -602,7 +602,7 @@ final class AuthorityTest {
                                 robin,
                                 "agent/large",
                                 "main",
-                                "UNWIND range(1, 160) AS i CREATE ({text: apoc.text.lpad(toString(i), 100000, 'x')})"),
+                                "UNWIND range(1, 160) AS i CREATE ({text: apoc.text.lpad(toString(i), 1000, 'x')})"),
                         "main");
         ok(merge(admin, small, Map.of()));
         ok(merge(admin, large, Map.of()));
@@ -612,6 +612,9 @@ final class AuthorityTest {
         String id = ok(server.get(graph)).text("id");
         JsonNode all = ok(server.get(graph + "/reviews?state=merged")).json().get("reviews");
         assertThat(all).hasSize(3);
+        assertThat(all.findValuesAsString("merged"))
+                .filteredOn(server.bulkLoads(name)::contains)
+                .hasSize(1);
         try (var now = server.runtime().core().store().snapshot()) {
             for (JsonNode review : all) {
                 var row =

@@ -14,6 +14,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.sql.DriverManager;
+import java.sql.SQLException;
 import java.util.List;
 import java.util.Map;
 import java.util.function.BiFunction;
@@ -334,11 +335,20 @@ class SourceTest {
         graph.awaitRows(ALL, "2|40");
     }
 
+    /** H2 reads the property once, when it initializes its classes. */
+    private static Server startH2() throws SQLException {
+        System.setProperty("h2.bindAddress", "127.0.0.1");
+        try {
+            return Server.createTcpServer("-tcpPort", "0", "-key", "shop", "mem:shop").start();
+        } finally {
+            System.clearProperty("h2.bindAddress");
+        }
+    }
+
     @Test
     void operatorsDriverReadsH2AndErasureCoversFailures(@TempDir Path own) throws Exception {
         String marker = "Zq7xW3vK9mB2pL5t";
-        System.setProperty("h2.bindAddress", "127.0.0.1");
-        Server h2 = Server.createTcpServer("-tcpPort", "0", "-key", "shop", "mem:shop").start();
+        Server h2 = startH2();
         String host = "127.0.0.1:" + h2.getPort();
         String jar =
                 Path.of(Server.class.getProtectionDomain().getCodeSource().getLocation().toURI())
