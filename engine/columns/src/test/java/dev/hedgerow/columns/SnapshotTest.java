@@ -51,7 +51,6 @@ class SnapshotTest {
             edge Knows: Person -> Person { since: I64? }
             """;
 
-
     /** Three chunks. */
     private static final int PERSONS = 2_100;
 

@@ -1,6 +1,5 @@
 package dev.hedgerow.query;
 
-import static dev.hedgerow.query.QueryFixture.refused;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.hedgerow.graph.ViewAddress;

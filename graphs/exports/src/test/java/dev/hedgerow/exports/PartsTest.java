@@ -47,16 +47,16 @@ class PartsTest {
     private static Manifest write(ExportWriter writer, int rows) {
         Schema schema = Schemas.parse("s", "node T { id: I64 @key  text: String }");
         return writer.write(
-                        new ExportWriter.Subject("g", "id", 0, "c", List.of()),
-                        schema,
-                        (_, _, sink) -> {
-                            byte[] text = "x".repeat(500).getBytes(StandardCharsets.UTF_8);
-                            for (int i = 0; i < rows; i++) {
-                                sink.number(0, i);
-                                sink.text(1, text, 0, text.length);
-                                sink.endRow();
-                            }
-                        });
+                new ExportWriter.Subject("g", "id", 0, "c", List.of()),
+                schema,
+                (_, _, sink) -> {
+                    byte[] text = "x".repeat(500).getBytes(StandardCharsets.UTF_8);
+                    for (int i = 0; i < rows; i++) {
+                        sink.number(0, i);
+                        sink.text(1, text, 0, text.length);
+                        sink.endRow();
+                    }
+                });
     }
 
     @ParameterizedTest

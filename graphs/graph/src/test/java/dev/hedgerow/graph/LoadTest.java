@@ -159,7 +159,9 @@ class LoadTest {
             CommitTimestamp before = test.graph.head(Branch.MAIN);
             var request =
                     LoadRequest.of(
-                            Branch.MAIN, List.of(routes(routes, airports), airports(airports)), "ann");
+                            Branch.MAIN,
+                            List.of(routes(routes, airports), airports(airports)),
+                            "ann");
 
             Committed done = test.graph.load(request).orThrow();
 
@@ -168,7 +170,8 @@ class LoadTest {
             assertThat(test.graph.log(Branch.MAIN, Optional.empty(), 9)).hasSize(2);
             try (GraphView view = test.graph.view(ViewAddress.MAIN);
                     GraphView then = test.graph.view(new ViewAddress.AtCommit(before))) {
-                assertThat(view.nodes(view.schema().node("Airport").orElseThrow())).hasSize(airports);
+                assertThat(view.nodes(view.schema().node("Airport").orElseThrow()))
+                        .hasSize(airports);
                 assertThat(then.nodes(then.schema().node("Airport").orElseThrow())).isEmpty();
             }
         }

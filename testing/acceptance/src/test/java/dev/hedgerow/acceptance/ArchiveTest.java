@@ -19,9 +19,9 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.stream.Stream;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipFile;
-import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -89,7 +89,9 @@ final class ArchiveTest {
     @Test
     void wheelsHaveEachNativeLibraryOnlyForThisMachine() throws IOException, InterruptedException {
         Path lib = installedHome().resolve("lib");
-        var libraries = new ArrayList<>(List.of(Objects.requireNonNull(lib.resolve("native").toFile().list())));
+        var libraries =
+                new ArrayList<>(
+                        List.of(Objects.requireNonNull(lib.resolve("native").toFile().list())));
         try (var jars = Files.newDirectoryStream(lib, "*.jar")) {
             for (Path jar : jars) {
                 try (var content = new ZipFile(jar.toFile())) {
@@ -216,9 +218,13 @@ final class ArchiveTest {
         for (String name : List.of("one", "another")) {
             Path clone = directory.resolve(name);
             // A clone would have the last commit, which is not among the inputs of a cached pass.
-            var _ = SystemCommand.run("sh", "-c",
-                    "cd \"$0\" && git ls-files -z -co --exclude-standard | tar --null -T - -cf - | tar -xf - -C \"$1\"",
-                    Repository.root().toString(), Files.createDirectory(clone).toString());
+            var _ =
+                    SystemCommand.run(
+                            "sh",
+                            "-c",
+                            "cd \"$0\" && git ls-files -z -co --exclude-standard | tar --null -T - -cf - | tar -xf - -C \"$1\"",
+                            Repository.root().toString(),
+                            Files.createDirectory(clone).toString());
             var _ = SystemCommand.run(clone.resolve("hedgerow").toString(), "package");
             // No two trainings are the same.
             sums.add(

@@ -77,7 +77,8 @@ class CredentialLeaksTest {
                                         "HOME",
                                         "",
                                         "HEDGEROW_JAVA_OPTS",
-                                        PackagedServer.javaOptions("-Duser.home=" + user.get("HOME"))),
+                                        PackagedServer.javaOptions(
+                                                "-Duser.home=" + user.get("HOME"))),
                                 "console"))
                 .contains(server.url() + "/#code=");
     }

@@ -52,7 +52,9 @@ class DistributionTest {
     void startLoadsNoSlowPartsOfTheJdkThatItDoesNotNeed() throws IOException {
         Path loaded = folder.resolve("classes");
         try (PackagedServer server = AcceptanceFixture.server(folder)) {
-            server.set("HEDGEROW_JAVA_OPTS", PackagedServer.javaOptions("-Xlog:class+load=info:file=" + loaded));
+            server.set(
+                    "HEDGEROW_JAVA_OPTS",
+                    PackagedServer.javaOptions("-Xlog:class+load=info:file=" + loaded));
             server.start();
 
             assertThat(Files.readString(loaded))

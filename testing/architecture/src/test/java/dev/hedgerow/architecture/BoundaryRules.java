@@ -265,7 +265,8 @@ final class BoundaryRules {
 
     private static boolean createsQueriesOrRunner(AccessTarget target) {
         return target.getFullName().startsWith("dev.hedgerow.query.Queries.<init>")
-                || target.getFullName().startsWith("dev.hedgerow.operations.OperationsRunner.<init>");
+                || target.getFullName()
+                        .startsWith("dev.hedgerow.operations.OperationsRunner.<init>");
     }
 
     private static boolean isMarked(JavaClass type, Class<? extends Annotation> annotation) {
@@ -282,7 +283,9 @@ final class BoundaryRules {
         return haveAny(
                 "depend on " + String.join(" or ", packages),
                 JavaClass::getDirectDependenciesFromSelf,
-                use -> startsWithAny(use.getTargetClass().getBaseComponentType().getName(), prefixes));
+                use ->
+                        startsWithAny(
+                                use.getTargetClass().getBaseComponentType().getName(), prefixes));
     }
 
     private static boolean startsWithAny(String name, List<String> prefixes) {

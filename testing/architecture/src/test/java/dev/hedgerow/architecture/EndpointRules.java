@@ -46,7 +46,8 @@ final class EndpointRules {
     static void everyEndpointHasACommandOrAReason(JavaClasses classes) {
         var missing = new TreeSet<String>();
         classes.stream()
-                .filter(type -> type.getPackageName().matches("dev\\.hedgerow\\.(api|client|cli)\\b.*"))
+                .filter(type ->
+                        type.getPackageName().matches("dev\\.hedgerow\\.(api|client|cli)\\b.*"))
                 .filter(type ->
                         type.isInterface() && !type.getSimpleName().equals("ConsoleEndpoints"))
                 .flatMap(type -> type.getFields().stream())

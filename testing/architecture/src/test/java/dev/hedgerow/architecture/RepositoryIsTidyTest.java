@@ -25,7 +25,12 @@ final class RepositoryIsTidyTest {
     private static final int TEST_METHOD_LINES_MAX = 80;
     private static final int PATH_LITERALS_MAX = 20;
     private static final List<String> UNFINISHED =
-            List.of("TO" + "DO", "FIX" + "ME", "// XX" + "X", "@Dis" + "abled", "Thread.sl" + "eep(");
+            List.of(
+                    "TO" + "DO",
+                    "FIX" + "ME",
+                    "// XX" + "X",
+                    "@Dis" + "abled",
+                    "Thread.sl" + "eep(");
 
     private static List<Path> sources() throws IOException {
         return Checkout.files(".java");

@@ -57,9 +57,7 @@ final class JavaScriptTest {
     private static String output(Map<String, String> environment, String... command)
             throws IOException, InterruptedException {
         var builder =
-                new ProcessBuilder(command)
-                        .directory(SCRIPTS.toFile())
-                        .redirectErrorStream(true);
+                new ProcessBuilder(command).directory(SCRIPTS.toFile()).redirectErrorStream(true);
         builder.environment().putAll(environment);
         Process process = builder.start();
         String output = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);

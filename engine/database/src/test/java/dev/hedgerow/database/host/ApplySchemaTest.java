@@ -167,10 +167,7 @@ class ApplySchemaTest {
             var operations = new Operations(mortal, environment);
             var runner =
                     new OperationsRunner(
-                            operations,
-                            List.of(type(graphs(mortal))),
-                            1,
-                            Failpoints.none());
+                            operations, List.of(type(graphs(mortal))), 1, Failpoints.none());
             mortal.dieAt(death, afterCommit);
             runner.start(instance, ++incarnation);
             var watching = new Operations(store, environment);
@@ -194,10 +191,7 @@ class ApplySchemaTest {
                     };
             var runner =
                     new OperationsRunner(
-                            operations,
-                            List.of(type(graphs(store), cancel)),
-                            1,
-                            Failpoints.none());
+                            operations, List.of(type(graphs(store), cancel)), 1, Failpoints.none());
             runner.start(instance, ++incarnation);
             var _ = operations.await(id, LONG);
             var _ = runner.stop(Duration.ofSeconds(5));

@@ -59,7 +59,9 @@ final class SchedulerTest {
     @Test
     void longOptionsApplyOnlyWithLongTests() throws IOException {
         Task fast = task("simulation", "a/1", "# usual");
-        Path options = Files.writeString(fast.suite().optionsFile().resolveSibling("long-jvm.options"), "");
+        Path options =
+                Files.writeString(
+                        fast.suite().optionsFile().resolveSibling("long-jvm.options"), "");
         var slow = new Task(new Suite(fast.suite().module(), true, false), "simulation");
 
         assertThat(groups(fast).getFirst().options()).doesNotContain("@" + options);

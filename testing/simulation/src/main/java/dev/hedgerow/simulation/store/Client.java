@@ -164,7 +164,8 @@ final class Client {
     }
 
     /** Tries the transaction without blocking first, as an event loop does. */
-    private Outcome<ObservedReads> askWithCallback(ClientTransaction clientTransaction, Store store) {
+    private Outcome<ObservedReads> askWithCallback(
+            ClientTransaction clientTransaction, Store store) {
         var verdict = new AtomicReference<Store.@Nullable AsyncOutcome<ObservedReads>>();
         var decided = new CountDownLatch(1);
         try {
@@ -185,7 +186,8 @@ final class Client {
                             ObservedReads reads,
                             CommitTimestamp commitTimestamp) ->
                     new Outcome.Committed<>(reads, commitTimestamp);
-            case Store.AsyncOutcome.Failed<ObservedReads>(HedgerowException failure) -> throw failure;
+            case Store.AsyncOutcome.Failed<ObservedReads>(HedgerowException failure) ->
+                    throw failure;
             case null, default ->
                     store.transact(TransactionOptions.DEFAULT, clientTransaction::run);
         };

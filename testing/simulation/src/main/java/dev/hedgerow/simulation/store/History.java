@@ -17,7 +17,8 @@ import java.util.random.RandomGenerator;
  */
 final class History {
     /** The result of a read at a timestamp, for the comparison with the model. */
-    record Observation(RandomTransaction.ReadOnly look, CommitTimestamp stamp, ObservedReads reads) {}
+    record Observation(
+            RandomTransaction.ReadOnly look, CommitTimestamp stamp, ObservedReads reads) {}
 
     private final List<ClientTransaction> attempts = new ArrayList<>();
     private final List<Observation> observations = new ArrayList<>();
@@ -96,7 +97,9 @@ final class History {
     }
 
     private void committed(
-            ClientTransaction clientTransaction, ObservedReads reads, CommitTimestamp commitTimestamp) {
+            ClientTransaction clientTransaction,
+            ObservedReads reads,
+            CommitTimestamp commitTimestamp) {
         if (clientTransaction.program() instanceof RandomTransaction.ReadOnly readOnly) {
             observed(readOnly, clientTransaction.floor(), commitTimestamp, reads);
         } else {

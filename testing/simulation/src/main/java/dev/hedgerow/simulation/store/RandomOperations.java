@@ -78,7 +78,8 @@ final class RandomOperations {
                 };
         Direction direction = random.nextBoolean() ? Direction.ASCENDING : Direction.DESCENDING;
         int limit = random.nextBoolean() ? random.nextInt(4) : random.nextInt(600);
-        observedReads.record(new Scan(range, direction, limit), reader.scan(range, limit, direction));
+        observedReads.record(
+                new Scan(range, direction, limit), reader.scan(range, limit, direction));
     }
 
     private void count(Transaction tx) {

@@ -43,7 +43,7 @@ record Step(Endpoint<?, ?> endpoint, String request, List<String> actions) {
     }
 
     /**
-     * @param createsUser rarely, because each attempt hashes for a real second
+     * @param createsUser whether the step creates a user
      */
     static List<Step> story(boolean createsUser) {
         return Stream.of(

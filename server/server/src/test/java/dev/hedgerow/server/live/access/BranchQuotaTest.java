@@ -49,7 +49,8 @@ final class BranchQuotaTest {
             }
             BiFunction<String, String, Answer> branch =
                     (caller, name) ->
-                            server.ask(caller, "POST", "/v1/graphs/g/branches", Map.of("name", name));
+                            server.ask(
+                                    caller, "POST", "/v1/graphs/g/branches", Map.of("name", name));
             int limit = quotas.token().branches();
             for (int i = 0; i < limit; i++) {
                 ok(branch.apply(callers.get(i % 3), "b" + i));
