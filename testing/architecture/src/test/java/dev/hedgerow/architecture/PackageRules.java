@@ -26,6 +26,7 @@ final class PackageRules {
             Set.of(
                     "dev.hedgerow.packagedserver.PackagedCommand",
                     "dev.hedgerow.packagedserver.PageExamples",
+                    "dev.hedgerow.packagedserver.PythonCommand",
                     "dev.hedgerow.packagedserver.SystemCommand",
                     "dev.hedgerow.sources.SourceStore",
                     "dev.hedgerow.testsupport.EmbeddingServer",
