@@ -58,7 +58,10 @@ final class ServerCertificateTest {
 
     @Test
     void keysOfAllCommonFormatsAreRead() throws IOException, GeneralSecurityException {
-        KeyPair rsa = KeyPairGenerator.getInstance("RSA").generateKeyPair();
+        var generator = KeyPairGenerator.getInstance("RSA");
+        // a key of the default size takes several seconds without C2
+        generator.initialize(2048);
+        KeyPair rsa = generator.generateKeyPair();
         assertReadable(rsa, pem("PRIVATE KEY", rsa.getPrivate().getEncoded()));
         byte[] whole = rsa.getPrivate().getEncoded();
         // the part of PKCS #8 that earlier tools wrote alone

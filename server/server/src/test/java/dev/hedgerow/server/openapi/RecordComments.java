@@ -10,6 +10,7 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.ConcurrentHashMap;
@@ -72,7 +73,9 @@ record RecordComments(String summary, Map<String, String> components) {
         var compiler = ToolProvider.getSystemJavaCompiler();
         try (var files = compiler.getStandardFileManager(null, null, null)) {
             var source = files.getJavaFileObjects(Repository.source(topLevel.getName()));
-            var task = (JavacTask) compiler.getTask(null, files, null, null, null, source);
+            // the search for annotation processors would open every jar, for each file
+            var options = List.of("-proc:none");
+            var task = (JavacTask) compiler.getTask(null, files, null, options, null, source);
             var comments = new HashMap<String, String>();
             new TreePathScanner<Void, Void>() {
                 @Override

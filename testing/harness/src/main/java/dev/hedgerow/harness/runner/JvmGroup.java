@@ -76,7 +76,7 @@ record JvmGroup(List<String> options, List<Task> tasks) {
             }
         }
         return entries.stream()
-                .sorted(Comparator.comparing(JvmGroup::searchRank))
+                .sorted(Comparator.comparingInt(JvmGroup::searchRank))
                 .map(Path::toString)
                 .collect(Collectors.joining(File.pathSeparator));
     }
