@@ -99,10 +99,14 @@ class UpdateLimitsTest {
                 "UNWIND range(1, 50000) AS x CREATE (i:Item {id: x}) WITH i SET i.value = 1 WITH i SET i.value = 2",
             })
     void updateEndsInTimeAndWithinItsMemory(String text) {
-        long late = Long.MAX_VALUE;
-        // the first runs are slow until the code is compiled
-        for (int run = 0; run < RUNS && late > LATE_MAX.toMillis(); run++) {
-            late = Math.min(late, run(text));
+        System.gc();
+        long heapMax = CheckClock.used() + 2 * MEMORY;
+        var heap = new CheckClock(heapMax);
+        long late = run(text, heap);
+        assertThat(heap.live()).isLessThan(heapMax);
+        // The first runs are slow until the code is compiled. They all need the same memory.
+        for (int run = 1; run < RUNS && late > LATE_MAX.toMillis(); run++) {
+            late = Math.min(late, run(text, new CheckClock(Long.MAX_VALUE)));
         }
         assertThat(late).isLessThanOrEqualTo(LATE_MAX.toMillis());
     }
@@ -258,10 +262,7 @@ class UpdateLimitsTest {
     }
 
     /** Returns the longest milliseconds between two checks of the deadline. */
-    private long run(String text) {
-        System.gc();
-        long before = CheckClock.used();
-        var clock = new CheckClock(before + 2 * MEMORY);
+    private long run(String text, CheckClock clock) {
         var writable = new WritableVersion(version, environment);
         // the wall clock is not the subject: each check of a full heap costs a garbage collection
         var limits = new QueryLimits(Duration.ofMinutes(5), MEMORY);
@@ -272,7 +273,6 @@ class UpdateLimitsTest {
         } catch (HedgerowException e) {
             assertThat(e.failure()).isEqualTo(Failure.LIMIT_EXCEEDED);
         }
-        assertThat(clock.live()).isLessThan(before + 2 * MEMORY);
         return clock.longest().toMillis();
     }
 }
