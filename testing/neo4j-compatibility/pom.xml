@@ -76,8 +76,9 @@
         <artifactId>maven-dependency-plugin</artifactId>
         <executions>
           <execution>
+            <!-- In no phase: it is large, and ./hedgerow runs it only for the long tests. -->
             <id>keycloak</id>
-            <phase>process-test-resources</phase>
+            <phase>none</phase>
             <goals><goal>unpack</goal></goals>
             <configuration>
               <artifactItems>
