@@ -9,14 +9,14 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * An index, a constraint, a merge policy or a note of an import in an open graph.
+ * An index, a constraint or a merge policy of an open graph.
  *
  * @param name unique in its schema. An empty one is replaced by a hash of the rule, so branches
  *     agree on it.
  * @param isOfNodes whether {@code label} is a label, or else a relationship type
  * @param argument the allowed {@linkplain OpenValues#type types} with {@code " | "} between them,
- *     the policy in small letters, or {@code with} and a {@link #leader}, or the source of an
- *     import; else empty
+ *     the policy in small letters, or {@code with} and a {@link #leader}, or the relationship type
+ *     of a cardinality constraint; else empty
  * @param options of a full-text or vector index
  */
 public record LabelRule(
@@ -71,6 +71,8 @@ public record LabelRule(
         KEY("key constraint"),
         EXISTENCE("existence constraint"),
         PROPERTY_TYPE("type constraint"),
+        /** A node has at most one outgoing relationship of a type. */
+        CARDINALITY("cardinality constraint"),
         MERGE_POLICY("merge policy");
 
         private final String words;
@@ -90,12 +92,17 @@ public record LabelRule(
 
         /** Whether rows can violate it. */
         public boolean isConstraint() {
-            return !isIndex() && !isOurs();
+            return !isIndex() && this != MERGE_POLICY;
+        }
+
+        /** Whether it constrains the properties of rows. */
+        public boolean isOnValues() {
+            return isConstraint() && this != CARDINALITY;
         }
 
         /** Whether Neo4j has no such rule, so that Cypher does not show it. */
         public boolean isOurs() {
-            return this == MERGE_POLICY;
+            return this == MERGE_POLICY || this == CARDINALITY;
         }
 
         public boolean isUnique() {
@@ -120,6 +127,11 @@ public record LabelRule(
                 "", Kind.MERGE_POLICY, isOfNodes, label, List.of(property), WITH + leader);
     }
 
+    /** The rule that a node with a label has at most one outgoing relationship of a type. */
+    public static LabelRule toOne(String label, String type) {
+        return new LabelRule("", Kind.CARDINALITY, true, label, List.of(), type);
+    }
+
     /** The property whose side wins, if this is a policy of {@link #mergeWith}. */
     public Optional<String> leader() {
         return kind == Kind.MERGE_POLICY && argument.startsWith(WITH)
@@ -139,15 +151,14 @@ public record LabelRule(
 
     /**
      * Equal for two rules that exclude each other: they have one kind, on the same labels and
-     * properties. Uniqueness and key constraints count as the range index that they have. Several
-     * sources can have a label.
+     * properties. Uniqueness and key constraints count as the range index that they have.
      */
     public List<Object> subject() {
         return List.of(
                 kind.isUnique() ? Kind.RANGE_INDEX : kind,
                 isOfNodes,
                 ValueMap.setOf(labels()),
-                properties);
+                kind == Kind.CARDINALITY ? argument : properties);
     }
 
     /** Whether two rules differ at most in their names. */
@@ -210,6 +221,9 @@ public record LabelRule(
     /** The rule for messages: {@code uniqueness constraint 'mail' on Person(mail)}. */
     @Override
     public String toString() {
+        if (kind == Kind.CARDINALITY) {
+            return "%s '%s' on (:%s)-[:%s]->()".formatted(kind, name, label, argument);
+        }
         return "%s%s on %s(%s)%s"
                 .formatted(
                         kind,

@@ -212,13 +212,13 @@ public record OpenRow(
     }
 
     /**
-     * The rules of a type that rows can violate, by name. Indexes, of which there can be thousands,
-     * are none.
+     * The rules of a type that properties can violate, by name. Indexes, of which there can be
+     * thousands, are none.
      */
     public static List<LabelRule> constraints(EntityType type) {
         return type.constraints().stream()
                 .flatMap(each -> each.labelRule().stream())
-                .filter(rule -> rule.kind().isConstraint())
+                .filter(rule -> rule.kind().isOnValues())
                 .sorted(Comparator.comparing(LabelRule::name))
                 .toList();
     }

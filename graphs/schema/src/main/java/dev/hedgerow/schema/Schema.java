@@ -162,7 +162,7 @@ public final class Schema implements HeapSize {
                                                 Collectors.toSet())));
         this.labelConstraints =
                 labelRules.stream()
-                        .filter(rule -> rule.kind().isConstraint())
+                        .filter(rule -> rule.kind().isOnValues())
                         .sorted(Comparator.comparing(LabelRule::name))
                         .collect(
                                 Collectors.partitioningBy(
@@ -245,8 +245,8 @@ public final class Schema implements HeapSize {
     }
 
     /**
-     * The rules that the nodes or relationships of an open graph can violate, by name. Indexes, of
-     * which there can be thousands, are none.
+     * The rules that the properties of an open graph's nodes or relationships can violate, by name.
+     * Indexes, of which there can be thousands, are none.
      */
     public List<LabelRule> labelConstraints(boolean ofNodes) {
         return Objects.requireNonNull(labelConstraints.get(ofNodes));

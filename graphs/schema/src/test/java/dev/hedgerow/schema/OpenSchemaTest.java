@@ -19,6 +19,8 @@ final class OpenSchemaTest {
                 created: Any? @merge(min)
                 zone: Any? @merge(with: "created")
                 @key(x, y)
+                @card(R, 0..1)
+                @card(`lives in`, 0..1, name: "home")
             }
             edge R { at: DateTime? @index }
             """;
@@ -27,7 +29,7 @@ final class OpenSchemaTest {
     void rulesSurvivePrintingAndStoring() {
         Schema schema = Schemas.parse("a.pg", RULES);
 
-        assertThat(schema.labelRules()).hasSize(9);
+        assertThat(schema.labelRules()).hasSize(11);
         assertThat(Schemas.parse("b.pg", Schemas.print(schema)).labelRules())
                 .containsExactlyInAnyOrderElementsOf(schema.labelRules());
         assertThat(Schemas.decode(Schemas.encode(schema)).labelRules())
@@ -52,6 +54,10 @@ final class OpenSchemaTest {
                 "node A { a: I32? }",
                 "node A { a: Any? @default(1) }",
                 "edge R: A -> A",
+                "edge R { @card(S, 0..1) }",
+                "node A { @card(R, 1..1) }",
+                "node A { @card(R, 0..2) }",
+                "node A { @card(R, 0..1) @card(R, 0..1, name: \"n\") }",
                 "node A { a: Any? @unique(name: \"n\")  b: Any? @index(name: \"n\") }"
             })
     void whatAnOpenGraphCannotKeepIsRefusedWithItsPosition(String declaration) {

@@ -140,7 +140,12 @@ final class ProposedType {
                     case EXISTENCE, PROPERTY_TYPE ->
                             !type(rule.properties().getFirst()).equals(JSON)
                                     && properties.containsKey(rule.properties().getFirst());
-                    case TEXT_INDEX, POINT_INDEX, FULLTEXT_INDEX, VECTOR_INDEX, MERGE_POLICY ->
+                    case TEXT_INDEX,
+                            POINT_INDEX,
+                            FULLTEXT_INDEX,
+                            VECTOR_INDEX,
+                            CARDINALITY,
+                            MERGE_POLICY ->
                             false;
                 };
     }

@@ -96,7 +96,7 @@ record RuleEdit(@Nullable LabelRule added, String name, boolean isIndex, boolean
             case KEY -> isUnique && exists;
             case EXISTENCE -> exists;
             case FULLTEXT_INDEX, VECTOR_INDEX -> rules.contains(rule);
-            case POINT_INDEX, PROPERTY_TYPE, MERGE_POLICY -> false;
+            case POINT_INDEX, PROPERTY_TYPE, CARDINALITY, MERGE_POLICY -> false;
         };
     }
 

@@ -20,6 +20,7 @@ public final class IndexedRowWriter {
     private final BulkLoadSink target;
     private final BranchOverlay branchOverlay;
     private final BulkUniqueCheck uniques;
+    private final BulkCardinalityCheck degrees;
     private final PendingChange pending;
     private final Ownership owned;
     private final Consumer<Violation> violations;
@@ -28,6 +29,7 @@ public final class IndexedRowWriter {
             BulkLoadSink target,
             BranchOverlay branchOverlay,
             BulkUniqueCheck uniques,
+            BulkCardinalityCheck degrees,
             PendingChange pending,
             Consumer<Violation> violations) {
         this.pending = pending;
@@ -36,6 +38,7 @@ public final class IndexedRowWriter {
         this.target = target;
         this.branchOverlay = branchOverlay;
         this.uniques = uniques;
+        this.degrees = degrees;
     }
 
     /** Whether the rows of the type need nothing but {@link #plain}. */
@@ -56,6 +59,7 @@ public final class IndexedRowWriter {
             target.put(row.stored(), row.row());
         }
         row.type().count(kind);
+        degrees.addOpen(row, kind);
         target.changed(kind, row);
     }
 
@@ -75,6 +79,9 @@ public final class IndexedRowWriter {
                             .flatMap(values -> change.prepare(values, row.location(), violations));
             plain(prepared.map(each -> row.whole(each.stored())).orElse(row), kind);
             uniques.add(row, change, before, prepared);
+        }
+        if (before != null && after != null) {
+            degrees.addUpdate(row, before, after);
         }
         if (owned.covers(type.type())) {
             owned.check(type.type(), row.location(), before, after).ifPresent(violations);

@@ -112,7 +112,12 @@ final class LoadWriter implements AutoCloseable {
                         branchOverlay, rowMapper, limits, violations::add, input.locations());
         rowWriter =
                 new IndexedRowWriter(
-                        target, branchOverlay, uniques, rowMapper.pending(), violations::add);
+                        target,
+                        branchOverlay,
+                        uniques,
+                        degrees,
+                        rowMapper.pending(),
+                        violations::add);
         incoming = new ExternalSorter(limits.folder(), limits.partBytes());
         types = LoadedTypes.of(branchOverlay, rowMapper, input.locations());
         retired = new ExternalSorter(limits.folder(), limits.partBytes());

@@ -104,7 +104,7 @@ final class MergeWriter implements AutoCloseable {
         degrees = new BulkCardinalityCheck(inputs.ours(), rows, limits, violations::add);
         rowWriter =
                 new IndexedRowWriter(
-                        target, inputs.ours(), uniques, rows.pending(), violations::add);
+                        target, inputs.ours(), uniques, degrees, rows.pending(), violations::add);
     }
 
     void write(LoadedTypes types) {

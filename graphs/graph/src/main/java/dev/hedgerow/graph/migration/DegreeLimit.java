@@ -3,19 +3,29 @@ package dev.hedgerow.graph.migration;
 import dev.hedgerow.graph.EntityKey;
 import dev.hedgerow.graph.storage.BranchOverlay;
 import dev.hedgerow.graph.storage.EntityKeyCodec;
+import dev.hedgerow.graph.storage.GraphKeys;
+import dev.hedgerow.graph.storage.Ref.EdgeRef;
+import dev.hedgerow.graph.storage.Ref.NodeRef;
+import dev.hedgerow.graph.storage.RowMapper;
 import dev.hedgerow.kernel.Violation;
 import dev.hedgerow.schema.Cardinality;
+import dev.hedgerow.schema.Constraint;
 import dev.hedgerow.schema.EdgeType;
+import dev.hedgerow.schema.LabelRule;
 import dev.hedgerow.schema.NodeType;
+import dev.hedgerow.schema.OpenRow;
 import dev.hedgerow.schema.Schema;
 import dev.hedgerow.schema.SchemaStep;
+import dev.hedgerow.schema.Schemas;
 import dev.hedgerow.store.Reader.Entry;
 import dev.hedgerow.store.Tuple;
+import java.util.Collections;
 import java.util.Iterator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -24,14 +34,29 @@ import org.jspecify.annotations.Nullable;
  * enter a node.
  *
  * @param counted the numbers of the types whose relationships count
+ * @param rule in an open graph, selects the nodes by label and their relationships by type
  */
-public record DegreeLimit(EdgeType type, boolean outgoing, List<Integer> counted) {
+public record DegreeLimit(
+        EdgeType type, boolean outgoing, List<Integer> counted, Optional<LabelRule> rule) {
+    private static final Cardinality TO_ONE = new Cardinality(0, 1);
     private static final int PAGE = 256;
 
     public static DegreeLimit of(Schema schema, EdgeType type, boolean outgoing) {
         List<EdgeType> counted = schema.countedTogether(type, outgoing);
         return new DegreeLimit(
-                counted.getFirst(), outgoing, counted.stream().map(EdgeType::number).toList());
+                counted.getFirst(),
+                outgoing,
+                counted.stream().map(EdgeType::number).toList(),
+                Optional.empty());
+    }
+
+    /** The limit of an open graph's rule; empty unless that is a cardinality constraint. */
+    public static Optional<DegreeLimit> of(Schema schema, LabelRule rule) {
+        if (rule.kind() != LabelRule.Kind.CARDINALITY) {
+            return Optional.empty();
+        }
+        EdgeType type = schema.edges().getFirst();
+        return Optional.of(new DegreeLimit(type, true, List.of(type.number()), Optional.of(rule)));
     }
 
     /** The limits that the steps tighten, each with its first step. */
@@ -41,6 +66,8 @@ public record DegreeLimit(EdgeType type, boolean outgoing, List<Integer> counted
             if (step instanceof SchemaStep.TightenCardinality(EdgeType type, boolean outgoing)
                     && after.find(type.number()).isPresent()) {
                 limits.putIfAbsent(of(after, after.edge(type.number()), outgoing), step);
+            } else if (step instanceof SchemaStep.CheckRule(_, Constraint.OnLabel own, _)) {
+                of(after, own.rule()).ifPresent(limit -> limits.putIfAbsent(limit, step));
             }
         }
         return limits;
@@ -49,7 +76,9 @@ public record DegreeLimit(EdgeType type, boolean outgoing, List<Integer> counted
     /** Hashing the whole type would cost more than the check of a node. */
     @Override
     public int hashCode() {
-        return 2 * type.number() + (outgoing ? 1 : 0);
+        return rule.isPresent()
+                ? rule.get().name().hashCode()
+                : 2 * type.number() + (outgoing ? 1 : 0);
     }
 
     @Override
@@ -58,7 +87,8 @@ public record DegreeLimit(EdgeType type, boolean outgoing, List<Integer> counted
                 && limit.type.number() == type.number()
                 && limit.outgoing == outgoing
                 && limit.allowed().equals(allowed())
-                && limit.counted.equals(counted);
+                && limit.counted.equals(counted)
+                && limit.rule.equals(rule);
     }
 
     public NodeType end() {
@@ -66,11 +96,26 @@ public record DegreeLimit(EdgeType type, boolean outgoing, List<Integer> counted
     }
 
     public Cardinality allowed() {
-        return type.cardinality(outgoing);
+        return rule.isPresent() ? TO_ONE : type.cardinality(outgoing);
     }
 
+    /** Whether it counts all relationships of a stored type, as no limit on a label does. */
     public boolean counts(int edgeType, boolean leaving) {
-        return leaving == outgoing && counted.contains(edgeType);
+        return rule.isEmpty() && leaving == outgoing && counted.contains(edgeType);
+    }
+
+    /** Whether it counts a relationship of one of the {@link #counted} types. */
+    public boolean counts(EdgeRef edge) {
+        return rule.isEmpty() || rule.get().argument().equals(edge.key().string(0));
+    }
+
+    /** Whether an update gives a node of an open graph the label of this limit. */
+    public boolean beginsToApply(Map<Integer, Object> before, Map<Integer, Object> after) {
+        return appliesTo(after) && !appliesTo(before);
+    }
+
+    private boolean appliesTo(Map<Integer, Object> node) {
+        return OpenRow.names(node.get(OpenRow.LABELS)).contains(rule.orElseThrow().label());
     }
 
     /** The number of relationships from which on more do not matter. */
@@ -78,60 +123,91 @@ public record DegreeLimit(EdgeType type, boolean outgoing, List<Integer> counted
         return allowed().isBounded() ? allowed().max() + 1 : allowed().min();
     }
 
+    /** Checks a stored node. */
+    Optional<Violation> check(BranchOverlay stored, RowMapper rows, Entry node) {
+        NodeRef ref = GraphKeys.node(node.key());
+        return check(
+                ref.key(),
+                () -> Optional.of(rows.values(ref, node.value())),
+                () -> degree(stored, ref.key(), 0),
+                () -> rows.key(ref).toString());
+    }
+
     /**
      * Checks a node.
      *
-     * @param change the number of relationships that it gets in addition to the stored ones
+     * @param values of the node, or empty if it is deleted; only a limit on a label reads them
+     * @param degree its number of relationships, up to {@link #enough}
      */
     public Optional<Violation> check(
-            BranchOverlay stored, Tuple node, long change, Supplier<String> place) {
-        long count = change;
-        for (int pair : counted) {
-            count += stored(stored, pair, node, enough() - count);
-        }
-        return check(node, Math.min(count, enough()), place);
-    }
-
-    /** Checks a node with this number of relationships. */
-    public Optional<Violation> check(Tuple node, long count, Supplier<String> place) {
+            Tuple node,
+            Supplier<Optional<Map<Integer, Object>>> values,
+            LongSupplier degree,
+            Supplier<String> place) {
+        Optional<Map<Integer, Object>> labelled =
+                rule.flatMap(_ -> values.get()).filter(this::appliesTo);
+        long count = rule.isPresent() && labelled.isEmpty() ? 0 : degree.getAsLong();
         boolean over = count > allowed().max();
         if (!over && count >= allowed().min()) {
             return Optional.empty();
         }
-        var key = new EntityKey.NodeKey(end().name(), EntityKeyCodec.decode(end().key(), node));
+        String caption =
+                labelled.isPresent()
+                        ? OpenRow.of(labelled.get()).caption()
+                        : new EntityKey.NodeKey(
+                                        end().name(), EntityKeyCodec.decode(end().key(), node))
+                                .toString();
         return Optional.of(
                 new Violation(
                         place.get(),
                         "%s would have %s%d %s relationships of type %s; %s are allowed"
                                 .formatted(
-                                        key,
+                                        caption,
                                         over ? "at least " : "",
                                         count,
                                         outgoing ? "outgoing" : "incoming",
-                                        type.declaredName(),
+                                        rule.map(LabelRule::argument).orElse(type.declaredName()),
                                         allowed()),
                         over
-                                ? "remove a relationship in the same request"
+                                ? "remove a relationship in the same request, or " + removal()
                                 : "add relationships in the same request"));
     }
 
-    private long stored(BranchOverlay stored, int pair, Tuple node, long limit) {
-        if (limit <= 0) {
-            return 0;
+    private String removal() {
+        return rule.map(each ->
+                        "remove the limit with DROP CONSTRAINT " + Schemas.quoted(each.name()))
+                .orElse(
+                        "remove @card from %s with 'hedgerow schema apply'"
+                                .formatted(type.declaredName()));
+    }
+
+    /**
+     * The number of relationships of a node, up to {@link #enough}.
+     *
+     * @param change the number that it gets in addition to the stored ones
+     */
+    public long degree(BranchOverlay stored, Tuple node, long change) {
+        long count = change;
+        for (int pair : counted) {
+            Iterator<Entry> edges =
+                    count < enough()
+                            ? scan(stored, pair, node).iterator()
+                            : Collections.emptyIterator();
+            while (count < enough() && edges.hasNext()) {
+                Entry edge = edges.next();
+                count += rule.isEmpty() || counts(GraphKeys.edge(edge.key())) ? 1 : 0;
+            }
         }
-        Iterator<Entry> edges =
-                stored.scan(
-                                space ->
-                                        outgoing
-                                                ? space.outgoing(pair, node)
-                                                : space.incoming(pair, node),
-                                (int) Math.min(limit, PAGE))
-                        .iterator();
-        long count = 0;
-        while (count < limit && edges.hasNext()) {
-            edges.next();
-            count++;
-        }
-        return count;
+        return Math.min(count, enough());
+    }
+
+    /**
+     * The stored relationships of a node with one of the {@link #counted} types. An open graph
+     * sorts them by target, so a limit on a label reads those of all its relationship types.
+     */
+    public Iterable<Entry> scan(BranchOverlay stored, int pair, Tuple node) {
+        return stored.scan(
+                space -> outgoing ? space.outgoing(pair, node) : space.incoming(pair, node),
+                rule.isPresent() ? PAGE : Math.min(enough() + 1, PAGE));
     }
 }

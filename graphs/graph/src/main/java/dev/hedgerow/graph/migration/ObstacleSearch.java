@@ -82,8 +82,8 @@ final class ObstacleSearch {
         for (DegreeLimit limit : change.limits()) {
             if (!each(
                     limit.end(),
-                    (ref, _) ->
-                            limit.check(stored, ref.tuple(), 0, () -> rows.key(ref).toString())
+                    (_, node) ->
+                            limit.check(stored, rows, node)
                                     .ifPresent(
                                             violation -> add(change.stepOf(limit), violation)))) {
                 skip(plan, limit.end());

@@ -167,15 +167,14 @@ final class RowBackfill {
                 break;
             }
             count++;
-            Ref ref = GraphKeys.ref(type, entry.key());
-            last = Optional.of(ref);
+            last = Optional.of(GraphKeys.ref(type, entry.key()));
             if (task < types.size()) {
                 backfill(tx, live, rows, types.get(task), entry, violations);
             } else {
                 rows.pending()
                         .limits()
                         .get(task - types.size())
-                        .check(stored, ref.tuple(), 0, () -> rows.key(ref).toString())
+                        .check(stored, rows, entry)
                         .ifPresent(violations::add);
             }
         }

@@ -85,7 +85,12 @@ public final class RowRules {
     private void obeys(SchemaStep step, EntityType type, Constraint constraint) {
         if (constraint.labelRule().isPresent()) {
             LabelRule rule = constraint.labelRule().get();
-            rules.add(new Rule(step, row -> rule.violation(OpenRow.of(row), "").stream().toList()));
+            if (rule.kind().isOnValues()) {
+                rules.add(
+                        new Rule(
+                                step,
+                                row -> rule.violation(OpenRow.of(row), "").stream().toList()));
+            }
             return;
         }
         List<Property> columns =

@@ -30,6 +30,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.UUID;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -44,6 +45,8 @@ public final class RowMapper {
 
     private final PendingChange pending;
     private final List<DegreeLimit> minima;
+    private final List<DegreeLimit> labelLimits;
+    private final Map<String, List<DegreeLimit>> labelLimitsByType;
     private final List<TypeRowCodec> declared;
 
     public RowMapper(Schema schema) {
@@ -70,6 +73,17 @@ public final class RowMapper {
                         .filter(limit -> limit.allowed().min() > 0)
                         .distinct()
                         .toList();
+        labelLimits =
+                Stream.concat(
+                                schema.labelRules().stream()
+                                        .flatMap(rule -> DegreeLimit.of(schema, rule).stream()),
+                                pending.limits().stream().filter(limit -> limit.rule().isPresent()))
+                        .toList();
+        labelLimitsByType =
+                labelLimits.stream()
+                        .collect(
+                                Collectors.groupingBy(
+                                        limit -> limit.rule().orElseThrow().argument()));
     }
 
     public Schema schema() {
@@ -84,6 +98,39 @@ public final class RowMapper {
     /** The limits of both schemas that a new node without relationships violates. */
     public List<DegreeLimit> minima() {
         return minima;
+    }
+
+    /** The limits that both schemas of an open graph put on labels. */
+    public List<DegreeLimit> labelLimits() {
+        return labelLimits;
+    }
+
+    /** Those that count a relationship, if its source has their label. */
+    public List<DegreeLimit> labelLimits(EdgeRef edge) {
+        return labelLimits.isEmpty()
+                ? List.of()
+                : labelLimitsByType.getOrDefault(edge.key().string(0), List.of());
+    }
+
+    /** Whether any relationship of a stored type can be {@linkplain #isToOne to-one}. */
+    public boolean hasToOne(EdgeType type) {
+        return type.outgoing().max() == 1 || !labelLimits.isEmpty();
+    }
+
+    /**
+     * Whether the source of a relationship may have no other one of its type. In a typed graph,
+     * that includes all types that are {@linkplain Schema#countedTogether counted together}.
+     *
+     * @param labelsOfSource called only in an open graph that limits the type for some label
+     */
+    public boolean isToOne(EdgeRef edge, Supplier<List<String>> labelsOfSource) {
+        List<DegreeLimit> limits = labelLimits(edge);
+        if (limits.isEmpty()) {
+            return schema.edge(edge.type()).outgoing().max() == 1;
+        }
+        List<String> labels = labelsOfSource.get();
+        return limits.stream()
+                .anyMatch(limit -> labels.contains(limit.rule().orElseThrow().label()));
     }
 
     /** The values of an entry in a unique rule of either schema, for messages. */

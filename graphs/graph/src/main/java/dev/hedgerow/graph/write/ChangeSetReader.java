@@ -1,6 +1,7 @@
 package dev.hedgerow.graph.write;
 
 import dev.hedgerow.graph.Change;
+import dev.hedgerow.graph.migration.DegreeLimit;
 import dev.hedgerow.graph.storage.BranchOverlay;
 import dev.hedgerow.graph.storage.GraphKeys;
 import dev.hedgerow.graph.storage.Ref;
@@ -13,10 +14,10 @@ import dev.hedgerow.graph.write.ChangeSet.StagedEntity;
 import dev.hedgerow.kernel.CommitTimestamp;
 import dev.hedgerow.schema.EdgeType;
 import dev.hedgerow.store.Reader.Entry;
-import dev.hedgerow.store.Tuple;
 import java.util.HashMap;
 import java.util.LinkedHashSet;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.LongConsumer;
@@ -117,51 +118,38 @@ public final class ChangeSetReader {
                 : present.computeIfAbsent(node, ref -> stored(ref).isPresent());
     }
 
-    /**
-     * The number of the node's outgoing relationships of one type after the change, counted up to
-     * the limit.
-     */
-    int outgoing(int type, Tuple from, int limit) {
+    /** The values of a node after the change; empty if it does not exist. */
+    Optional<Map<Integer, Object>> values(NodeRef node) {
+        StagedEntity known = changeSet.find(node);
+        return known != null
+                ? Optional.ofNullable(known.after())
+                : stored(node).map(entry -> rowMapper.values(node, entry.value()));
+    }
+
+    /** The number of a node's relationships after the change, up to {@link DegreeLimit#enough}. */
+    int degree(DegreeLimit limit, NodeRef node) {
         int count = 0;
-        for (Entry entry : branchOverlay.scan(space -> space.outgoing(type, from), page(limit))) {
-            StagedEntity known = changeSet.find(GraphKeys.edge(entry.key()));
-            count += known == null || known.after() != null ? 1 : 0;
-            if (count == limit) {
-                return count;
+        for (int pair : limit.counted()) {
+            for (Entry entry : limit.scan(branchOverlay, pair, node.key())) {
+                EdgeRef edge =
+                        limit.outgoing()
+                                ? GraphKeys.edge(entry.key())
+                                : GraphKeys.incoming(entry.key());
+                StagedEntity known = changeSet.find(edge);
+                if (limit.counts(edge)
+                        && (known == null || known.after() != null)
+                        && ++count == limit.enough()) {
+                    return count;
+                }
             }
         }
-        return count + fresh(type, from, true, limit - count);
-    }
-
-    /**
-     * The number of the node's incoming relationships of one type after the change, counted up to
-     * the limit.
-     */
-    int incoming(int type, Tuple to, int limit) {
-        int count = 0;
-        for (Entry entry : branchOverlay.scan(space -> space.incoming(type, to), page(limit))) {
-            StagedEntity known = changeSet.find(GraphKeys.incoming(entry.key()));
-            count += known == null || known.after() != null ? 1 : 0;
-            if (count == limit) {
-                return count;
-            }
-        }
-        return count + fresh(type, to, false, limit - count);
-    }
-
-    private static int page(int limit) {
-        return Math.min(limit, EDGE_PAGE);
-    }
-
-    private int fresh(int type, Tuple end, boolean outgoing, int limit) {
-        NodeRef node = rowMapper.endOf(type, end, outgoing);
-        int count = 0;
         for (EdgeRef edge : changeSet.written(node)) {
-            StagedEntity known = changeSet.find(edge);
-            boolean here = edge.type() == type && (outgoing ? edge.from() : edge.to()).equals(end);
-            count += here && known != null && known.isNew() ? 1 : 0;
-            if (count == limit) {
-                break;
+            if (limit.counted().contains(edge.type())
+                    && limit.counts(edge)
+                    && (limit.outgoing() ? edge.from() : edge.to()).equals(node.key())
+                    && Objects.requireNonNull(changeSet.find(edge)).isNew()
+                    && ++count == limit.enough()) {
+                return count;
             }
         }
         return count;

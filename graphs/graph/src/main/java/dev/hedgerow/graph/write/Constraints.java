@@ -15,6 +15,7 @@ import dev.hedgerow.store.Tuple;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 
 /**
  * Checks the endpoints, cardinality and uniqueness of a change set. Its reads are part of the
@@ -79,6 +80,8 @@ public final class Constraints {
                     case NodeRef node when entry.isNew() -> touch(touched, node, entry);
                     case NodeRef _ -> {}
                 }
+            } else if (entry.isChanged() && entry.ref() instanceof NodeRef node) {
+                relabel(touched, node, entry);
             }
         }
         touched.forEach(this::count);
@@ -98,6 +101,21 @@ public final class Constraints {
                 }
             }
         }
+        for (DegreeLimit limit :
+                cause.isNew() ? rowMapper.labelLimits(edge) : List.<DegreeLimit>of()) {
+            touched.putIfAbsent(new End(limit, edge.from()), cause);
+        }
+    }
+
+    private void relabel(Map<End, StagedEntity> touched, NodeRef node, StagedEntity cause) {
+        for (DegreeLimit limit : rowMapper.labelLimits()) {
+            if (limit.end().number() == node.type()
+                    && limit.beginsToApply(
+                            Objects.requireNonNull(cause.before()),
+                            Objects.requireNonNull(cause.after()))) {
+                touched.putIfAbsent(new End(limit, node.key()), cause);
+            }
+        }
     }
 
     private void touch(Map<End, StagedEntity> touched, NodeRef node, StagedEntity cause) {
@@ -110,21 +128,15 @@ public final class Constraints {
 
     private void count(End end, StagedEntity cause) {
         DegreeLimit limit = end.limit();
-        if (!reader.exists(new NodeRef(limit.end().number(), end.node()))) {
-            return;
+        var node = new NodeRef(limit.end().number(), end.node());
+        if (limit.rule().isPresent() || reader.exists(node)) {
+            limit.check(
+                            end.node(),
+                            () -> reader.values(node),
+                            () -> reader.degree(limit, node),
+                            cause::place)
+                    .ifPresent(violations::add);
         }
-        int enough = limit.enough();
-        int count = 0;
-        for (int pair : limit.counted()) {
-            // a pair that only the pending schema has is empty
-            if (count < enough && rowMapper.schema().find(pair).isPresent()) {
-                count +=
-                        limit.outgoing()
-                                ? reader.outgoing(pair, end.node(), enough - count)
-                                : reader.incoming(pair, end.node(), enough - count);
-            }
-        }
-        limit.check(end.node(), count, cause::place).ifPresent(violations::add);
     }
 
     /** Reports a relationship to a node that does not exist. */

@@ -10,6 +10,7 @@ import dev.hedgerow.schema.index.SearchDeclarations;
 import dev.hedgerow.schema.language.Syntax.Argument;
 import dev.hedgerow.schema.language.Syntax.Mark;
 import dev.hedgerow.search.IndexOptions;
+import java.math.BigDecimal;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
@@ -181,6 +182,10 @@ final class OpenCompiler {
      * @param own the property that the rule follows, if it names none
      */
     private void rule(Mark mark, List<String> own) {
+        if (mark.name().text().equals("card")) {
+            cardinality(mark);
+            return;
+        }
         List<String> named =
                 mark.arguments().stream()
                         .takeWhile(Argument.Word.class::isInstance)
@@ -193,7 +198,7 @@ final class OpenCompiler {
             problems.report(
                     mark.name(),
                     "@%s is not allowed here in an open schema".formatted(word),
-                    "use @unique, @key, @index or @merge; @required and @typed name the constraints of a property");
+                    "use @unique, @key, @index, @card or @merge; @required and @typed name the constraints of a property");
             return;
         }
         Kind search = word.equals("index") ? searchKind(mark) : null;
@@ -216,6 +221,26 @@ final class OpenCompiler {
                     "use range, text, point, fulltext or vector");
         } else if (fits(mark, kind, properties)) {
             add(mark.name(), options.getOrDefault("name", ""), kind, properties, "");
+        }
+    }
+
+    private void cardinality(Mark mark) {
+        List<Argument> arguments = mark.arguments();
+        if (isOfNodes
+                && arguments.size() >= 2
+                && arguments.getFirst() instanceof Argument.Word(Token type)
+                && arguments.get(1) instanceof Argument.Bounds(_, var min, var max)
+                && min.orElse(BigDecimal.ZERO).equals(BigDecimal.ZERO)
+                && max.equals(Optional.of(BigDecimal.ONE))) {
+            add(
+                    mark.name(),
+                    LabelRule.toOne(label, name(type))
+                            .named(options(mark, 2, "name").getOrDefault("name", "")));
+        } else {
+            problems.report(
+                    mark.name(),
+                    "in an open schema, @card must belong to a label, and limit a relationship type to 0..1",
+                    "as in node Town { @card(IN_REGION, 0..1) }");
         }
     }
 

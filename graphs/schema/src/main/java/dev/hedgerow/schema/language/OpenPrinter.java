@@ -31,7 +31,9 @@ final class OpenPrinter {
                         .filter(each ->
                                 each.isOfNodes() == rule.isOfNodes()
                                         && each.label().equals(rule.label())
-                                        && each.properties().equals(rule.properties())));
+                                        && each.properties().equals(rule.properties())
+                                        && (rule.kind() != Kind.CARDINALITY
+                                                || each.subject().equals(rule.subject()))));
     }
 
     private static String print(Stream<LabelRule> rules) {
@@ -108,6 +110,7 @@ final class OpenPrinter {
             case POINT_INDEX -> arguments.add("kind: point");
             case FULLTEXT_INDEX -> arguments.add("kind: fulltext");
             case VECTOR_INDEX -> arguments.add("kind: vector");
+            case CARDINALITY -> arguments.add(Printer.typeName(rule.argument()) + ", 0..1");
             case MERGE_POLICY ->
                     arguments.add(
                             rule.leader()
@@ -136,6 +139,7 @@ final class OpenPrinter {
                     case KEY -> "key";
                     case EXISTENCE -> "required";
                     case PROPERTY_TYPE -> "typed";
+                    case CARDINALITY -> "card";
                     case MERGE_POLICY -> "merge";
                 };
         return " @" + word + (arguments.isEmpty() ? "" : "(" + String.join(", ", arguments) + ")");
