@@ -17,7 +17,6 @@ import dev.hedgerow.graph.load.Loader;
 import dev.hedgerow.graph.merge.Differences;
 import dev.hedgerow.graph.merge.Merger;
 import dev.hedgerow.graph.merge.MissingCommits;
-import dev.hedgerow.graph.merge.Reversion;
 import dev.hedgerow.graph.migration.SchemaMigration;
 import dev.hedgerow.graph.storage.BranchRecord;
 import dev.hedgerow.graph.storage.BranchSnapshot;
@@ -57,7 +56,7 @@ public final class Graph {
     private final Loader loader;
     private final Branches branches;
     private final Merger merger;
-    private final Reversion reversion;
+
     private final History history;
     private final EntityHistory entityHistory;
     private final SchemaMigration schemas;
@@ -71,7 +70,7 @@ public final class Graph {
         this.loader = new Loader(graphContext);
         this.branches = new Branches(graphContext);
         this.merger = new Merger(graphContext);
-        this.reversion = new Reversion(graphContext);
+
         this.history = new History(graphContext);
         this.entityHistory = new EntityHistory(graphContext);
         this.schemas = new SchemaMigration(graphContext);
@@ -533,12 +532,12 @@ public final class Graph {
      *     LOCKED; TOKEN_REUSED
      */
     public WriteOutcome revertTo(MergeRequest.RevertTo request, MergeRequest.Progress progress) {
-        return graphContext.written(request.branch(), reversion.revertTo(request, progress));
+        return graphContext.written(request.branch(), merger.revertTo(request, progress));
     }
 
     /** Previews a revert, without writing anything. */
     public LoadRequest.Preview previewRevertTo(MergeRequest.RevertTo request) {
-        return reversion.preview(request);
+        return merger.preview(request);
     }
 
     /**

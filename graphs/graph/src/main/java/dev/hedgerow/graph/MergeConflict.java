@@ -75,10 +75,28 @@ public record MergeConflict(
         public static Side of(@Nullable Object value) {
             return new Side(value, Optional.empty());
         }
+    }
 
-        public Side with(Optional<Commit> origin) {
-            return new Side(value, origin);
-        }
+    /** The same conflict with another sentence. */
+    public MergeConflict withProblem(String sentence) {
+        return new MergeConflict(
+                id, kind, entity, property, base, ours, theirs, digest, sentence, row);
+    }
+
+    /** The same conflict with the commits of its sides. */
+    public MergeConflict withCommits(
+            Optional<Commit> ofBase, Optional<Commit> ofOurs, Optional<Commit> ofTheirs) {
+        return new MergeConflict(
+                id,
+                kind,
+                entity,
+                property,
+                new Side(base.value(), ofBase),
+                new Side(ours.value(), ofOurs),
+                new Side(theirs.value(), ofTheirs),
+                digest,
+                problem,
+                row);
     }
 
     /**

@@ -18,8 +18,8 @@
  *
  * <p>A branch is a fork point and a copy-on-write overlay ({@code BranchOverlay}): a read looks in
  * the branch, then in its ancestors as of the fork points, of which {@code KeySummaries} let it
- * skip most. A merge ({@code MergeBase}, {@code MergePlan}, {@code ThreeWayMerge}) reads only keys
- * that the log lists as changed. A merge that does not fit into a transaction uses a bulk load
+ * skip most. A merge ({@code MergeBase}, {@code MergeResolver}, {@code ThreeWayMerge}) reads only
+ * keys that the log lists as changed. A merge that does not fit into a transaction uses a bulk load
  * ({@code BulkMerge}), as a large load does.
  *
  * <p>Subspace 18. Braces denote named fields. Types, properties and constraints are stored by

@@ -4,7 +4,7 @@ import dev.hedgerow.graph.Branch;
 import dev.hedgerow.graph.Commit;
 import dev.hedgerow.graph.MergeRequest;
 import dev.hedgerow.graph.index.IndexBackfill;
-import dev.hedgerow.graph.merge.Reversion;
+import dev.hedgerow.graph.merge.Merger;
 import dev.hedgerow.graph.storage.BranchName;
 import dev.hedgerow.graph.storage.BranchRecord;
 import dev.hedgerow.graph.storage.CommitCodec;
@@ -317,7 +317,7 @@ public final class StagedDump extends StagedGraph {
         assert isUnlisted : "a commit needs visible rows";
         // listeners could not open the graph, so its indexes are filled here
         GraphContext quiet = context.quiet();
-        var _ = new Reversion(quiet).revertTo(request, progress).orThrow();
+        var _ = new Merger(quiet).revertTo(request, progress).orThrow();
         var _ = new IndexBackfill(quiet).fill(request.branch(), progress::at);
     }
 

@@ -16,23 +16,18 @@ import dev.hedgerow.graph.load.PeekingCursor;
 import dev.hedgerow.graph.load.SortedRecords;
 import dev.hedgerow.graph.load.SourceLocations;
 import dev.hedgerow.graph.merge.ImportConflicts;
-import dev.hedgerow.graph.storage.BranchKeys;
 import dev.hedgerow.graph.storage.BranchOverlay;
-import dev.hedgerow.graph.storage.GraphKeys;
 import dev.hedgerow.graph.storage.Ref;
 import dev.hedgerow.graph.storage.RowMapper;
 import dev.hedgerow.graph.storage.Sizes;
 import dev.hedgerow.graph.storage.TypeRowCodec;
 import dev.hedgerow.kernel.Ids;
 import dev.hedgerow.kernel.MemoryReservation;
-import dev.hedgerow.kernel.ResourceAccount;
 import dev.hedgerow.schema.EdgeType;
 import dev.hedgerow.schema.NodeType;
 import dev.hedgerow.schema.OpenRow;
 import dev.hedgerow.schema.Schema;
 import dev.hedgerow.store.ExternalSorter;
-import dev.hedgerow.store.Key;
-import dev.hedgerow.store.KeyRange;
 import dev.hedgerow.store.Tuple;
 import java.util.Arrays;
 import java.util.Collections;
@@ -46,10 +41,8 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
-import java.util.function.Function;
 import java.util.function.LongConsumer;
 import java.util.stream.Stream;
-import java.util.stream.StreamSupport;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -423,13 +416,13 @@ final class ImportMerge implements AutoCloseable {
         var node = (Ref.NodeRef) row.ref();
         // The references of an absent table have created it, so these files never had it.
         if (row.hasOnly(table.key())
-                && relationships(node)
+                && rows.edges(branch, node)
                         .map(this::read)
                         .anyMatch(each -> each.imported != null && table(each) == null)) {
             return;
         }
         Optional<MergedRow> foreign =
-                relationships(node)
+                rows.edges(branch, node)
                         .map(this::read)
                         .filter(each ->
                                 !(isReference(each) ? mayReplace(each) : mayDelete(each))
@@ -447,36 +440,11 @@ final class ImportMerge implements AutoCloseable {
                                         .formatted(caption(foreign.get())));
         forget(row, result);
         if (result == null) {
-            relationships(node).forEach(edge -> orphans.add(LoadedRow.key(edge), NEW));
+            rows.edges(branch, node).forEach(edge -> orphans.add(LoadedRow.key(edge), NEW));
         } else {
             keptEdits++;
             remember(node, Fate.KEPT);
         }
-    }
-
-    private Stream<Ref.EdgeRef> relationships(Ref.NodeRef node) {
-        return rows.schema().edges().stream()
-                .flatMap(type ->
-                        Stream.concat(
-                                type.from().number() == node.type()
-                                        ? outgoing(type.number(), node.key())
-                                        : Stream.empty(),
-                                type.to().number() == node.type()
-                                        ? keys(space -> space.incoming(type.number(), node.key()))
-                                                .map(GraphKeys::incoming)
-                                        : Stream.empty()));
-    }
-
-    private Stream<Ref.EdgeRef> outgoing(int type, Tuple node) {
-        return keys(space -> space.outgoing(type, node)).map(GraphKeys::edge);
-    }
-
-    private Stream<Key> keys(Function<BranchKeys, KeyRange> range) {
-        return StreamSupport.stream(branch.scan(range).spliterator(), false)
-                .map(row -> {
-                    ResourceAccount.current().checkpoint();
-                    return row.key();
-                });
     }
 
     private List<Ref> ends(MergedRow row) {
@@ -723,7 +691,7 @@ final class ImportMerge implements AutoCloseable {
             var edge = (Ref.EdgeRef) row.ref();
             return !hasStored
                     ? Stream.empty()
-                    : outgoing(edge.type(), edge.from())
+                    : RowMapper.outgoing(branch, edge.type(), edge.from())
                             .filter(each ->
                                     !row.type.rows().isOpen()
                                             || each.key().string(0).equals(edge.key().string(0)))

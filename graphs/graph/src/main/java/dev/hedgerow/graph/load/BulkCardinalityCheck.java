@@ -36,7 +36,7 @@ import org.jspecify.annotations.Nullable;
  * nodes are spilled and joined with those sums. A node that cannot have stored relationships and
  * stays within its limit is not sorted, which covers all nodes of a first import.
  */
-public final class BulkCardinalityCheck implements AutoCloseable {
+final class BulkCardinalityCheck implements AutoCloseable {
     private static final byte NEW = 1;
 
     private final BranchOverlay branchOverlay;

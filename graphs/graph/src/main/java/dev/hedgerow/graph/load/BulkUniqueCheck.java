@@ -35,7 +35,7 @@ import org.jspecify.annotations.Nullable;
  * hand: at most one entity may claim it, and its stored holder, if there is one, must have released
  * it.
  */
-public final class BulkUniqueCheck implements AutoCloseable {
+final class BulkUniqueCheck implements AutoCloseable {
     private static final byte CLAIM = 1;
     private static final int ENTITY = 1 + Integer.BYTES;
 

@@ -8,7 +8,7 @@ import java.util.Iterator;
  * Checks that the nodes at one end of the relationships of one type exist after a load or a large
  * merge. The relationships are sorted by this end and are read together with the changed nodes.
  */
-public final class EndpointCheck {
+final class EndpointCheck {
     private final Iterator<LoadedNodes.NodeState> nodes;
     private final SortedLookup stored;
     private LoadedNodes.NodeState node = LoadedNodes.NodeState.END;

@@ -16,7 +16,7 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /** Writes changed rows with their index entries, and counts them. */
-public final class IndexedRowWriter {
+final class IndexedRowWriter {
     private final BulkLoadSink target;
     private final BranchOverlay branchOverlay;
     private final BulkUniqueCheck uniques;

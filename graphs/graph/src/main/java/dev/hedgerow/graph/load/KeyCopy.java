@@ -105,7 +105,8 @@ public final class KeyCopy {
                                                 progress.at(
                                                         (total + Math.min(steps, total)) / 2,
                                                         total),
-                                        _ -> {}),
+                                        _ -> {},
+                                        Optional.empty()),
                                 problems)) {
             for (Copy copy : copies.values()) {
                 for (Entry entry : stored.scan(space -> space.rows(copy.before()))) {

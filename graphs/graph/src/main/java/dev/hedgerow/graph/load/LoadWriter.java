@@ -1,10 +1,12 @@
 package dev.hedgerow.graph.load;
 
 import dev.hedgerow.disk.KeyedBytes;
+import dev.hedgerow.files.RowOperation;
 import dev.hedgerow.graph.Change;
 import dev.hedgerow.graph.Counts;
 import dev.hedgerow.graph.LoadRequest;
 import dev.hedgerow.graph.load.LoadedRows.Match;
+import dev.hedgerow.graph.migration.DegreeLimit;
 import dev.hedgerow.graph.storage.BranchOverlay;
 import dev.hedgerow.graph.storage.Ref;
 import dev.hedgerow.graph.storage.Ref.EdgeRef;
@@ -13,6 +15,7 @@ import dev.hedgerow.graph.storage.TypeRowCodec;
 import dev.hedgerow.graph.storage.Violations;
 import dev.hedgerow.graph.write.Constraints;
 import dev.hedgerow.graph.write.TypedRow;
+import dev.hedgerow.schema.Constraint;
 import dev.hedgerow.schema.EdgeType;
 import dev.hedgerow.schema.OpenRow;
 import dev.hedgerow.schema.RowCheck;
@@ -26,11 +29,14 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Consumer;
+import java.util.function.IntFunction;
+import java.util.function.IntPredicate;
 import java.util.function.LongConsumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Validates the sorted rows of a load, and passes the resulting changes to a {@link BulkLoadSink}.
+ * Validates the sorted rows of a load or a large merge, and passes the resulting changes to a
+ * {@link BulkLoadSink}.
  *
  * <p>A transaction checks constraints by point reads, and keeps what it has read. Here each check
  * is a sort-merge join instead, so memory does not depend on the number of rows. {@link #write}
@@ -52,7 +58,7 @@ import org.jspecify.annotations.Nullable;
  * sink. The caller publishes only if there are no violations and no {@link #outdated} rows. An
  * instance writes once, on one thread.
  */
-final class LoadWriter implements AutoCloseable {
+public final class LoadWriter implements AutoCloseable {
     private final BulkLoadSink target;
     private final BranchOverlay branchOverlay;
     private final RowMapper rowMapper;
@@ -81,18 +87,33 @@ final class LoadWriter implements AutoCloseable {
      * @param progress gets the number of steps: one for each row, and one more for a new or deleted
      *     relationship
      * @param deleted gets the values of each deleted row
+     * @param merge present if the rows are the result of a merge
      */
-    record Input(
+    public record Input(
             SourceLocations locations,
             Optional<String> sync,
             UnreadRows unread,
             LongConsumer progress,
-            Consumer<Map<Integer, Object>> deleted) {}
+            Consumer<Map<Integer, Object>> deleted,
+            Optional<Merge> merge) {}
+
+    /**
+     * The rows of a merge are complete: each is written, and none retires an id or deletes a
+     * relationship implicitly. Its schema can also be new to the branch.
+     *
+     * @param limits those that the stored nodes did not have to obey
+     * @param rebuilt by type, the unique rules whose entries must be built
+     * @param isRewritten whether a type can have stale rows, which lack their ends
+     */
+    public record Merge(
+            List<DegreeLimit> limits,
+            IntFunction<List<Constraint.Unique>> rebuilt,
+            IntPredicate isRewritten) {}
 
     /**
      * @param target receives the changes
      */
-    LoadWriter(
+    public LoadWriter(
             BulkLoadSink target,
             BranchOverlay branchOverlay,
             RowMapper rowMapper,
@@ -128,7 +149,7 @@ final class LoadWriter implements AutoCloseable {
      *
      * @param sorted rows in the form of {@link LoadedRow}
      */
-    void write(Iterator<KeyedBytes> sorted) {
+    public void write(Iterator<KeyedBytes> sorted) {
         try (var loaded =
                 new LoadedRows(
                         sorted, branchOverlay, rowMapper, limits, input.sync(), violations)) {
@@ -136,7 +157,7 @@ final class LoadWriter implements AutoCloseable {
                 for (var next = loaded.peek(type); next != null; next = loaded.peek(type)) {
                     Change.Kind kind = writeRow(loaded.take(next));
                     nodes.add(next, kind);
-                    if (kind == Change.Kind.DELETED) {
+                    if (kind == Change.Kind.DELETED && input.merge().isEmpty()) {
                         loaded.cascade(next);
                     }
                 }
@@ -149,11 +170,21 @@ final class LoadWriter implements AutoCloseable {
         }
         writeByTarget();
         retireIds();
+        input.merge().ifPresent(this::addNewRules);
         if (input.unread().isEmpty()) {
             degrees.check(nodes);
         }
         uniques.write(target);
         target.finish();
+    }
+
+    private void addNewRules(Merge merge) {
+        merge.limits().forEach(limit -> degrees.addAll(limit, nodes));
+        for (LoadedType type : types.all()) {
+            merge.rebuilt()
+                    .apply(type.type().number())
+                    .forEach(unique -> uniques.rebuild(type.rows(), unique, target));
+        }
     }
 
     /**
@@ -163,12 +194,12 @@ final class LoadWriter implements AutoCloseable {
         return outdated;
     }
 
-    Counts counts() {
+    public Counts counts() {
         return types.counts();
     }
 
     /** The changes of the counters. */
-    Map<Key, Long> deltas() {
+    public Map<Key, Long> deltas() {
         return types.deltas(branchOverlay.space());
     }
 
@@ -185,6 +216,9 @@ final class LoadWriter implements AutoCloseable {
      */
     private Change.Kind writeRow(Match match) {
         step();
+        if (input.merge().isPresent()) {
+            return writeMerged(match);
+        }
         TypeRowCodec type = match.row().type().rows();
         boolean isNew = match.before().isEmpty();
         if (rowMapper.schema().isOpen() && type.type().name().equals(OpenRow.RETIRED)) {
@@ -230,6 +264,25 @@ final class LoadWriter implements AutoCloseable {
         if (!after.equals(before)) {
             rowWriter.derived(row, kind, before, after);
             retire(row, before, after);
+        }
+        return kind;
+    }
+
+    private Change.Kind writeMerged(Match match) {
+        LoadedRow row = match.row();
+        TypeRowCodec type = row.type().rows();
+        Change.Kind kind =
+                row.isDeletion()
+                        ? Change.Kind.DELETED
+                        : match.before().isEmpty() ? Change.Kind.INSERTED : Change.Kind.UPDATED;
+        if (rowWriter.isPlain(type)) {
+            rowWriter.plain(row, kind);
+        } else {
+            rowWriter.derived(
+                    row,
+                    kind,
+                    match.before().map(entry -> type.decode(entry.value())).orElse(null),
+                    row.isDeletion() ? null : type.decode(row.row()));
         }
         return kind;
     }
@@ -304,7 +357,13 @@ final class LoadWriter implements AutoCloseable {
                         LoadedRow.read(
                                 type,
                                 new KeyedBytes(
-                                        first.key(), LoadedRow.value(Change.Kind.INSERTED, row))),
+                                        first.key(),
+                                        LoadedRow.value(
+                                                RowOperation.INSERT,
+                                                LoadedRow.mergeLocation(),
+                                                false,
+                                                false,
+                                                row))),
                         Change.Kind.INSERTED);
             }
         }
@@ -314,6 +373,10 @@ final class LoadWriter implements AutoCloseable {
     private void writeBySource(LoadedType type, LoadedRows loaded) {
         var edgeType = (EdgeType) type.type();
         var check = new EndpointCheck(branchOverlay, edgeType.from(), nodes);
+        boolean canBeStale =
+                input.merge()
+                        .filter(merge -> merge.isRewritten().test(edgeType.number()))
+                        .isPresent();
         LoadedRow next = loaded.peek(type);
         while (next != null) {
             LoadedRow first = next;
@@ -332,7 +395,7 @@ final class LoadWriter implements AutoCloseable {
                 }
                 // the input can keep a relationship whose target it deletes, which the next pass
                 // reports
-                if (changesDegree || (match.hasDeletedEnd() && !isDeleted)) {
+                if (changesDegree || ((match.hasDeletedEnd() || canBeStale) && !isDeleted)) {
                     incoming.add(next.byTarget(), EdgeByTarget.value(kind, next.encodedLocation()));
                 }
                 if (!exists && !isDeleted) {
@@ -407,15 +470,17 @@ final class LoadWriter implements AutoCloseable {
      * @param value from {@link #value}
      */
     private record EdgeByTarget(byte[] key, byte[] value) {
+        private static final List<Change.Kind> KINDS = List.of(Change.Kind.values());
+
         static byte[] value(Change.Kind kind, byte[] encodedLocation) {
             var value = new byte[1 + encodedLocation.length];
-            value[0] = LoadedRow.code(kind);
+            value[0] = (byte) KINDS.indexOf(kind);
             System.arraycopy(encodedLocation, 0, value, 1, encodedLocation.length);
             return value;
         }
 
         Change.Kind kind() {
-            return LoadedRow.kind(value);
+            return KINDS.get(value[0]);
         }
 
         static @Nullable EdgeByTarget read(Iterator<KeyedBytes> sorted) {

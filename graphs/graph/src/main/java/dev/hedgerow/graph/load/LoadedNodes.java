@@ -11,7 +11,7 @@ import java.util.Iterator;
  * The nodes of a bulk load or large merge, sorted by type and key, to be read together with its
  * relationships.
  */
-public final class LoadedNodes implements AutoCloseable {
+final class LoadedNodes implements AutoCloseable {
     private static final byte THERE = 0;
     private static final byte NEW = 1;
     private static final byte GONE = 2;

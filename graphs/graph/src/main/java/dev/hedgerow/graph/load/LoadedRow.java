@@ -2,7 +2,6 @@ package dev.hedgerow.graph.load;
 
 import dev.hedgerow.disk.KeyedBytes;
 import dev.hedgerow.files.RowOperation;
-import dev.hedgerow.graph.Change;
 import dev.hedgerow.graph.storage.BranchOverlay;
 import dev.hedgerow.graph.storage.Ref;
 import dev.hedgerow.graph.storage.Ref.EdgeRef;
@@ -43,9 +42,8 @@ import org.jspecify.annotations.Nullable;
  * are stored, has the tuple with the numbers of its properties. In its place, a {@linkplain
  * #validated validated} row has its unique entry.
  *
- * <p>The first byte has two meanings. In a load it holds what the input asks for, such as {@link
- * #mustBeAbsent}, and {@link LoadWriter} finds out what that changes. In a merge it holds the
- * {@link #kind} of a change that is decided already. The records exist only in temporary files.
+ * <p>The flags hold what the input asks for, such as {@link #mustBeAbsent}, and {@link LoadWriter}
+ * finds out what that changes. The records exist only in temporary files.
  */
 public final class LoadedRow {
     private static final int HEADER_BYTES = 3;
@@ -58,11 +56,6 @@ public final class LoadedRow {
 
     private static final int REFUSED = 64;
     private static final int VALIDATED = 128;
-
-    // A row of a merge has its result instead of the flags.
-    private static final byte INSERTED = 0x40;
-    private static final byte UPDATED = (byte) 0x80;
-    private static final byte DELETED = (byte) 0xc0;
 
     /** The location of a row that comes from a merge, in violations. */
     public static final String MERGE_LOCATION = "merge";
@@ -153,7 +146,7 @@ public final class LoadedRow {
         return value(MUST_BE_ABSENT | VALIDATED, location, Optional.empty(), content.bytes());
     }
 
-    /** For a load: whether the row is from {@link #validated}. */
+    /** Whether the row is from {@link #validated}. */
     boolean isValidated() {
         return value[0] == (byte) (MUST_BE_ABSENT | VALIDATED);
     }
@@ -201,16 +194,6 @@ public final class LoadedRow {
                 MUST_BE_PRESENT | DELETION, location, Optional.empty(), BranchOverlay.TOMBSTONE);
     }
 
-    /** The result of a merge for a row, in its stored form; empty if it is deleted. */
-    public static byte[] value(Change.Kind kind, byte[] row) {
-        return ByteBuffer.allocate(HEADER_BYTES + ENCODED_MERGE_LOCATION.length + row.length)
-                .put(code(kind))
-                .putShort((short) ENCODED_MERGE_LOCATION.length)
-                .put(ENCODED_MERGE_LOCATION)
-                .put(row)
-                .array();
-    }
-
     /** Decodes a row. The type must match its key. */
     public static LoadedRow read(LoadedType type, KeyedBytes sorted) {
         assert type.has(sorted.key()) : "a row of another type is read as " + type.type().name();
@@ -221,49 +204,27 @@ public final class LoadedRow {
         return type;
     }
 
-    /** The result of the merge for a row. */
-    public Change.Kind kind() {
-        return kind(value);
-    }
-
-    /** The same for a value of {@link #value(Change.Kind, byte[])}. */
-    public static Change.Kind kind(byte[] value) {
-        return switch (value[0]) {
-            case INSERTED -> Change.Kind.INSERTED;
-            case UPDATED -> Change.Kind.UPDATED;
-            default -> Change.Kind.DELETED;
-        };
-    }
-
-    static byte code(Change.Kind kind) {
-        return switch (kind) {
-            case INSERTED -> INSERTED;
-            case UPDATED -> UPDATED;
-            case DELETED -> DELETED;
-        };
-    }
-
-    /** For a load: whether the row must not exist. */
+    /** Whether the row must not exist. */
     boolean mustBeAbsent() {
         return (value[0] & MUST_BE_ABSENT) != 0;
     }
 
-    /** For a load: whether the row must exist. */
+    /** Whether the row must exist. */
     boolean mustBePresent() {
         return (value[0] & MUST_BE_PRESENT) != 0;
     }
 
-    /** For a load: whether the row is deleted. */
+    /** Whether the row is deleted. */
     boolean isDeletion() {
         return (value[0] & DELETION) != 0;
     }
 
-    /** For a load: whether the row has only its key, because a value is invalid. */
+    /** Whether the row has only its key, because a value is invalid. */
     boolean isRefused() {
         return (value[0] & REFUSED) != 0;
     }
 
-    /** For a load: whether the row has only some properties. */
+    /** Whether the row has only some properties. */
     public boolean isPartial() {
         return (value[0] & PARTIAL) != 0;
     }
@@ -273,12 +234,12 @@ public final class LoadedRow {
         return (value[0] & COMPLETE) != 0;
     }
 
-    /** For a load: the same row with all its properties. */
+    /** The same row with all its properties. */
     LoadedRow whole(byte[] row) {
         return new LoadedRow(type, key, value(0, encodedLocation(), Optional.empty(), row));
     }
 
-    /** For a load: the commit that must have written the stored row. */
+    /** The commit that must have written the stored row. */
     Optional<CommitTimestamp> ifVersion() {
         return (value[0] & HAS_VERSION) == 0
                 ? Optional.empty()

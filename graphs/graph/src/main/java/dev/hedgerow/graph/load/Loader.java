@@ -656,7 +656,8 @@ public final class Loader {
                         input.sync(),
                         input.validator.unread(),
                         input.plan.isPresent() ? input.plan.get()::written : input::written,
-                        input::deleted),
+                        input::deleted,
+                        Optional.empty()),
                 violations);
     }
 

@@ -51,6 +51,17 @@ public final class PeekingCursor {
         }
     }
 
+    /** Takes the records with the next key, and returns the last of them; null at the end. */
+    public @Nullable KeyedBytes takeLast() {
+        KeyedBytes last = next;
+        for (advance();
+                last != null && next != null && Arrays.equals(last.key(), next.key());
+                advance()) {
+            last = next;
+        }
+        return last;
+    }
+
     /** Whether a record has the key. Keys must be requested in ascending order. */
     public boolean has(byte[] key) {
         while (next != null && Arrays.compareUnsigned(next.key(), key) < 0) {

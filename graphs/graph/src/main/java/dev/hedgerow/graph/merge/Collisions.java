@@ -8,7 +8,6 @@ import dev.hedgerow.graph.storage.Ref.NodeRef;
 import dev.hedgerow.graph.storage.Sizes;
 import dev.hedgerow.kernel.CacheBudget;
 import dev.hedgerow.schema.OpenRow;
-import java.util.List;
 import java.util.Objects;
 import java.util.UUID;
 import java.util.function.BiPredicate;
@@ -50,10 +49,7 @@ final class Collisions {
         }
         boolean hasEnds = true;
         if (row.ref() instanceof EdgeRef edge && sides.rows().of(edge).isOpen()) {
-            for (NodeRef end :
-                    List.of(
-                            sides.rows().endOf(edge.type(), edge.from(), true),
-                            sides.rows().endOf(edge.type(), edge.to(), false))) {
+            for (NodeRef end : sides.ends(edge)) {
                 hasEnds &= !isDerived(end) || nodes.get(end, this::acceptsRelationships);
             }
         }
@@ -76,7 +72,7 @@ final class Collisions {
     private boolean isUntouched(RowVersions row) {
         return Objects.equals(row.ours(), row.base())
                 && !(row.ref() instanceof NodeRef node
-                        && sides.anyEdge(sides.ours(), node, this::isChangedHere));
+                        && sides.edges(sides.ours(), node).anyMatch(this::isChangedHere));
     }
 
     private boolean isChangedHere(Ref edge) {

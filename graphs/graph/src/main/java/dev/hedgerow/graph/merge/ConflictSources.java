@@ -40,17 +40,10 @@ record ConflictSources(GraphContext graphContext, List<State> base, State ours, 
                                 ? new Ref.NodeRef(ref.type(), Tuple.ofAll(node.key()))
                                 : ref;
                 complete.add(
-                        new MergeConflict(
-                                conflict.id(),
-                                conflict.kind(),
-                                conflict.entity(),
-                                conflict.property(),
-                                conflict.base().with(base(origins, each, part)),
-                                conflict.ours().with(origins.of(ours, our, part)),
-                                conflict.theirs().with(origins.of(theirs, ref, part)),
-                                conflict.digest(),
-                                conflict.problem(),
-                                conflict.row()));
+                        conflict.withCommits(
+                                base(origins, each, part),
+                                origins.of(ours, our, part),
+                                origins.of(theirs, ref, part)));
             }
         }
         return complete;

@@ -223,8 +223,7 @@ final class Conflicts {
      */
     BiPredicate<Ref, Ref> duplicates(Function<Ref, RowVersions> read) {
         return (one, other) ->
-                isOfBranches
-                        && one instanceof Ref.NodeRef
+                one instanceof Ref.NodeRef
                         && rowMapper.of(one).isOpen()
                         && (duplicate(read.apply(one), read.apply(other))
                                 || duplicate(read.apply(other), read.apply(one)));

@@ -105,33 +105,20 @@ public final class ImportConflicts {
         var state = new ValueOrigins.State(target.branch(), target.timestamp());
         List<MergeConflict> listed =
                 new ConflictSources(context, List.of(), state, state)
-                        .of(all.listed()).stream()
-                                .map(each ->
-                                        new MergeConflict(
-                                                each.id(),
-                                                each.kind(),
-                                                each.entity(),
-                                                each.property(),
-                                                each.base(),
-                                                each.ours(),
-                                                each.theirs().with(Optional.empty()),
-                                                each.digest(),
-                                                each.property()
-                                                        .map(name ->
-                                                                "%s: the graph and the files have set %s to different values"
-                                                                        .formatted(
-                                                                                each.row()
-                                                                                        .map(
-                                                                                                OpenRow
-                                                                                                        ::caption)
-                                                                                        .orElseGet(
-                                                                                                each
-                                                                                                                .entity()
-                                                                                                        ::toString),
-                                                                                name))
-                                                        .orElseGet(each::problem),
-                                                each.row()))
-                                .toList();
+                        .of(all.listed()).stream().map(ImportConflicts::ofImport).toList();
         return new MergeOutcome.Conflicts(listed, all.total());
+    }
+
+    /** The files have no commit, and are no branch. */
+    private static MergeConflict ofImport(MergeConflict conflict) {
+        String caption =
+                conflict.row().map(OpenRow::caption).orElseGet(conflict.entity()::toString);
+        return conflict.withCommits(Optional.empty(), conflict.ours().commit(), Optional.empty())
+                .withProblem(
+                        conflict.property()
+                                .map(name ->
+                                        "%s: the graph and the files have set %s to different values"
+                                                .formatted(caption, name))
+                                .orElseGet(conflict::problem));
     }
 }

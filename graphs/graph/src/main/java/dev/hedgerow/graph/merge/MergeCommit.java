@@ -5,10 +5,13 @@ import dev.hedgerow.graph.MergeOutcome;
 import dev.hedgerow.graph.MergeRequest;
 import dev.hedgerow.graph.MergeRequest.Resolution;
 import dev.hedgerow.graph.storage.BranchOverlay;
+import dev.hedgerow.graph.storage.BranchRecord;
 import dev.hedgerow.graph.storage.CommitCodec;
 import dev.hedgerow.graph.storage.GraphContext;
 import dev.hedgerow.graph.storage.IdempotencyRecord;
 import dev.hedgerow.kernel.CommitTimestamp;
+import dev.hedgerow.kernel.Failure;
+import dev.hedgerow.kernel.HedgerowException;
 import dev.hedgerow.schema.Property.MergePolicy;
 import dev.hedgerow.schema.Schema;
 import dev.hedgerow.store.Store.Outcome;
@@ -85,6 +88,18 @@ final class MergeCommit {
         }
     }
 
+    /** The branch as the transaction reads it. Fails if it was deleted. */
+    static BranchRecord same(Transaction tx, GraphContext graphContext, BranchRecord branch) {
+        BranchRecord current = BranchRecord.readable(tx, graphContext.id(), branch.name());
+        if (current.number() != branch.number()) {
+            throw HedgerowException.of(
+                    Failure.BRANCH_NOT_FOUND,
+                    "The branch '%s' was deleted concurrently; nothing was written"
+                            .formatted(branch.name()));
+        }
+        return current;
+    }
+
     /** Ends the transaction unless both branches have the requested heads. */
     static void checkHeads(BranchOverlay ours, BranchOverlay theirs, MergeRequest request) {
         checkHead(ours, request.into(), request.ifHeads().into());
@@ -92,7 +107,8 @@ final class MergeCommit {
     }
 
     /** Ends the transaction unless the branch has the requested head. */
-    static void checkHead(BranchOverlay state, String branch, Optional<CommitTimestamp> requested) {
+    private static void checkHead(
+            BranchOverlay state, String branch, Optional<CommitTimestamp> requested) {
         if (requested.isPresent()) {
             CommitTimestamp head = state.head();
             if (!head.equals(requested.get())) {

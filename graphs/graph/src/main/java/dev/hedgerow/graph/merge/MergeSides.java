@@ -7,13 +7,11 @@ import dev.hedgerow.graph.migration.DroppedWrites;
 import dev.hedgerow.graph.migration.MergeSchemas;
 import dev.hedgerow.graph.migration.RowConverter;
 import dev.hedgerow.graph.storage.BranchOverlay;
-import dev.hedgerow.graph.storage.GraphKeys;
 import dev.hedgerow.graph.storage.Ref;
 import dev.hedgerow.graph.storage.Ref.EdgeRef;
 import dev.hedgerow.graph.storage.Ref.NodeRef;
 import dev.hedgerow.graph.storage.RowMapper;
 import dev.hedgerow.kernel.CommitTimestamp;
-import dev.hedgerow.schema.EdgeType;
 import dev.hedgerow.schema.EntityType;
 import dev.hedgerow.schema.Schema;
 import dev.hedgerow.store.Reader.Entry;
@@ -23,7 +21,9 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -45,9 +45,30 @@ record MergeSides(
 
     /** The three versions of one row, in the schema after the merge. */
     RowVersions versions(Ref ref) {
-        Schema result = rows().schema();
-        return versions(
-                ref, joined(ref, result), read(ours, ref, result), read(theirs, ref, result));
+        return aligned(stored(ref, state -> read(state, ref)));
+    }
+
+    /**
+     * The three versions of a row, whichever entities they are.
+     *
+     * @param read gives the row of a state, in the schema after the merge
+     */
+    RowVersions stored(Ref ref, Function<BranchOverlay, @Nullable Map<Integer, Object>> read) {
+        Map<Integer, Object> before = recomputed(ref, rows().schema(), base.read(read));
+        return new RowVersions(ref, before, read.apply(ours), read.apply(theirs));
+    }
+
+    /** See {@link Incarnations#aligned}. */
+    RowVersions aligned(RowVersions stored) {
+        return new Incarnations(this::base, ours, theirs, rows(), inherited, stored.ref())
+                .aligned(stored.base(), stored.ours(), stored.theirs());
+    }
+
+    /** Whether the row is a node that exactly one side has deleted, or can have deleted. */
+    boolean isDeletedOnOneSide(RowVersions row) {
+        return row.ref() instanceof NodeRef
+                && (row.base() != null || row.isRecreated() || base.isVirtual())
+                && (row.ours() == null) != (row.theirs() == null);
     }
 
     /** Whether the merged branch has another version of a row than the base. */
@@ -57,31 +78,13 @@ record MergeSides(
                 && !Objects.equals(base(ref, result), read(theirs, ref, result));
     }
 
-    /**
-     * The three versions of a row, if they were read already.
-     *
-     * @param before as {@link MergeBase.State#read} gives it
-     */
-    RowVersions versions(
-            Ref ref,
-            @Nullable Map<Integer, Object> before,
-            @Nullable Map<Integer, Object> our,
-            @Nullable Map<Integer, Object> their) {
-        return new Incarnations(this::base, ours, theirs, rows(), inherited, ref)
-                .aligned(recomputed(ref, rows().schema(), before), our, their);
-    }
-
     /** The row of the base, in the schema after the merge. */
     @Nullable Map<Integer, Object> base(Ref ref) {
         return base(ref, rows().schema());
     }
 
     private @Nullable Map<Integer, Object> base(Ref ref, Schema to) {
-        return recomputed(ref, to, joined(ref, to));
-    }
-
-    private @Nullable Map<Integer, Object> joined(Ref ref, Schema to) {
-        return base.read(state -> read(state, ref, to));
+        return recomputed(ref, to, base.read(state -> read(state, ref, to)));
     }
 
     /**
@@ -133,28 +136,21 @@ record MergeSides(
                 .orElse(null);
     }
 
-    /** Whether a relationship of a node in one of the states passes a test. */
-    boolean anyEdge(BranchOverlay state, NodeRef node, Predicate<EdgeRef> test) {
-        for (EdgeType type : rows().schema().edges()) {
-            boolean leaves = type.from().number() == node.type();
-            if (leaves) {
-                for (Entry entry : state.scan(space -> space.outgoing(type.number(), node.key()))) {
-                    if (test.test(GraphKeys.edge(entry.key()))) {
-                        return true;
-                    }
-                }
-            }
-            if (type.to().number() == node.type()) {
-                for (Entry entry : state.scan(space -> space.incoming(type.number(), node.key()))) {
-                    EdgeRef edge = GraphKeys.incoming(entry.key());
-                    boolean isLoop = leaves && edge.from().equals(edge.to());
-                    if (!isLoop && test.test(edge)) {
-                        return true;
-                    }
-                }
-            }
-        }
-        return false;
+    /** The values of a state's stored row, in the schema after the merge. */
+    @Nullable Map<Integer, Object> decode(BranchOverlay state, Ref ref, Optional<Entry> row) {
+        return row.isEmpty() ? null : schemas.read(state, ref, row.get().value(), rows().schema());
+    }
+
+    /** The source and the target of a relationship. */
+    List<NodeRef> ends(EdgeRef edge) {
+        return List.of(
+                rows().endOf(edge.type(), edge.from(), true),
+                rows().endOf(edge.type(), edge.to(), false));
+    }
+
+    /** The stored relationships of a node in a state, each once. They are read on demand. */
+    Stream<EdgeRef> edges(BranchOverlay state, NodeRef node) {
+        return rows().edges(state, node);
     }
 
     /** Reports the writes of either side to what the other one has dropped. */

@@ -1,6 +1,7 @@
 package dev.hedgerow.graph.merge;
 
 import dev.hedgerow.graph.Commit;
+import dev.hedgerow.graph.EntityKey;
 import dev.hedgerow.graph.MergeRequest;
 import dev.hedgerow.graph.MergeRequest.Source;
 import dev.hedgerow.graph.ViewAddress;
@@ -28,31 +29,17 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.function.Function;
+import java.util.function.Consumer;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Base and theirs of a three-way merge of any size: those of another branch, or the states around
- * one commit.
+ * Base and theirs of a three-way merge of any size: those of another branch, the states around one
+ * commit, or the target and an earlier state of it.
  */
 sealed interface MergeSource {
-    /**
-     * The branch that gets the merge, and where the other states are read.
-     *
-     * @param catalog reads branches and schemas; in a transaction with conflicts
-     * @param now the same state, without conflicts
-     * @param past opens earlier snapshots
-     */
-    record Target(
-            BranchRecord into,
-            BranchOverlay ours,
-            Reader catalog,
-            Reader now,
-            Function<CommitTimestamp, Reader> past) {}
-
-    static MergeSource of(GraphContext context, MergeRequest request, Target target) {
+    static MergeSource of(GraphContext context, MergeRequest request, MergeTarget target) {
         return request.source() == Source.BRANCH
                 ? new OfBranch(context, request, target)
                 : new OfCommit(context, request, target);
@@ -78,25 +65,44 @@ sealed interface MergeSource {
      */
     boolean eachChanged(Predicate<Ref> more);
 
+    /** Passes all rows of {@link #eachChanged}. */
+    default void forEachChanged(Consumer<Ref> row) {
+        var _ =
+                eachChanged(ref -> {
+                    row.accept(ref);
+                    return true;
+                });
+    }
+
+    /** Whether the target gets all commits of a branch, so that it can be fast-forwarded. */
+    default boolean isWholeBranch() {
+        return false;
+    }
+
     /** The schema after the merge. */
     SchemaMerge.Result schema();
 
     /**
-     * Whether the merge needs a commit although no row of the branch changes.
+     * Whether the merge needs a commit although neither rows nor the schema of the branch change.
      *
-     * @param changed the number of rows that can differ
+     * @param hasRows whether any row can differ
      */
-    boolean needsCommit(long changed);
+    default boolean needsCommit(boolean hasRows) {
+        return false;
+    }
 
     ConflictSources conflictSources(ValueOrigins.State ours);
 
-    /** Whether decisions that were made outside the transaction are still right. */
-    boolean isCurrent(Transaction tx, BranchRecord into);
+    /** Whether a base that was found outside the transaction is still right. */
+    default boolean isCurrent(Transaction tx) {
+        return true;
+    }
 
     /**
      * Records in the commit's transaction what the branch contains now. Returns the log entry.
      *
-     * @param keepsRows see {@link MergePlan#keepsRows}; true if it is unknown
+     * @param keepsRows whether the branch keeps a row against the other version, so that the log of
+     *     the merge does not list it; true if that is unknown
      */
     CommitCodec.Head record(Transaction tx, BranchRecord into, boolean keepsRows);
 
@@ -104,14 +110,14 @@ sealed interface MergeSource {
     final class OfBranch implements MergeSource {
         private final GraphContext context;
         private final MergeRequest request;
-        private final Target target;
+        private final MergeTarget target;
         private final BranchRecord from;
         private final BranchOverlay theirs;
         private final CommitTimestamp theirsAt;
         private final MergeBase base;
         private final SchemaMerge.Result schema;
 
-        OfBranch(GraphContext context, MergeRequest request, Target target) {
+        OfBranch(GraphContext context, MergeRequest request, MergeTarget target) {
             this.context = context;
             this.request = request;
             this.target = target;
@@ -122,7 +128,10 @@ sealed interface MergeSource {
                         Failure.INVALID_REQUEST,
                         "The branch '%s' cannot be merged into itself".formatted(named.name()));
             }
-            Reader top = request.part().map(part -> earlier(part.upTo())).orElse(target.now());
+            Reader top =
+                    request.part()
+                            .map(part -> target.earlier(context, request.from(), part.upTo()))
+                            .orElse(target.now());
             theirs = BranchOverlay.of(context, named, top, target.past());
             from = request.part().isEmpty() ? named : theirs.recordOf(context.id(), named);
             theirsAt = top.stamp();
@@ -132,10 +141,9 @@ sealed interface MergeSource {
                             .merged(from, base.state());
         }
 
-        private Reader earlier(CommitTimestamp commit) {
-            var address = new ViewAddress.AtTimestamp(request.from(), commit);
-            return target.past()
-                    .apply(ResolvedView.resolve(target.catalog(), context, address).at());
+        @Override
+        public boolean isWholeBranch() {
+            return request.part().isEmpty();
         }
 
         @Override
@@ -170,12 +178,12 @@ sealed interface MergeSource {
         }
 
         /**
-         * The commit records that the branch contains the other branch's commits, and its schema.
-         * It also replaces several merge bases by one.
+         * The commit records that the branch contains the other branch's commits. It also replaces
+         * several merge bases by one.
          */
         @Override
-        public boolean needsCommit(long changed) {
-            return changed > 0 || schema.isNewTo(target.into()) || base().isVirtual();
+        public boolean needsCommit(boolean hasRows) {
+            return hasRows || base().isVirtual();
         }
 
         @Override
@@ -186,12 +194,11 @@ sealed interface MergeSource {
 
         /** While no other merge into the branch was committed, the merge base stays the same. */
         @Override
-        public boolean isCurrent(Transaction tx, BranchRecord into) {
-            var _ = MergeInputs.same(tx, context, from);
+        public boolean isCurrent(Transaction tx) {
+            var _ = MergeCommit.same(tx, context, from);
             Map<Long, CommitTimestamp> merges =
                     VersionVector.merged(target.now(), target.ours().space());
-            return schema.isCurrent(tx, context, into)
-                    && VersionVector.merged(tx, target.ours().space()).equals(merges);
+            return VersionVector.merged(tx, target.ours().space()).equals(merges);
         }
 
         @Override
@@ -207,6 +214,8 @@ sealed interface MergeSource {
      * state before a merge is that of its own branch, as with {@code -m 1}.
      */
     final class OfCommit implements MergeSource {
+        private static final int SUBJECT_MAX = 200;
+
         private final GraphContext context;
         private final MergeRequest request;
         private final Layer log;
@@ -215,11 +224,11 @@ sealed interface MergeSource {
         private final ValueOrigins.State theirState;
         private final BranchOverlay base;
         private final BranchOverlay theirs;
-        private final Target target;
+        private final MergeTarget target;
         private final SchemaMerge.Result schema;
         private MergeBase.@Nullable State ancestor;
 
-        OfCommit(GraphContext context, MergeRequest request, Target target) {
+        OfCommit(GraphContext context, MergeRequest request, MergeTarget target) {
             this.context = context;
             this.request = request;
             this.target = target;
@@ -347,18 +356,8 @@ sealed interface MergeSource {
         }
 
         @Override
-        public boolean needsCommit(long changed) {
-            return schema.isNewTo(target.into());
-        }
-
-        @Override
         public ConflictSources conflictSources(ValueOrigins.State ours) {
             return new ConflictSources(context, List.of(baseState), ours, theirState);
-        }
-
-        @Override
-        public boolean isCurrent(Transaction tx, BranchRecord into) {
-            return schema.isCurrent(tx, context, into);
         }
 
         @Override
@@ -368,16 +367,8 @@ sealed interface MergeSource {
                     commit.message()
                             .lines()
                             .findFirst()
-                            .map(line ->
-                                    ": "
-                                            + line.substring(
-                                                    0,
-                                                    line.offsetByCodePoints(
-                                                            0,
-                                                            Math.min(
-                                                                    200,
-                                                                    line.codePointCount(
-                                                                            0, line.length())))))
+                            .map(line -> line.codePoints().limit(SUBJECT_MAX).toArray())
+                            .map(line -> ": " + new String(line, 0, line.length))
                             .orElse("");
             String message =
                     request.message().isEmpty()
@@ -385,6 +376,88 @@ sealed interface MergeSource {
                             : request.message();
             return new CommitCodec.Head(
                     request.actor(), message, Optional.empty(), schema.version());
+        }
+    }
+
+    /**
+     * An earlier state of the target. The target itself is the base, so every row gets its earlier
+     * version, and there are no conflicts.
+     */
+    final class OfEarlierState implements MergeSource {
+        private final GraphContext context;
+        private final MergeRequest request;
+        private final BranchOverlay earlier;
+        private final Optional<Set<EntityKey>> part;
+        private final BranchOverlay base;
+        private final SchemaMerge.Result schema;
+
+        /**
+         * @param part the rows that return, if not all; the schema then stays
+         */
+        OfEarlierState(
+                GraphContext context,
+                MergeRequest request,
+                MergeTarget target,
+                BranchOverlay earlier,
+                Optional<Set<EntityKey>> part) {
+            this.context = context;
+            this.request = request;
+            this.earlier = earlier;
+            this.part = part;
+            base = target.snapshot(context);
+            BranchRecord into = target.into();
+            if (part.isEmpty() && base.logEntry(earlier.head()).isEmpty()) {
+                throw HedgerowException.of(
+                        Failure.INVALID_REQUEST,
+                        "The branch '%s' does not have the commit %s in its history: see 'log', or merge the branch that has it"
+                                .formatted(into.name(), earlier.head()));
+            }
+            int version = part.isPresent() ? into.schemaVersion() : earlier.schemaVersion();
+            schema = SchemaMerge.reverted(target.catalog(), context, into, version);
+        }
+
+        @Override
+        public CommitTimestamp commit() {
+            return earlier.head();
+        }
+
+        @Override
+        public BranchOverlay theirs() {
+            return earlier;
+        }
+
+        @Override
+        public MergeBase.State base() {
+            return MergeBase.State.of(base);
+        }
+
+        @Override
+        public boolean eachChanged(Predicate<Ref> more) {
+            if (part.isPresent()) {
+                return part.get().stream().map(new KeyParser(schema.rows())::ref).allMatch(more);
+            }
+            return History.eachChangedSince(
+                    base, base.lineage().commonUntil(earlier.lineage()), more);
+        }
+
+        @Override
+        public SchemaMerge.Result schema() {
+            return schema;
+        }
+
+        @Override
+        public ConflictSources conflictSources(ValueOrigins.State ours) {
+            return new ConflictSources(context, List.of(), ours, ours);
+        }
+
+        @Override
+        public CommitCodec.Head record(Transaction tx, BranchRecord into, boolean keepsRows) {
+            // reads the head, so that no commit between the snapshot and this one survives
+            var _ = BranchOverlay.of(context, into, tx).head();
+            schema.write(tx, context, into);
+            return new CommitCodec.Head(
+                            request.actor(), request.message(), Optional.empty(), schema.version())
+                    .with(request.provenance());
         }
     }
 }

@@ -26,8 +26,7 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.UUID;
 import java.util.function.Consumer;
-import java.util.stream.Stream;
-import org.jspecify.annotations.Nullable;
+import java.util.function.Predicate;
 
 /**
  * Finds the rows that one side has deleted, and that the other side has deleted and created again
@@ -61,34 +60,36 @@ final class RecreatedRows implements AutoCloseable {
     private final MergeSides sides;
     private final RowMapper rows;
     private final ThreeWayMerge threeWayMerge;
-    private final KeptEdges keptEdges;
+    private final Predicate<NodeRef> exists;
 
     /** Keys of fingerprint, section, owner, type and row key. */
     private final ExternalSorter sorter;
 
     private final Set<Integer> deletedTypes = new HashSet<>();
 
+    /**
+     * @param exists whether the result of the merge has a node
+     */
     RecreatedRows(
             MergeSides sides,
             ThreeWayMerge threeWayMerge,
-            KeptEdges keptEdges,
+            Predicate<NodeRef> exists,
             LoadRequest.Limits limits) {
         this.sides = sides;
         this.rows = sides.rows();
         this.threeWayMerge = threeWayMerge;
-        this.keptEdges = keptEdges;
+        this.exists = exists;
         sorter = new ExternalSorter(limits.folder(), limits.partBytes());
     }
 
     /** Receives each merged row, before {@link Incarnations} aligns its versions. */
-    void observe(
-            Ref ref,
-            @Nullable Map<Integer, Object> base,
-            @Nullable Map<Integer, Object> ours,
-            @Nullable Map<Integer, Object> theirs) {
-        if (base != null && ours == null && theirs == null && canGetNewId(rows.of(ref).type())) {
-            deletedTypes.add(ref.type());
-            add(ref, base, Owner.BASE);
+    void observe(RowVersions row) {
+        if (row.base() != null
+                && row.ours() == null
+                && row.theirs() == null
+                && canGetNewId(rows.of(row.ref()).type())) {
+            deletedTypes.add(row.ref().type());
+            add(row.ref(), row.base(), Owner.BASE);
         }
     }
 
@@ -187,7 +188,7 @@ final class RecreatedRows implements AutoCloseable {
 
     private void settle(Ref ref, boolean isOurs, Consumer<Ref> discard) {
         // their relationship without an end has a conflict with the same id already
-        if (!isOurs && ref instanceof EdgeRef edge && !ends(edge).allMatch(keptEdges::exists)) {
+        if (!isOurs && ref instanceof EdgeRef edge && !sides.ends(edge).stream().allMatch(exists)) {
             return;
         }
         Map<Integer, Object> values = sides.read(side(isOurs), ref);
@@ -205,28 +206,20 @@ final class RecreatedRows implements AutoCloseable {
         }
         discard.accept(ref);
         if (ref instanceof NodeRef node) {
-            var _ =
-                    sides.anyEdge(
-                            side(isOurs),
-                            node,
-                            edge -> {
-                                discard.accept(edge);
-                                return false;
-                            });
+            sides.edges(side(isOurs), node).forEach(discard);
         }
-    }
-
-    private Stream<NodeRef> ends(EdgeRef edge) {
-        return Stream.of(
-                rows.endOf(edge.type(), edge.from(), true),
-                rows.endOf(edge.type(), edge.to(), false));
     }
 
     private String fingerprint(Ref ref, Map<Integer, Object> values) {
         EntityType type = rows.of(ref).type();
         Tuple parts = Tuple.of(ref.type(), rows.encode(ref, comparable(type, values)));
         if (ref instanceof EdgeRef edge) {
-            parts = parts.with(Tuple.ofAll(ends(edge).map(this::fingerprintOfEnd).toList()));
+            parts =
+                    parts.with(
+                            Tuple.ofAll(
+                                    sides.ends(edge).stream()
+                                            .map(this::fingerprintOfEnd)
+                                            .toList()));
             parts = hasOwnId(type) ? parts : parts.with(edge.key());
         }
         return HexFormat.of().formatHex(IdempotencyRecord.newDigest().digest(parts.encode()));

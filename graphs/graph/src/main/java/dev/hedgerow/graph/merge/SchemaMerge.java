@@ -55,11 +55,6 @@ final class SchemaMerge {
             return rows.schema().version();
         }
 
-        /** What changes for the target branch. */
-        List<SchemaStep> steps() {
-            return Schemas.compare(before, rows.schema());
-        }
-
         /** Whether the branch has another schema. */
         boolean isNewTo(BranchRecord branch) {
             return version() != branch.schemaVersion();

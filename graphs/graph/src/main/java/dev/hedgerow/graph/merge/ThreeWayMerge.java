@@ -64,6 +64,7 @@ final class ThreeWayMerge {
     private final boolean isRevert;
     private Consumer<Ref.NodeRef> joins = _ -> {};
     private Consumer<RowVersions> absorbed = _ -> {};
+    private @Nullable ThreeWayMerge silent;
 
     /**
      * The merge policies of the target branch apply, so that the merged branch cannot resolve its
@@ -100,33 +101,22 @@ final class ThreeWayMerge {
         return conflicts;
     }
 
-    /**
-     * Whether their side wins a conflict of whole rows.
-     *
-     * @param row reads the versions, if the resolution depends on them
-     */
-    boolean takesTheirs(Ref ref, Supplier<RowVersions> row) {
+    /** Whether their side wins a conflict of whole rows. */
+    boolean takesTheirs(RowVersions row) {
         return conflicts.choice(
-                        rowMapper.key(ref).toString(),
-                        () -> conflicts.digest(row.get(), RowVersions.WHOLE_ROW))
+                        rowMapper.key(row.ref()).toString(),
+                        () -> conflicts.digest(row, RowVersions.WHOLE_ROW))
                 instanceof Resolution.Theirs;
     }
 
-    /** Whether {@link #merge} would return a row. Records no conflict. */
-    boolean exists(RowVersions row) {
-        boolean ours = row.ours() != null;
-        if (ours == (row.theirs() != null) || Objects.equals(row.theirs(), row.base())) {
-            return ours;
+    /** A merge with the same results, whose conflicts, violations and joins are not reported. */
+    ThreeWayMerge silent() {
+        if (silent == null) {
+            var unlisted =
+                    new MergePreview.Page(MergePreview.Page.FIRST.changes(), 0, Optional.empty());
+            silent = new ThreeWayMerge(sides, request, violations.fresh(), unlisted);
         }
-        if (Objects.equals(row.ours(), row.base())) {
-            return !ours;
-        }
-        String id = rowMapper.key(row.ref()).toString();
-        return switch (conflicts.choice(id, () -> conflicts.digest(row, RowVersions.WHOLE_ROW))) {
-            case Resolution.Theirs _ -> !ours;
-            case Resolution.Base _ -> true;
-            case null, default -> ours;
-        };
+        return silent;
     }
 
     /**
@@ -202,11 +192,7 @@ final class ThreeWayMerge {
         if (rowMapper.schema().find(subject.type()).isEmpty()) {
             return row.ours();
         }
-        var unlisted =
-                new MergePreview.Page(MergePreview.Page.FIRST.changes(), 0, Optional.empty());
-        Map<Integer, Object> visible =
-                new ThreeWayMerge(sides, request, violations.fresh(), unlisted)
-                        .choose(sides.versions(subject));
+        Map<Integer, Object> visible = silent().choose(sides.versions(subject));
         try (var datasets = new Datasets(sides.schemas().context(), sides.ours(), rowMapper)) {
             return datasets.baseline(row.ref().tuple().string(0))
                     .merge(subject, row.base(), row.ours(), row.theirs(), visible);

@@ -13,7 +13,7 @@
  * merge         the best common ancestor   the source branch          MergeBase
  * cherry-pick   the state before a commit  the state after it         MergeSource
  * revert        the state after a commit   the state before it        MergeSource
- * revert --to   ours                       an earlier state of ours   Reversion
+ * revert --to   ours                       an earlier state of ours   MergeSource
  * </pre>
  *
  * <p>For each property, the side that differs from the base wins ({@link ThreeWayMerge}). Two
@@ -36,16 +36,18 @@
  *       SchemaMerge} merges the schemas of the same three states, and all three versions of a row
  *       are converted to the result.
  *   <li>The commit log lists the keys that theirs has changed since the base.
- *   <li>In a <i>small</i> merge, {@link MergePlan} merges these rows, and the same transaction
+ *   <li>{@link MergeResolver} decides these rows in key order, and those that depend on them. It is
+ *       the same for every request and size (decision 0171).
+ *   <li>A <i>small</i> merge stages the result in its transaction ({@link StagedMerge}), which
  *       checks the constraints and commits ({@link MergeCommit}). If ours is the base, the outcome
  *       can be a fast-forward: still a new commit, but one that can reuse the cached columns of
  *       theirs.
  *   <li>The merge is <i>large</i> if it has more than 100,000 keys, exceeds the bytes of a
  *       transaction, or must read whole types for the new schema. The transaction is then
  *       abandoned, and {@link BulkMerge} starts over: it locks the rows of ours, opens a snapshot,
- *       and runs {@link MergeDecisions}, {@link DeletedNodeConflicts} and {@link MergeWriter} over
- *       externally sorted keys. The rows go to a bulk load, as in {@link dev.hedgerow.graph.load},
- *       and one small transaction publishes them. That is the commit point.
+ *       and sorts the result externally ({@link SortedResult}). It is checked and written as a load
+ *       of {@link dev.hedgerow.graph.load} is, and one small transaction publishes it. That is the
+ *       commit point.
  * </ol>
  *
  * <p>A preview takes the same steps without lock and commit ({@link PreviewedChanges}).
@@ -57,7 +59,7 @@
  *       together.
  *   <li>Small and large merges have the same result.
  *   <li>No relationship lacks an end. A node that stays against a deletion keeps the relationships
- *       that were deleted with it ({@link KeptEdges}).
+ *       that were deleted with it.
  *   <li>The base is exact. If the store no longer keeps it, the merge fails with {@code
  *       history_gone}, because an older base would undo changes.
  * </ul>

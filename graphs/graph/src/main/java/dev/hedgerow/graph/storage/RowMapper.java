@@ -14,6 +14,7 @@ import dev.hedgerow.graph.storage.Ref.EdgeRef;
 import dev.hedgerow.graph.storage.Ref.NodeRef;
 import dev.hedgerow.graph.write.ChangeSet;
 import dev.hedgerow.kernel.CommitTimestamp;
+import dev.hedgerow.kernel.ResourceAccount;
 import dev.hedgerow.schema.EdgeType;
 import dev.hedgerow.schema.EntityType;
 import dev.hedgerow.schema.NodeType;
@@ -21,6 +22,8 @@ import dev.hedgerow.schema.OpenRow;
 import dev.hedgerow.schema.Property;
 import dev.hedgerow.schema.Schema;
 import dev.hedgerow.schema.Values;
+import dev.hedgerow.store.Key;
+import dev.hedgerow.store.KeyRange;
 import dev.hedgerow.store.Reader.Entry;
 import dev.hedgerow.store.Tuple;
 import java.util.HashMap;
@@ -30,9 +33,11 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.UUID;
+import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import java.util.stream.StreamSupport;
 import org.jspecify.annotations.Nullable;
 
 /** Converts stored rows and keys to the form that users see, for one version of a schema. */
@@ -416,5 +421,36 @@ public final class RowMapper {
             }
         }
         return given;
+    }
+
+    /** The stored relationships of a node in a state, each once. They are read on demand. */
+    public Stream<EdgeRef> edges(BranchOverlay state, NodeRef node) {
+        return schema.edges().stream()
+                .flatMap(type -> {
+                    boolean leaves = type.from().number() == node.type();
+                    Stream<EdgeRef> outgoing =
+                            leaves ? outgoing(state, type.number(), node.key()) : Stream.empty();
+                    return type.to().number() != node.type()
+                            ? outgoing
+                            : Stream.concat(
+                                    outgoing,
+                                    keys(state, space -> space.incoming(type.number(), node.key()))
+                                            .map(GraphKeys::incoming)
+                                            .filter(edge ->
+                                                    !(leaves && edge.from().equals(edge.to()))));
+                });
+    }
+
+    /** The stored relationships of a type that leave a node in a state. */
+    public static Stream<EdgeRef> outgoing(BranchOverlay state, int type, Tuple node) {
+        return keys(state, space -> space.outgoing(type, node)).map(GraphKeys::edge);
+    }
+
+    private static Stream<Key> keys(BranchOverlay state, Function<BranchKeys, KeyRange> range) {
+        return StreamSupport.stream(state.scan(range).spliterator(), false)
+                .map(row -> {
+                    ResourceAccount.current().checkpoint();
+                    return row.key();
+                });
     }
 }

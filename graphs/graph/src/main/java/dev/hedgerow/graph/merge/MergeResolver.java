@@ -1,0 +1,297 @@
+package dev.hedgerow.graph.merge;
+
+import com.github.benmanes.caffeine.cache.Cache;
+import com.github.benmanes.caffeine.cache.Caffeine;
+import dev.hedgerow.disk.KeyedBytes;
+import dev.hedgerow.graph.LoadRequest;
+import dev.hedgerow.graph.load.JoinedRow;
+import dev.hedgerow.graph.load.LoadedRow;
+import dev.hedgerow.graph.load.PeekingCursor;
+import dev.hedgerow.graph.storage.BranchOverlay;
+import dev.hedgerow.graph.storage.GraphKeys;
+import dev.hedgerow.graph.storage.Ref;
+import dev.hedgerow.graph.storage.Ref.EdgeRef;
+import dev.hedgerow.graph.storage.Ref.NodeRef;
+import dev.hedgerow.graph.storage.RowMapper;
+import dev.hedgerow.graph.storage.Sizes;
+import dev.hedgerow.kernel.CacheBudget;
+import dev.hedgerow.schema.EntityType;
+import dev.hedgerow.store.ExternalSorter;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Decides every row of a merge of any size. {@link ThreeWayMerge} sees one row at a time; this adds
+ * the rules between rows, above all that a relationship needs its ends.
+ *
+ * <ol>
+ *   <li>The changed relationships are merged in key order. Each inserted or deleted one leaves a
+ *       record at its two ends.
+ *   <li>The changed nodes are merged in key order, joined with these records. A deleted node with
+ *       more relationships than the merge deletes is a conflict: the node stays, or they go too. A
+ *       node that stays against a deletion keeps the relationships that were deleted with it.
+ *   <li>Rows that were created again under a new id can lose against the deletion of their original
+ *       ({@link RecreatedRows}).
+ *   <li>An inserted relationship whose end is missing is a conflict.
+ * </ol>
+ *
+ * <p>Later steps revise earlier results, but never read them. Where a rule needs the result of
+ * another row, it computes that from the three states, so the order of keys cannot matter. Such
+ * point reads occur only around conflicts. Keys are sorted externally, so memory does not depend on
+ * the size of the merge. An instance runs once, on one thread.
+ */
+final class MergeResolver implements AutoCloseable {
+    private static final int CACHE_BYTES = 2 << 20;
+
+    /** The value of a row's own record. That of an inserted relationship's end is its key. */
+    private static final byte[] CHANGED = {};
+
+    /** The value of a record at the end of a deleted relationship, or of a discarded one. */
+    private static final byte[] DELETED = {0};
+
+    /** How a merge reads its states and keeps its result. */
+    interface Rows {
+        /** The row of a state in the merged schema; null if it has none. Keys mostly ascend. */
+        @Nullable Map<Integer, Object> read(BranchOverlay state, Ref ref);
+
+        /** Whether ours has a node that was not {@linkplain #set set}. Keys mostly ascend. */
+        boolean has(NodeRef node);
+
+        /** Sets the result for a row, in place of an earlier one. Null is no row. */
+        void set(
+                Ref ref,
+                @Nullable Map<Integer, Object> ours,
+                @Nullable Map<Integer, Object> result);
+
+        /** Runs for each row that is compared or examined, and can throw to end the merge. */
+        void step();
+    }
+
+    private final MergeSides sides;
+    private final RowMapper mapper;
+    private final ThreeWayMerge threeWay;
+    private final Rows rows;
+    private final RecreatedRows recreated;
+    private final ExternalSorter edges;
+    private final ExternalSorter nodes;
+
+    /** The inserted relationships that may lack an end, and the discarded ones. */
+    private final ExternalSorter dangling;
+
+    /** Whether nodes exist after the merge. Finding out can read all relationships of a hub. */
+    private final Cache<NodeRef, Boolean> existing =
+            Caffeine.newBuilder()
+                    .maximumWeight(CACHE_BYTES)
+                    .weigher((NodeRef node, Boolean _) ->
+                            CacheBudget.weight(100 + Sizes.of(node.key())))
+                    .executor(Runnable::run)
+                    .build();
+
+    MergeResolver(MergeSides sides, ThreeWayMerge threeWay, Rows rows, LoadRequest.Limits limits) {
+        this.sides = sides;
+        this.mapper = sides.rows();
+        this.threeWay = threeWay;
+        this.rows = rows;
+        recreated = new RecreatedRows(sides, threeWay, this::exists, limits);
+        edges = new ExternalSorter(limits.folder(), limits.partBytes());
+        nodes = new ExternalSorter(limits.folder(), limits.partBytes());
+        dangling = new ExternalSorter(limits.folder(), limits.partBytes());
+    }
+
+    /**
+     * Passes the result to the rows, and the conflicts to the three-way merge.
+     *
+     * @param changed passes the rows that can differ between base and theirs; they can repeat
+     * @return whether there is such a row
+     */
+    boolean resolve(Consumer<Consumer<Ref>> changed) {
+        changed.accept(this::add);
+        addScannedTypes();
+        boolean hasRows = edges.count() + nodes.count() > 0;
+        threeWay.onJoin(marker -> rows.set(marker, null, Incarnations.row(marker)));
+        for (var sorted = new PeekingCursor(edges.sorted()); sorted.peek() != null; sorted.skip()) {
+            mergeEdge(Objects.requireNonNull(sorted.peek()).key());
+        }
+        edges.close();
+        for (var sorted = new PeekingCursor(nodes.sorted()); sorted.peek() != null; ) {
+            mergeNode(sorted);
+        }
+        recreated.resolve(changed, rows::step, this::discard);
+        for (var sorted = new PeekingCursor(dangling.sorted()); sorted.peek() != null; ) {
+            checkEnds(sorted);
+        }
+        return hasRows;
+    }
+
+    private void add(Ref ref) {
+        if (mapper.schema().find(ref.type()).isPresent()) {
+            (ref instanceof EdgeRef ? edges : nodes).add(LoadedRow.key(ref), CHANGED);
+        }
+    }
+
+    /** Adds all keys of the types that the merged schema must check or rewrite. */
+    private void addScannedTypes() {
+        for (EntityType type : sides.schemas().scanned()) {
+            for (BranchOverlay side :
+                    sides.schemas().isRewritten(type.number())
+                            ? List.of(sides.ours(), sides.theirs())
+                            : List.of(sides.ours())) {
+                side.scan(space -> space.rows(type))
+                        .forEach(entry -> {
+                            rows.step();
+                            add(GraphKeys.ref(type, entry.key()));
+                        });
+            }
+        }
+    }
+
+    private RowVersions read(Ref ref) {
+        rows.step();
+        RowVersions stored = sides.stored(ref, state -> rows.read(state, ref));
+        recreated.observe(stored);
+        return sides.aligned(stored);
+    }
+
+    private void decide(RowVersions row, @Nullable Map<Integer, Object> result) {
+        if (!Objects.equals(row.ours(), result) || sides.schemas().isRewritten(row.ref().type())) {
+            rows.set(row.ref(), row.ours(), result);
+        }
+    }
+
+    private void delete(Ref ref) {
+        rows.step();
+        rows.set(ref, sides.read(sides.ours(), ref), null);
+    }
+
+    private void mergeEdge(byte[] key) {
+        var edge = (EdgeRef) LoadedRow.ref(key);
+        RowVersions row = read(edge);
+        Map<Integer, Object> result = threeWay.merge(row);
+        decide(row, result);
+        if ((row.ours() == null) != (result == null)) {
+            byte[] value = result == null ? DELETED : key;
+            List<NodeRef> ends = sides.ends(edge);
+            nodes.add(LoadedRow.key(ends.getFirst()), value);
+            // a loop counts once
+            if (!ends.getFirst().equals(ends.getLast())) {
+                nodes.add(LoadedRow.key(ends.getLast()), value);
+            }
+        }
+    }
+
+    /** Takes the records of one node. The sort is stable, so its own record is the first. */
+    private void mergeNode(PeekingCursor sorted) {
+        KeyedBytes first = Objects.requireNonNull(sorted.peek());
+        var node = (NodeRef) LoadedRow.ref(first.key());
+        if (!Arrays.equals(first.value(), CHANGED) && rows.has(node)) {
+            sorted.skip();
+            return;
+        }
+        RowVersions row = read(node);
+        Map<Integer, Object> result = threeWay.merge(row);
+        long deletedEdges = 0;
+        for (; sorted.has(first.key()); sorted.next()) {
+            byte[] value = Objects.requireNonNull(sorted.peek()).value();
+            if (Arrays.equals(value, DELETED)) {
+                deletedEdges++;
+            } else if (result == null && !Arrays.equals(value, CHANGED)) {
+                dangling.add(value, CHANGED);
+            }
+        }
+        if (result == null && row.ours() != null && isHeld(row, node, deletedEdges)) {
+            result = threeWay.checked(node, row.ours());
+        }
+        decide(row, result);
+        if (result != null && sides.isDeletedOnOneSide(row)) {
+            sides.base().states().forEach(base -> sides.edges(base, node).forEach(this::keep));
+        }
+    }
+
+    /** Whether a deleted node stays for its relationships. Otherwise, none of them remains. */
+    private boolean isHeld(RowVersions row, NodeRef node, long deletedEdges) {
+        if (sides.edges(sides.ours(), node).limit(deletedEdges + 1).count() == deletedEdges) {
+            return false;
+        }
+        Optional<String> problem =
+                remainingEdge(node)
+                        .map(mapper::key)
+                        .map("it was deleted there, and has the relationship %s here"::formatted);
+        if (problem.isPresent() && !threeWay.settleWhole(row, problem.get())) {
+            return true;
+        }
+        sides.edges(sides.ours(), node).forEach(this::delete);
+        return false;
+    }
+
+    private Optional<EdgeRef> remainingEdge(NodeRef node) {
+        return sides.edges(sides.ours(), node)
+                .filter(edge -> threeWay.silent().merge(sides.versions(edge)) != null)
+                .findFirst();
+    }
+
+    /** Whether a node exists after the merge. */
+    private boolean exists(NodeRef end) {
+        return existing.get(
+                end,
+                node -> {
+                    RowVersions row = sides.versions(node);
+                    return threeWay.silent().merge(row) != null
+                            || (row.ours() != null
+                                    && !threeWay.takesTheirs(row)
+                                    && remainingEdge(node).isPresent());
+                });
+    }
+
+    /**
+     * A relationship of a kept node was deleted only because the node was. So it stays, unless its
+     * other end goes or it has a conflict of its own.
+     */
+    private void keep(EdgeRef edge) {
+        rows.step();
+        RowVersions row = sides.versions(edge);
+        Map<Integer, Object> values = row.ours() == null ? row.theirs() : row.ours();
+        if (values != null
+                && values.equals(row.base())
+                && values.equals(JoinedRow.settled(values))
+                && sides.ends(edge).stream().allMatch(this::exists)) {
+            rows.set(edge, row.ours(), threeWay.checked(edge, values));
+        }
+    }
+
+    private void discard(Ref ref) {
+        delete(ref);
+        if (ref instanceof EdgeRef) {
+            dangling.add(LoadedRow.key(ref), DELETED);
+        }
+    }
+
+    /** Takes the records of one relationship. To insist on it without its ends is a violation. */
+    private void checkEnds(PeekingCursor sorted) {
+        byte[] key = Objects.requireNonNull(sorted.peek()).key();
+        boolean isDiscarded = false;
+        for (; sorted.has(key); sorted.next()) {
+            isDiscarded |= Arrays.equals(Objects.requireNonNull(sorted.peek()).value(), DELETED);
+        }
+        var edge = (EdgeRef) LoadedRow.ref(key);
+        if (!isDiscarded && !sides.ends(edge).stream().allMatch(this::exists)) {
+            String problem = "it was added there, and one of its endpoints was deleted here";
+            if (!threeWay.settleWhole(sides.versions(edge), problem)) {
+                delete(edge);
+            }
+        }
+    }
+
+    @Override
+    public void close() {
+        try (recreated;
+                edges;
+                nodes) {
+            dangling.close();
+        }
+    }
+}
