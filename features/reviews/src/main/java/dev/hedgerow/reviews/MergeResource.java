@@ -39,14 +39,14 @@ import dev.hedgerow.kernel.Failure;
 import dev.hedgerow.kernel.HedgerowException;
 import dev.hedgerow.store.Transaction;
 import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
-import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * Previews and executes three-way merges: of a branch, of a review, and of one commit as a revert
@@ -284,37 +284,41 @@ final class MergeResource {
         }
         Graph open = authorizer.graph(principal, Privilege.READ, DRY_RUN_MERGE, graph);
         var request = MergeRequest.of(body.from(), into, principal.actor()).source(source);
-        MergePreview preview = preview(principal, open, request, MergePreview.Page.FIRST.visible());
-        Set<String> listed =
-                preview.conflicts().stream().map(MergeConflict::id).collect(Collectors.toSet());
-        boolean all = preview.inConflict() == listed.size();
         for (History.Resolution each : settled) {
             String id = each.entity() + each.property().map(name -> "." + name).orElse("");
             MergeConflict.requireResolvable(id);
-            // In an open graph, :Label.property stands for many conflicts.
-            boolean isListed =
-                    listed.contains(id)
-                            || (id.startsWith(":")
-                                    && preview.conflicts().stream()
-                                            .anyMatch(conflict ->
-                                                    conflict.row()
-                                                                    .filter(row ->
-                                                                            row.labels()
-                                                                                    .contains(
-                                                                                            each.entity()
-                                                                                                    .substring(
-                                                                                                            1)))
-                                                                    .isPresent()
-                                                            && conflict.property()
-                                                                    .equals(each.property())));
-            if (all && !isListed) {
-                throw Call.invalid(
-                        "Cannot resolve %s: the merge has no such conflict. Preview the merge to list its current conflicts"
-                                .formatted(id));
-            }
             resolutions.put(id, ConflictViews.choice(each.take(), each.value()));
         }
-        return resolutions;
+        var unknown = new LinkedHashSet<>(resolutions.keySet());
+        // A resolution can make another conflict appear or disappear.
+        for (MergeRequest each : List.of(request, request.resolving(resolutions))) {
+            MergePreview preview =
+                    preview(
+                            principal,
+                            open,
+                            each,
+                            MergePreview.Page.FIRST.visible().withResolved());
+            preview.conflicts().stream().flatMap(MergeResource::ids).forEach(unknown::remove);
+            if (unknown.isEmpty() || preview.inConflict() > preview.conflicts().size()) {
+                return resolutions;
+            }
+        }
+        throw Call.invalid(
+                "Cannot resolve %s: the merge has no such conflict. Preview the merge to list its current conflicts"
+                        .formatted(unknown.getFirst()));
+    }
+
+    /** In an open graph, {@code :Label.property} stands for many conflicts. */
+    private static Stream<String> ids(MergeConflict conflict) {
+        return Stream.concat(
+                Stream.of(conflict.id()),
+                conflict.row().stream()
+                        .flatMap(row -> row.labels().stream())
+                        .flatMap(label ->
+                                conflict
+                                        .property()
+                                        .map(name -> ":" + label + "." + name)
+                                        .stream()));
     }
 
     /**

@@ -68,14 +68,16 @@ record ReviewConflicts(Core core, ReviewResource reviews) {
         }
         var listing =
                 new MergePreview.Page(
-                        Difference.Selection.first(0),
-                        request.page().limit(),
-                        request.page().after());
-        var merge = review.merge(Map.of());
+                                Difference.Selection.first(0),
+                                request.page().limit(),
+                                request.page().after())
+                        .withResolved();
+        Map<String, Decision> decisions = reviews.decisions(open, review);
+        var merge = review.merge(decisions);
         return ReviewViews.conflicts(
                 open.entry().name(),
                 core.preview(principal, open, () -> open.previewMerge(merge, listing)),
-                reviews.decisions(open, review),
+                decisions,
                 request.page().limit());
     }
 

@@ -113,6 +113,9 @@ public record MergePreview(
      * @param naming what identifies a node for a reader. The digest covers it for the updated
      *     nodes, and for the ends of changed relationships in the target branch.
      * @param listsRecreated whether it lists the recreated entities instead of the other changes
+     * @param listsResolved whether resolved conflicts are listed and counted too. A resolution can
+     *     make another conflict appear or disappear, so these differ from the conflicts without
+     *     resolutions.
      */
     public record Page(
             Difference.Selection changes,
@@ -121,10 +124,19 @@ public record MergePreview(
             Optional<Visitor> visitor,
             boolean isVisible,
             Optional<Function<Node, String>> naming,
-            boolean listsRecreated) {
+            boolean listsRecreated,
+            boolean listsResolved) {
         /** A page of the stored changes. */
         public Page(Difference.Selection changes, int conflicts, Optional<String> after) {
-            this(changes, conflicts, after, Optional.empty(), false, Optional.empty(), false);
+            this(
+                    changes,
+                    conflicts,
+                    after,
+                    Optional.empty(),
+                    false,
+                    Optional.empty(),
+                    false,
+                    false);
         }
 
         /**
@@ -138,17 +150,26 @@ public record MergePreview(
                     Optional.of(visitor),
                     true,
                     Optional.empty(),
+                    false,
                     false);
         }
 
         /** The same page of the visible changes. */
         public Page visible() {
-            return new Page(changes, conflicts, after, visitor, true, naming, listsRecreated);
+            return new Page(
+                    changes,
+                    conflicts,
+                    after,
+                    visitor,
+                    true,
+                    naming,
+                    listsRecreated,
+                    listsResolved);
         }
 
         /** The same page of the {@linkplain Change#isRecreated recreated} entities. */
         public Page recreated() {
-            return new Page(changes, conflicts, after, visitor, true, naming, true);
+            return new Page(changes, conflicts, after, visitor, true, naming, true, listsResolved);
         }
 
         /** The same page with a digest that also covers the names of nodes. */
@@ -160,7 +181,14 @@ public record MergePreview(
                     visitor,
                     isVisible,
                     Optional.of(name),
-                    listsRecreated);
+                    listsRecreated,
+                    listsResolved);
+        }
+
+        /** The same page with the resolved conflicts. */
+        public Page withResolved() {
+            return new Page(
+                    changes, conflicts, after, visitor, isVisible, naming, listsRecreated, true);
         }
 
         /** The first changes and conflicts. */

@@ -85,9 +85,15 @@ final class Conflicts {
         return ConflictDigest.of(rowMapper.of(row.ref()), row, property);
     }
 
-    /** The same conflict can be found several times in a row. */
-    void add(String id, Supplier<ConflictRow> conflict) {
-        if (id.equals(last) || conflicts.containsKey(id)) {
+    /**
+     * Records a conflict. The same one can be found several times in a row.
+     *
+     * @param choice null if it has no resolution
+     */
+    void add(String id, Resolution.@Nullable Choice choice, Supplier<ConflictRow> conflict) {
+        if ((choice != null && !listing.listsResolved())
+                || id.equals(last)
+                || conflicts.containsKey(id)) {
             return;
         }
         last = id;
@@ -176,27 +182,28 @@ final class Conflicts {
                                     : shown.get(number));
                 };
         Resolution.Choice choice = choice(id, () -> digest);
-        if (choice == null) {
-            add(
-                    id,
-                    () ->
-                            new ConflictRow(
-                                    new MergeConflict(
-                                            id,
-                                            MergeConflict.Kind.DROPPED_AND_CHANGED,
-                                            key,
-                                            write.property().map(Property::name),
-                                            side.apply(row.base()),
-                                            side.apply(row.ours()),
-                                            side.apply(row.theirs()),
-                                            digest,
-                                            problem,
-                                            Optional.empty()),
-                                    row,
-                                    number));
-        } else if (!(byOurs
-                ? choice instanceof Resolution.Theirs
-                : choice instanceof Resolution.Ours)) {
+        add(
+                id,
+                choice,
+                () ->
+                        new ConflictRow(
+                                new MergeConflict(
+                                        id,
+                                        MergeConflict.Kind.DROPPED_AND_CHANGED,
+                                        key,
+                                        write.property().map(Property::name),
+                                        side.apply(row.base()),
+                                        side.apply(row.ours()),
+                                        side.apply(row.theirs()),
+                                        digest,
+                                        problem,
+                                        Optional.empty()),
+                                row,
+                                number));
+        if (choice != null
+                && !(byOurs
+                        ? choice instanceof Resolution.Theirs
+                        : choice instanceof Resolution.Ours)) {
             violations.add(
                     id,
                     "this write does not fit the merged schema",
@@ -247,6 +254,7 @@ final class Conflicts {
         values.ifPresent(taken ->
                 add(
                         id,
+                        null,
                         () ->
                                 new ConflictRow(
                                         new MergeConflict(

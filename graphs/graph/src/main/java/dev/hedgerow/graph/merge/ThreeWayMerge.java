@@ -416,11 +416,9 @@ final class ThreeWayMerge {
         if (choice == null && part.policy() != MergePolicy.MANUAL && converts) {
             return MergedValue.of(part.policy(), values.ours(), values.theirs());
         }
+        conflicts.add(id, choice, () -> conflict(row, part, values));
         return switch (choice) {
-            case null -> {
-                conflicts.add(id, () -> conflict(row, part, values));
-                yield values.ours();
-            }
+            case null -> values.ours();
             case Resolution.Ours _ -> values.ours();
             case Resolution.Theirs _ -> values.theirs();
             case Resolution.Base _ -> {
@@ -518,11 +516,9 @@ final class ThreeWayMerge {
                 kind == MergeConflict.Kind.ID_COLLISION && !conflicts.isResolved(id)
                         ? null
                         : conflicts.choice(id, () -> conflicts.digest(row, RowVersions.WHOLE_ROW));
+        conflicts.add(id, choice, () -> conflict(row, key, kind, problem));
         return switch (choice) {
-            case null -> {
-                conflicts.add(id, () -> conflict(row, key, kind, problem));
-                yield null;
-            }
+            case null -> null;
             case Resolution.Ours _, Resolution.Theirs _ -> choice;
             case Resolution.Base _ -> {
                 if (kind == MergeConflict.Kind.ID_COLLISION
