@@ -25,7 +25,6 @@ import dev.hedgerow.kernel.CommitTimestamp;
 import dev.hedgerow.kernel.Failure;
 import dev.hedgerow.kernel.HedgerowException;
 import dev.hedgerow.reviews.ReviewIndex.Row;
-import dev.hedgerow.reviews.StoredReview.Decision;
 import dev.hedgerow.schema.EdgeType;
 import dev.hedgerow.schema.OpenRow;
 import dev.hedgerow.schema.Schema;
@@ -48,7 +47,8 @@ import java.util.stream.StreamSupport;
 
 /**
  * Takes rows out of a review, with a commit on its branch that returns them to the merge base. So
- * there is no second kind of merge, and the checks run on what is left.
+ * there is no second kind of merge, and the checks run on what is left. {@link TrimmedMerge} first
+ * verifies what that commit does to the merge.
  *
  * <p>The review of a standing branch does not cover that commit, so it also keeps the keys of new
  * rows, and its merge skips them. If a row returns instead, the review moves to that commit
@@ -167,18 +167,19 @@ final class LeaveOuts {
         var _ = core.store().transact(tx -> requireChangeable(tx, principal, graph, id));
         ViewAddress base = base(graph, review);
         Optional<CommitTimestamp> into = seenTarget(principal, graph, review, request);
+        MergeRequest merge = review.merge(reviews.decisions(graph, review));
         Plan plan =
                 changes.with(
                         principal,
                         graph,
                         id,
-                        review.merge(reviews.decisions(graph, review)),
+                        merge,
                         into,
                         opened -> {
                             if (!opened.source().commit().equals(head)) {
                                 throw MergeRules.unseenCommits(review, opened.source().commit());
                             }
-                            return plan(graph, review, base, opened, request);
+                            return plan(graph, review, merge, base, opened, request);
                         });
         if (!plan.isAllowedBy(request)) {
             return plan.result(Optional.empty(), List.of());
@@ -396,6 +397,7 @@ final class LeaveOuts {
     private Plan plan(
             Graph graph,
             StoredReview review,
+            MergeRequest merge,
             ViewAddress at,
             ReviewChanges.Opened opened,
             LeaveOut request) {
@@ -419,23 +421,24 @@ final class LeaveOuts {
             if (request.withDependents().orElse(false) || !request.splitMoves().orElse(false)) {
                 keys.addAll(moves.involving(keys));
             }
-            requireNoDiscardedCopy(
-                    opened.index(), keys, reviews.decisions(graph, review), isOnlyInTarget);
-            addDependents(keys, base, source);
-            addDeletedEnds(keys, opened.target(), base, source);
-            // A merge keeps the nodes that the target has added.
-            keys.removeIf(key -> key instanceof EntityKey.NodeKey && isOnlyInTarget.test(key));
+            var trimmed = new TrimmedMerge(graph, merge, opened);
+            List<EntityKey> removed = trimmed.verify(keys, () -> addDependents(keys, base, source));
+            // A branch with copies of these would propose them once the target deletes them.
+            keys.removeIf(isOnlyInTarget);
             review.part().ifPresent(part -> keys.removeAll(part.without()));
-            requireSameMeaning(review, keys, base, source);
-            List<EntityKey> shown = List.copyOf(keys);
+            List<EntityKey> shown =
+                    Stream.concat(keys.stream(), removed.stream()).distinct().toList();
             List<EntityKey> dependents =
                     shown.stream().filter(key -> !selected.contains(key)).toList();
             Listed counterparts =
-                    listed(graph, moves.possiblePartners(keys), opened.target(), source);
+                    listed(
+                            graph,
+                            moves.possiblePartners(Set.copyOf(shown)),
+                            trimmed,
+                            opened.target(),
+                            source);
             boolean restores =
                     keys.stream().anyMatch(key -> ReviewIndex.between(key, base, base).isPresent());
-            // A branch with copies of these would propose them once the target deletes them.
-            keys.removeIf(isOnlyInTarget);
             if (source.schema().isOpen()) {
                 RowReverts.addRetiredIds(keys);
             }
@@ -443,7 +446,7 @@ final class LeaveOuts {
                     keys,
                     restores,
                     shown.size(),
-                    listed(graph, dependents, base, source),
+                    listed(graph, dependents, trimmed, base, source),
                     counterparts,
                     RowReverts.describe(
                             core, reviews.interpreter(), graph, shown.stream(), base, source),
@@ -464,48 +467,6 @@ final class LeaveOuts {
         return key -> RowReverts.content(source, key).isEmpty() && !wasOnBranch.test(key);
     }
 
-    /**
-     * A row that the target has created again under a new id is deleted by a resolution (decision
-     * 0148), so no commit on the branch can keep it or its relationships.
-     */
-    private static void requireNoDiscardedCopy(
-            ReviewIndex index,
-            Set<EntityKey> keys,
-            Map<String, Decision> decisions,
-            Predicate<EntityKey> isOnlyInTarget) {
-        List<Row> rows =
-                index.rows().orElseThrow().stream()
-                        .filter(row -> keys.contains(row.key()))
-                        .toList();
-        for (Row row : rows) {
-            for (EntityKey key :
-                    Stream.concat(Stream.of(row.key()), row.nodes().stream()).toList()) {
-                Decision decision = decisions.get(key.toString());
-                if (decision != null
-                        && decision.choice() instanceof MergeRequest.Resolution.Theirs
-                        && isOnlyInTarget.test(key)) {
-                    throw HedgerowException.of(
-                            Failure.WRONG_STATE,
-                            "Cannot leave out the row %s: it is deleted by the resolution of the conflict %s. To keep the row, resolve that conflict with 'ours'"
-                                    .formatted(row.id(), key));
-                }
-            }
-        }
-    }
-
-    /** A new relationship of the target stays only with the ends that the branch has deleted. */
-    private static void addDeletedEnds(
-            Set<EntityKey> keys, GraphView target, GraphView base, GraphView source) {
-        for (EntityKey key : List.copyOf(keys)) {
-            if (key instanceof EntityKey.EdgeKey edge && RowViews.find(base, edge).isEmpty()) {
-                RowViews.find(target, edge).stream()
-                        .flatMap(added -> Stream.of(added.source(), added.target()))
-                        .filter(end -> RowViews.find(source, end).isEmpty())
-                        .forEach(keys::add);
-            }
-        }
-    }
-
     private static List<Row> uninterpreted(ReviewIndex index) {
         return index.groups().stream()
                 .filter(group -> group.entry().isEmpty())
@@ -513,11 +474,20 @@ final class LeaveOuts {
                 .toList();
     }
 
-    private Listed listed(Graph graph, List<EntityKey> keys, GraphView before, GraphView after) {
+    /** Rows as the review shows them, or else as the branch has changed them. */
+    private Listed listed(
+            Graph graph,
+            List<EntityKey> keys,
+            TrimmedMerge effect,
+            GraphView before,
+            GraphView after) {
         Stream<ChangedRow> rows =
                 keys.stream()
-                        .flatMap(key -> ReviewIndex.between(key, before, after).stream())
-                        .map(ChangedRow::of);
+                        .flatMap(key ->
+                                effect
+                                        .read(key)
+                                        .or(() -> RowReverts.row(key, before, after))
+                                        .stream());
         return new Listed(keys.size(), RowReverts.outlines(core, graph, rows, before, after));
     }
 
@@ -621,34 +591,6 @@ final class LeaveOuts {
         }
     }
 
-    /**
-     * A row that returns to the base is read with the schema of the branch. If that has a new
-     * default or other names, the row would get values that the review may never have shown.
-     */
-    private static void requireSameMeaning(
-            StoredReview review, Set<EntityKey> keys, GraphView base, GraphView source) {
-        Set<String> redefined =
-                Schemas.compare(base.schema(), source.schema()).stream()
-                        .<String>mapMulti((step, types) -> {
-                            if (step instanceof SchemaStep.RenameProperty rename) {
-                                types.accept(rename.type().name());
-                            } else if (step instanceof SchemaStep.AddProperty add
-                                    && add.property().filler().isPresent()) {
-                                types.accept(add.type().name());
-                            }
-                        })
-                        .collect(Collectors.toSet());
-        for (EntityKey key : keys) {
-            if (redefined.contains(key.type())
-                    && ReviewIndex.between(key, base, base).isPresent()) {
-                throw wrongState(
-                        review,
-                        "has a schema change that affects existing rows of %s: request changes from its author"
-                                .formatted(key.type()));
-            }
-        }
-    }
-
     private static boolean keepsRows(SchemaStep step) {
         // rows are found by the name of their type, so all would look new
         return !(step instanceof SchemaStep.RenameType || step instanceof SchemaStep.ChangeRowName)
@@ -677,8 +619,8 @@ final class LeaveOuts {
     }
 
     /**
-     * A node that goes takes its relationships along, and a relationship that returns needs its
-     * ends.
+     * Makes the commit on the branch valid: a node that goes takes its relationships along, and a
+     * relationship that returns needs its ends.
      */
     private static void addDependents(Set<EntityKey> keys, GraphView base, GraphView source) {
         for (EntityKey key : List.copyOf(keys)) {

@@ -100,8 +100,8 @@ public record MergeRequest(
     /**
      * A branch up to one of its commits. Later commits stay unmerged.
      *
-     * @param without rows that the target keeps as they are. Their changes still count as merged,
-     *     so they should be new rows that the branch deletes with a later commit.
+     * @param without rows that are merged as if the branch had not changed them. Their changes
+     *     still count as merged, so they must be rows that the branch deletes with a later commit.
      */
     public record Part(CommitTimestamp upTo, Set<EntityKey> without) implements HeapSize {
         public Part {

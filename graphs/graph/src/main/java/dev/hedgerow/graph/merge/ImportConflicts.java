@@ -17,6 +17,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -43,7 +44,12 @@ public final class ImportConflicts {
         merge =
                 new ThreeWayMerge(
                         new MergeSides(
-                                MergeBase.State.of(ours), ours, ours, schemas, Optional.empty()),
+                                MergeBase.State.of(ours),
+                                ours,
+                                ours,
+                                schemas,
+                                Optional.empty(),
+                                new SkippedRows(Set.of(), ours, ours, schemas.rows())),
                         request.overwrites()
                                 ? resolving.otherwise(new MergeRequest.Resolution.Theirs())
                                 : request.otherwise().map(resolving::otherwise).orElse(resolving),

@@ -52,7 +52,10 @@ final class MergeAttempt {
         var schemas =
                 new MergeSchemas(
                         context, target.into(), ours, source.theirs(), source.schema().rows());
-        sides = new MergeSides(source.base(), ours, source.theirs(), schemas, source.inherited());
+        var skipped = new SkippedRows(source.skipped(), ours, source.theirs(), schemas.rows());
+        sides =
+                new MergeSides(
+                        source.base(), ours, source.theirs(), schemas, source.inherited(), skipped);
         threeWay = new ThreeWayMerge(sides, task.request(), violations, listing);
     }
 

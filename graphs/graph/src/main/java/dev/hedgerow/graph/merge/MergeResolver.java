@@ -113,7 +113,11 @@ final class MergeResolver implements AutoCloseable {
         changed.accept(this::add);
         addScannedTypes();
         boolean hasRows = edges.count() + nodes.count() > 0;
-        threeWay.onJoin(marker -> rows.set(marker, null, Incarnations.row(marker)));
+        Consumer<NodeRef> mark = marker -> rows.set(marker, null, Incarnations.row(marker));
+        threeWay.onJoin(mark);
+        if (hasRows) {
+            sides.skipped().markers().forEach(mark);
+        }
         for (var sorted = new PeekingCursor(edges.sorted()); sorted.peek() != null; sorted.skip()) {
             mergeEdge(Objects.requireNonNull(sorted.peek()).key());
         }

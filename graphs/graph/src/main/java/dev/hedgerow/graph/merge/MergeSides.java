@@ -37,7 +37,8 @@ record MergeSides(
         BranchOverlay ours,
         BranchOverlay theirs,
         MergeSchemas schemas,
-        Optional<Predicate<Ref>> inherited) {
+        Optional<Predicate<Ref>> inherited,
+        SkippedRows skipped) {
     /** The rows with the schema after the merge. */
     RowMapper rows() {
         return schemas.rows();
@@ -54,8 +55,9 @@ record MergeSides(
      * @param read gives the row of a state, in the schema after the merge
      */
     RowVersions stored(Ref ref, Function<BranchOverlay, @Nullable Map<Integer, Object>> read) {
-        Map<Integer, Object> before = recomputed(ref, rows().schema(), base.read(read));
-        return new RowVersions(ref, before, read.apply(ours), read.apply(theirs));
+        Map<Integer, Object> before = base(ref, rows().schema(), read);
+        return new RowVersions(
+                ref, before, read.apply(ours), skipped.contains(ref) ? before : read.apply(theirs));
     }
 
     /** See {@link Incarnations#aligned}. */
@@ -84,7 +86,15 @@ record MergeSides(
     }
 
     private @Nullable Map<Integer, Object> base(Ref ref, Schema to) {
-        return recomputed(ref, to, base.read(state -> read(state, ref, to)));
+        return base(ref, to, state -> read(state, ref, to));
+    }
+
+    private @Nullable Map<Integer, Object> base(
+            Ref ref, Schema to, Function<BranchOverlay, @Nullable Map<Integer, Object>> read) {
+        return recomputed(
+                ref,
+                to,
+                base.read(state -> skipped.wasSkipped(state, ref) ? null : read.apply(state)));
     }
 
     /**
@@ -127,7 +137,9 @@ record MergeSides(
 
     /** The row of a state, in the schema after the merge. */
     @Nullable Map<Integer, Object> read(BranchOverlay state, Ref ref) {
-        return read(state, ref, rows().schema());
+        return state == theirs && skipped.contains(ref)
+                ? base(ref)
+                : read(state, ref, rows().schema());
     }
 
     private @Nullable Map<Integer, Object> read(BranchOverlay state, Ref ref, Schema to) {

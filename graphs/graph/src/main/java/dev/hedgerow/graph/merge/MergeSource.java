@@ -65,6 +65,11 @@ sealed interface MergeSource {
      */
     boolean eachChanged(Predicate<Ref> more);
 
+    /** The rows that a part leaves out. */
+    default Set<Ref> skipped() {
+        return Set.of();
+    }
+
     /** Passes all rows of {@link #eachChanged}. */
     default void forEachChanged(Consumer<Ref> row) {
         var _ =
@@ -162,13 +167,16 @@ sealed interface MergeSource {
         }
 
         @Override
+        public Set<Ref> skipped() {
+            return request.part().stream()
+                    .flatMap(part -> part.without().stream())
+                    .map(new KeyParser(schema.rows())::ref)
+                    .collect(Collectors.toSet());
+        }
+
+        @Override
         public boolean eachChanged(Predicate<Ref> more) {
-            var keys = new KeyParser(schema.rows());
-            Set<Ref> skipped =
-                    request.part().stream()
-                            .flatMap(part -> part.without().stream())
-                            .map(keys::ref)
-                            .collect(Collectors.toSet());
+            Set<Ref> skipped = skipped();
             return base.eachChanged(ref -> skipped.contains(ref) || more.test(ref));
         }
 

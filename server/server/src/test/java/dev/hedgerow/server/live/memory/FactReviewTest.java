@@ -513,4 +513,19 @@ final class FactReviewTest extends MemoryFixture {
         assertThat(review.leaveOut("Task", false).body()).contains("more than 5,000 rows");
         assertThat(memory.read(review.id()).effect()).isEqualTo(review.effect());
     }
+
+    @Test
+    void factThatIsCorrectedAfterALeaveOutHasNoConflict() {
+        wren.remember("Xena lives in Rome", "Xena");
+        wren.remember("The office opens at nine");
+        String review = wren.propose();
+        ok(memory.read(review).leaveOut("Rome", false));
+        wren.remember("Xena lives in Oslo", "Xena");
+        ok(memory.read(review).merge());
+
+        assertThat(wren.call("recall", ALL).path("warnings")).isEmpty();
+        wren.publish();
+        assertThat(memory.column("MATCH (f:Fact)-->(:Entity {name: 'Xena'}) RETURN f.text"))
+                .containsExactly("Xena lives in Oslo");
+    }
 }
