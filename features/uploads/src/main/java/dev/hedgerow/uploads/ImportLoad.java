@@ -7,6 +7,7 @@ import dev.hedgerow.api.Rules.Lifetime;
 import dev.hedgerow.api.WriteResult;
 import dev.hedgerow.cells.Requirements;
 import dev.hedgerow.core.Core;
+import dev.hedgerow.core.access.Authorizer;
 import dev.hedgerow.core.access.Principal;
 import dev.hedgerow.core.access.Privilege;
 import dev.hedgerow.core.catalog.GraphResource;
@@ -41,6 +42,7 @@ import java.util.Optional;
 import java.util.function.Function;
 import java.util.function.LongConsumer;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 
 /**
  * Loads the rows of a proposal: into a new graph, into a branch, or on a new branch with a review.
@@ -323,7 +325,9 @@ record ImportLoad(
             steps = plan.steps();
         }
         LoadedImport loaded = load(proposal, draft, progress);
-        return with(loaded, loaded.written().with(steps), Optional.empty());
+        return steps.isEmpty()
+                ? loaded
+                : with(loaded, loaded.written().with(steps), Optional.empty());
     }
 
     private void await(OperationId id, LongConsumer progress) {
@@ -359,6 +363,7 @@ record ImportLoad(
                         request.overwrite().orElse(false),
                         resolutions,
                         request.take().flatMap(ConflictViews::policy),
+                        mayChangeRules(graph, branch),
                         isPreview());
         List<RowSource> sources = proposal.files().sources().get();
         var events = new LoadEvents(client, sources, core.environment().clock());
@@ -392,11 +397,19 @@ record ImportLoad(
                         ? RowViews.previewed(graph, branch, done.effect())
                         : RowViews.written(graph, branch, committed);
         return new LoadedImport(
-                written.withRead(events.rowsRead()),
+                written.withRead(events.rowsRead()).with(done.schemaSteps()),
                 Optional.empty(),
                 done.keptEdits(),
                 done.overwrittenEdits(),
                 done.changesDataset());
+    }
+
+    /** A rule that the caller could not bring to main would only obstruct the merge of its rows. */
+    private boolean mayChangeRules(Graph graph, String branch) {
+        return Stream.of(Branch.MAIN, branch)
+                .map(graph::branch)
+                .allMatch(each ->
+                        Authorizer.allows(principal, Privilege.SCHEMA, graph.entry(), each));
     }
 
     private LoadRequest.Progress reports(LoadEvents events, LongConsumer operation) {

@@ -15,12 +15,15 @@ import java.util.function.Supplier;
  *     then owns
  * @param resolutions by the id of the conflict; each must name one
  * @param otherwise resolves all other conflicts
+ * @param mayChangeRules whether it may declare and withdraw the cardinality constraints of an open
+ *     graph's reference columns
  */
 public record ImportRequest(
         Files files,
         boolean overwrites,
         Map<String, MergeRequest.Resolution> resolutions,
         Optional<MergeRequest.Resolution> otherwise,
+        boolean mayChangeRules,
         boolean isPreview) {
 
     /**
@@ -108,12 +111,14 @@ public record ImportRequest(
      *     graph, and lists changes only for a preview
      * @param keptEdits the number of the files' rows that stay corrected or deleted
      * @param overwrittenEdits the number of rows that lose a manual edit
+     * @param schemaSteps the changes of an open graph's rules
      */
     public record Imported(
             LoadRequest.Preview effect,
             long keptEdits,
             long overwrittenEdits,
-            boolean changesDataset)
+            boolean changesDataset,
+            List<String> schemaSteps)
             implements Outcome {}
 
     /** Conflicts lack a resolution, and nothing was written. */

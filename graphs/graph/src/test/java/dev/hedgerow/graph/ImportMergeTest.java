@@ -48,7 +48,7 @@ final class ImportMergeTest {
         return test.graph.importFiles(
                 new LoadRequest(
                         branch, List.of(), "", "ann", Optional.empty(), (_, _) -> progress.run()),
-                new ImportRequest(files, false, Map.of(), Optional.empty(), false));
+                new ImportRequest(files, false, Map.of(), Optional.empty(), true, false));
     }
 
     private static ImportRequest.Imported sync(TestGraph test, List<Row> rows) {

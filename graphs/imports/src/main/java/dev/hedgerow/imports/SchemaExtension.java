@@ -4,6 +4,7 @@ import dev.hedgerow.files.Row;
 import dev.hedgerow.imports.column.ColumnProfile;
 import dev.hedgerow.imports.column.ValueFormat;
 import dev.hedgerow.imports.column.WordNames;
+import dev.hedgerow.schema.Cardinality;
 import dev.hedgerow.schema.Constraint;
 import dev.hedgerow.schema.EdgeType;
 import dev.hedgerow.schema.EntityType;
@@ -25,8 +26,9 @@ import java.util.stream.Stream;
 
 /**
  * Extends the schema of a graph for newer files: new tables become types, new columns become
- * properties, a column with its first null makes its property nullable, and a type that earlier
- * files suggested gets wider if newer values need that.
+ * properties, a column with its first null makes its property nullable, a reference column that
+ * gets lists loses its limit, and a type that earlier files suggested gets wider if newer values
+ * need that.
  */
 final class SchemaExtension {
     private static final String FILE = "proposal";
@@ -99,7 +101,7 @@ final class SchemaExtension {
         }
         Schema changed =
                 SchemaEdit.of(schema, (type, properties) -> changed(layouts, type, properties));
-        String text = Schemas.print(changed);
+        String text = Schemas.print(relaxed(changed, layouts));
         if (!unknown.isEmpty()) {
             text += "\n" + added(unknown, layouts, current);
         }
@@ -110,6 +112,38 @@ final class SchemaExtension {
                         name -> !TableLayout.targets(withTables, name).isEmpty());
         text += "\n" + SchemaText.of(values, taken);
         return Schemas.parse(FILE, text + chosenEdges(Schemas.parse(FILE, text), layouts));
+    }
+
+    /** Withdraws the limit of a reference column's type, if a table can have several for a node. */
+    private static Schema relaxed(Schema schema, List<TableLayout> layouts) {
+        var several = new HashSet<String>();
+        for (TableLayout layout : layouts) {
+            for (TableLayout.End end : layout.ends()) {
+                if ((layout.isEdge() || end.column().shapes().areLists())
+                        && hasGuessedLimit(schema, end.edge())) {
+                    several.add(end.edge().name());
+                }
+            }
+        }
+        return new Schema(
+                schema.version(),
+                schema.nextNumber(),
+                schema.interfaces(),
+                schema.nodes(),
+                schema.edges().stream()
+                        .map(edge ->
+                                several.contains(edge.name())
+                                        ? edge.with(EdgeType.Rules.NONE)
+                                        : edge)
+                        .toList());
+    }
+
+    private static boolean hasGuessedLimit(Schema schema, EdgeType edge) {
+        return edge.rules()
+                        .equals(new EdgeType.Rules(false, new Cardinality(0, 1), Cardinality.ANY))
+                && schema.pairs(edge).size() == 1
+                && ColumnNames.columnOf(edge.description()).isPresent()
+                && Proposal.isInferred(edge.from());
     }
 
     /**

@@ -106,11 +106,15 @@ final class SchemaText {
         for (int i = 1; !taken.add(name.toLowerCase(Locale.ROOT)); i++) {
             name = from + ReferenceNames.role(column) + (i == 1 ? "" : i);
         }
-        return "\nedge %s: %s -> %s @description(%s)%n"
+        boolean isList =
+                ColumnNames.separatorOf(described).isPresent()
+                        || table.referring(column).orElseThrow().shapes().areLists();
+        return "\nedge %s: %s -> %s%s @description(%s)%n"
                 .formatted(
                         Schemas.quoted(name),
                         Schemas.quoted(from),
                         Schemas.quoted(to),
+                        isList ? "" : " @card(0..1)",
                         quoted(ColumnNames.column(described)));
     }
 

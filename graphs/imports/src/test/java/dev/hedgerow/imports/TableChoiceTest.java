@@ -78,7 +78,7 @@ class TableChoiceTest {
                             item: String
                         }
 
-                        edge BOUGHT_BY: Purchase -> Customer @description("column client_no")
+                        edge BOUGHT_BY: Purchase -> Customer @card(0..1) @description("column client_no")
                         """);
     }
 

@@ -90,6 +90,11 @@ public record EdgeType(
         return new EdgeType(number, otherName, other, from, to, rules, shape, annotations);
     }
 
+    /** The same type with other rules. */
+    public EdgeType with(Rules other) {
+        return new EdgeType(number, name, declaration, from, to, other, shape, annotations);
+    }
+
     public boolean isMulti() {
         return rules.multi();
     }

@@ -27,6 +27,9 @@ public final class Schemas {
     /** The text of a typed schema that has no types yet. */
     public static final String TYPED = "typed\n";
 
+    /** The most rules of an open schema. */
+    public static final int RULES_MAX = SystemTypes.RULES_MAX;
+
     private Schemas() {}
 
     /**

@@ -25,6 +25,8 @@ import dev.hedgerow.kernel.Failure;
 import dev.hedgerow.kernel.HedgerowException;
 import dev.hedgerow.kernel.ResourceAccount;
 import dev.hedgerow.schema.Schema;
+import dev.hedgerow.schema.SchemaStep;
+import dev.hedgerow.schema.Schemas;
 import dev.hedgerow.store.Key;
 import dev.hedgerow.store.Transaction;
 import dev.hedgerow.store.Tuple;
@@ -89,7 +91,11 @@ public final class Importer {
                             written.changes()),
                     plan.keptEdits,
                     plan.overwrittenEdits,
-                    written.counts().total() > 0);
+                    written.counts().total() > 0,
+                    plan.migration.stream()
+                            .flatMap(each -> each.steps().stream())
+                            .map(SchemaStep::toString)
+                            .toList());
         } catch (OpenConflicts e) {
             return new ImportRequest.Conflicted(e.conflicts);
         }
@@ -218,6 +224,7 @@ public final class Importer {
          */
         private Optional<Iterator<KeyedBytes>> inserted = Optional.empty();
 
+        private Optional<Schemas.Plan> migration = Optional.empty();
         private Counts counts = Counts.NONE;
 
         private long keptEdits;
@@ -256,6 +263,7 @@ public final class Importer {
             if (rows instanceof KeyedFileRows) {
                 requireValid(rows);
             }
+            migration = migration(branch, datasets);
             if (all.isEmpty() && canBeInitial(mapping) && isNewGraph(branch, datasets.rows)) {
                 isInitial = true;
                 datasets.mappings.write(mapping, true, out);
@@ -270,7 +278,21 @@ public final class Importer {
             // Equal rows under another file name need no commit.
             if (out.bytes() > 0 || !withoutFiles(mapping).equals(withoutFiles(stored))) {
                 datasets.mappings.write(mapping, isInitial, out);
+            } else {
+                migration = Optional.empty();
             }
+        }
+
+        private Optional<Schemas.Plan> migration(BranchSnapshot branch, Datasets datasets) {
+            return request.mayChangeRules() && branch.branch().pendingVersion() == 0
+                    ? ReferenceLimits.schema(datasets, request.files())
+                            .map(schema -> Schemas.evolve(datasets.rows.schema(), schema))
+                    : Optional.empty();
+        }
+
+        @Override
+        public Optional<Schemas.Plan> migration() {
+            return migration;
         }
 
         private static Set<Dataset.Table> withoutFiles(Dataset dataset) {
@@ -382,7 +404,7 @@ public final class Importer {
 
         @Override
         public boolean prepare(BranchSnapshot branch) {
-            return super.prepare(branch) || inserted.isPresent();
+            return super.prepare(branch) || inserted.isPresent() || migration.isPresent();
         }
 
         @Override

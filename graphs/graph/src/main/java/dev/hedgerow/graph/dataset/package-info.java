@@ -18,6 +18,7 @@
  *   <li>{@link ImportMerge} joins them with the baseline (base) and the branch (ours). It produces
  *       the changed rows of both, or conflicts.
  *   <li>{@link Importer} commits these and the mapping as one load, which checks all constraints.
+ *       In an open graph, that commit also has the rules of {@link ReferenceLimits}.
  * </ol>
  *
  * <p>Steps 1 and 2 hold no lock. If the branch gets a commit meanwhile they are repeated, at most

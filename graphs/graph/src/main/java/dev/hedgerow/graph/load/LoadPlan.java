@@ -2,7 +2,9 @@ package dev.hedgerow.graph.load;
 
 import dev.hedgerow.disk.KeyedBytes;
 import dev.hedgerow.graph.storage.BranchSnapshot;
+import dev.hedgerow.schema.Schemas;
 import java.util.Iterator;
+import java.util.Optional;
 
 /** The rows of a load that are computed from the state of the branch, as those of an import are. */
 public interface LoadPlan {
@@ -18,6 +20,14 @@ public interface LoadPlan {
      * once.
      */
     Iterator<KeyedBytes> sorted();
+
+    /**
+     * The open schema that the commit gives the branch, which needs a bulk load; empty if it stays.
+     * Only the changed rows are checked, so the others must obey it.
+     */
+    default Optional<Schemas.Plan> migration() {
+        return Optional.empty();
+    }
 
     SourceLocations locations();
 

@@ -3,7 +3,6 @@ package dev.hedgerow.graph.load;
 import dev.hedgerow.disk.KeyedBytes;
 import dev.hedgerow.files.Row;
 import dev.hedgerow.files.RowBatch;
-import dev.hedgerow.files.RowOperation;
 import dev.hedgerow.files.RowSource;
 import dev.hedgerow.graph.Change;
 import dev.hedgerow.graph.Counts;
@@ -16,6 +15,7 @@ import dev.hedgerow.graph.WriteOutcome;
 import dev.hedgerow.graph.WriteOutcome.Committed;
 import dev.hedgerow.graph.branch.ChangePage;
 import dev.hedgerow.graph.dataset.Datasets;
+import dev.hedgerow.graph.migration.SchemaMigration;
 import dev.hedgerow.graph.open.RowIdentities;
 import dev.hedgerow.graph.storage.BranchKeys;
 import dev.hedgerow.graph.storage.BranchOverlay;
@@ -42,6 +42,8 @@ import dev.hedgerow.kernel.Failure;
 import dev.hedgerow.kernel.HedgerowException;
 import dev.hedgerow.kernel.Ids;
 import dev.hedgerow.schema.OpenRow;
+import dev.hedgerow.schema.Schema;
+import dev.hedgerow.schema.Schemas;
 import dev.hedgerow.store.BulkLoad;
 import dev.hedgerow.store.ExternalSorter;
 import dev.hedgerow.store.Store.Outcome;
@@ -49,7 +51,6 @@ import dev.hedgerow.store.Transaction;
 import dev.hedgerow.store.TransactionOptions;
 import java.security.MessageDigest;
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.HashSet;
 import java.util.Iterator;
 import java.util.List;
@@ -213,13 +214,13 @@ public final class Loader {
             if (!(checked instanceof Committed(CommitTimestamp head, Counts counts, _))) {
                 return Optional.of(checked);
             }
-            if (changes.bytes() > bytesMax) {
+            if (changes.bytes() > bytesMax || input.migration().isPresent()) {
                 break;
             }
             WriteOutcome outcome =
                     committer.commit(
                             input.commit(Optional.of(head), Optional.of(counts)),
-                            deletionsFirst(changes.rows()));
+                            changes.rows().deletionsFirst());
             if (!(outcome instanceof WriteOutcome.Conflict)) {
                 return Optional.of(outcome);
             }
@@ -298,7 +299,6 @@ public final class Loader {
                                 open,
                                 input,
                                 violations)) {
-            requireSameBranchAndSchema(open.branch(), open.branch(), input);
             writer.write(input.sorted(open, violations));
             return isInvalid
                     ? violations.rejected()
@@ -409,7 +409,6 @@ public final class Loader {
         /** The rows in the form of {@link LoadedRow}. */
         Iterator<KeyedBytes> sorted(BranchSnapshot branch, Violations violations) {
             if (plan.isPresent()) {
-                var _ = plan.get().prepare(branch);
                 return plan.get().sorted();
             }
             assert pendingBatches.isEmpty() : "a batch has not reached the sorter";
@@ -433,6 +432,10 @@ public final class Loader {
                 new RelationshipJoin(rows).run(ends);
             }
             return rows.sorted();
+        }
+
+        Optional<Schema> migration() {
+            return plan.flatMap(LoadPlan::migration).map(Schemas.Plan::result);
         }
 
         /** The changes by type, or for tables by label. */
@@ -620,7 +623,7 @@ public final class Loader {
                 && !typed.list().stream().map(TypedRow::ref).allMatch(refs::add)) {
             return dryRun(input);
         }
-        WriteOutcome outcome = committer.commit(input.commit(), deletionsFirst(typed));
+        WriteOutcome outcome = committer.commit(input.commit(), typed.deletionsFirst());
         // A transaction leaves out a node that lacks a property, and then rejects its relationships
         // too.
         return outcome instanceof WriteOutcome.Rejected
@@ -630,26 +633,16 @@ public final class Loader {
                 : outcome;
     }
 
-    /**
-     * Sorts deletions first. The order of the rows of a load has no meaning, because each row has
-     * its own key.
-     */
-    private static TypedRows deletionsFirst(TypedRows typed) {
-        var rows = new ArrayList<>(typed.list());
-        rows.sort(
-                Comparator.comparingInt(row ->
-                        row.op() != RowOperation.DELETE
-                                ? 2
-                                : row.ref() instanceof Ref.EdgeRef ? 0 : 1));
-        return new TypedRows(typed.rows(), rows, typed.violations());
-    }
-
     private LoadWriter writer(
             BulkLoadSink target, BranchSnapshot open, Input input, Violations violations) {
+        requireSameBranchAndSchema(open.branch(), open.branch(), input);
+        var _ = input.plan.map(plan -> plan.prepare(open));
         return new LoadWriter(
                 target,
                 open.layers(),
-                graphContext.rows(open.branch()),
+                input.migration()
+                        .map(RowMapper::new)
+                        .orElseGet(() -> graphContext.rows(open.branch())),
                 graphContext.loads(),
                 new LoadWriter.Input(
                         input.plan.map(LoadPlan::locations).orElse(input.locations),
@@ -781,7 +774,10 @@ public final class Loader {
                         input.request.actor(),
                         input.request.message(),
                         Optional.empty(),
-                        branch.schemaVersion());
+                        input.migration()
+                                .map(schema ->
+                                        new SchemaMigration(graphContext).adopt(tx, now, schema))
+                                .orElse(branch.schemaVersion()));
         var space = new BranchKeys(graphContext.id(), branch.number());
         CommitCodec.writeLoaded(tx, space, head, writer.counts(), load.begun());
         return Optional.empty();

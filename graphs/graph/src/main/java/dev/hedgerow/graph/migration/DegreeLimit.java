@@ -5,8 +5,7 @@ import dev.hedgerow.graph.storage.BranchOverlay;
 import dev.hedgerow.graph.storage.EntityKeyCodec;
 import dev.hedgerow.graph.storage.GraphKeys;
 import dev.hedgerow.graph.storage.Ref.EdgeRef;
-import dev.hedgerow.graph.storage.Ref.NodeRef;
-import dev.hedgerow.graph.storage.RowMapper;
+import dev.hedgerow.graph.storage.TypeRowCodec;
 import dev.hedgerow.kernel.Violation;
 import dev.hedgerow.schema.Cardinality;
 import dev.hedgerow.schema.Constraint;
@@ -124,13 +123,18 @@ public record DegreeLimit(
     }
 
     /** Checks a stored node. */
-    Optional<Violation> check(BranchOverlay stored, RowMapper rows, Entry node) {
-        NodeRef ref = GraphKeys.node(node.key());
+    Optional<Violation> check(BranchOverlay stored, TypeRowCodec nodes, Entry node) {
+        Tuple key = GraphKeys.node(node.key()).key();
         return check(
-                ref.key(),
-                () -> Optional.of(rows.values(ref, node.value())),
-                () -> degree(stored, ref.key(), 0),
-                () -> rows.key(ref).toString());
+                key,
+                () -> Optional.of(nodes.decode(node.value())),
+                () -> degree(stored, key, 0),
+                () -> name(key));
+    }
+
+    private String name(Tuple node) {
+        return new EntityKey.NodeKey(end().name(), EntityKeyCodec.decode(end().key(), node))
+                .toString();
     }
 
     /**
@@ -151,12 +155,7 @@ public record DegreeLimit(
         if (!over && count >= allowed().min()) {
             return Optional.empty();
         }
-        String caption =
-                labelled.isPresent()
-                        ? OpenRow.of(labelled.get()).caption()
-                        : new EntityKey.NodeKey(
-                                        end().name(), EntityKeyCodec.decode(end().key(), node))
-                                .toString();
+        String caption = labelled.map(row -> OpenRow.of(row).caption()).orElseGet(() -> name(node));
         return Optional.of(
                 new Violation(
                         place.get(),

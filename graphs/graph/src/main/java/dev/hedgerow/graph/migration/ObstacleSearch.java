@@ -83,7 +83,7 @@ final class ObstacleSearch {
             if (!each(
                     limit.end(),
                     (_, node) ->
-                            limit.check(stored, rows, node)
+                            limit.check(stored, rows.of(limit.end()), node)
                                     .ifPresent(
                                             violation -> add(change.stepOf(limit), violation)))) {
                 skip(plan, limit.end());

@@ -174,7 +174,7 @@ final class RowBackfill {
                 rows.pending()
                         .limits()
                         .get(task - types.size())
-                        .check(stored, rows, entry)
+                        .check(stored, rows.of(type), entry)
                         .ifPresent(violations::add);
             }
         }

@@ -155,6 +155,24 @@ public final class SchemaMigration {
         return new SchemaMigrationResult(version, plan.result().version(), steps, dropped);
     }
 
+    /**
+     * Switches a branch to a schema that its rows obey after the commit that the caller writes.
+     *
+     * @return its version
+     * @throws HedgerowException TRANSACTION_CONFLICT if another schema change is running
+     */
+    public int adopt(Transaction tx, BranchRecord branch, Schema requested) {
+        if (branch.pendingVersion() != 0) {
+            throw HedgerowException.of(
+                    Failure.TRANSACTION_CONFLICT,
+                    "A schema change began during the load; nothing was written: load again");
+        }
+        Schema result = plan(tx, branch, requested).result();
+        context.writeSchema(tx, result, List.of(branch.schemaVersion()));
+        follow(tx, context, branch, new RowMapper(result));
+        return result.version();
+    }
+
     private BranchKeys space(BranchRecord branch) {
         return new BranchKeys(context.id(), branch.number());
     }

@@ -230,7 +230,7 @@ final class OpenCompiler {
                 && arguments.size() >= 2
                 && arguments.getFirst() instanceof Argument.Word(Token type)
                 && arguments.get(1) instanceof Argument.Bounds(_, var min, var max)
-                && min.orElse(BigDecimal.ZERO).equals(BigDecimal.ZERO)
+                && min.filter(each -> each.signum() != 0).isEmpty()
                 && max.equals(Optional.of(BigDecimal.ONE))) {
             add(
                     mark.name(),

@@ -98,6 +98,7 @@ final class ReimportModelTest {
                     start();
                 }
                 case 7 -> graphs("main").forEach(this::importBadFile);
+                case 5, 10 -> graphs("main").forEach(ReimportModelTest::addSecondTowns);
                 case 14 -> forkGraphs();
                 default -> {}
             }
@@ -122,6 +123,15 @@ final class ReimportModelTest {
         for (Kind kind : Kind.values()) {
             old.next().post("/fork", Map.of("name", name(kind)));
         }
+    }
+
+    /** The limit of the reference column survives merges, reverts, restarts and forks. */
+    private static void addSecondTowns(ImportedGraph graph) {
+        String cypher =
+                "MATCH (t:Town) WITH collect(t) AS towns CREATE (p:Person {person_id: '%s', name: 'n', score: 1}) WITH p, towns UNWIND towns AS t CREATE (p)-[:HasTown]->(t)"
+                        .formatted(new UUID(0, 0));
+        assertThat(graph.server().cypher(graph.token(), graph.name(), "main", cypher).body())
+                .contains("at least 2 outgoing relationships of type HasTown");
     }
 
     private void importBadFile(ImportedGraph graph) {

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.hedgerow.server.live.LiveServer;
 import dev.hedgerow.server.live.LiveServer.Answer;
+import dev.hedgerow.server.live.uploads.ImportedGraph.Kind;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
@@ -17,10 +18,14 @@ import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import tools.jackson.databind.JsonNode;
 
-/** The limit of one outgoing relationship, on every write path of an open graph. */
+/**
+ * The limit of one outgoing relationship, on every write path of an open graph, and as imports
+ * declare it.
+ */
 @Timeout(120)
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 final class ToOneTest {
@@ -57,13 +62,20 @@ final class ToOneTest {
         return graph;
     }
 
-    private static JsonNode apply(ImportedGraph graph, String schema) {
+    private static void apply(ImportedGraph graph, String schema) {
         JsonNode plan = graph.post("/schema/apply", Map.of("schema", schema, "on", graph.branch()));
-        return graph.server().ended(plan.at("/operation/id").asString());
+        if (plan.hasNonNull("operation")) {
+            assertThat(
+                            graph.server()
+                                    .ended(plan.at("/operation/id").asString())
+                                    .get("state")
+                                    .asString())
+                    .isEqualTo("succeeded");
+        }
     }
 
     private static ImportedGraph limited(ImportedGraph graph) {
-        assertThat(apply(graph, RULE).get("state").asString()).isEqualTo("succeeded");
+        apply(graph, RULE);
         return graph;
     }
 
@@ -178,5 +190,121 @@ final class ToOneTest {
         rule.rows("MATCH (:Town)-[r:IN]->() DELETE r");
         ok(merge(main, "rule"));
         assertRejected(write(main, LINK.formatted(1, 10)), TOO_MANY);
+    }
+
+    private static final String REGIONS = "code,name\nN,North\nS,South\nW,West\n";
+    private static final String SECOND_REGION =
+            "MATCH (t:Town {id: 1}), (r:Region {code: 'W'}) CREATE (t)-[:HasRegion]->(r)";
+    private static final String REGIONS_OF_BON =
+            "MATCH (:Town {id: 1})-[:HasRegion]->(r) RETURN r.code ORDER BY r.code";
+
+    private static String[] release(String regionOfBon) {
+        return new String[] {
+            "regions.csv",
+            REGIONS,
+            "towns.csv",
+            "id,name,region_code\n1,Bon,%s\n2,Kiel,N\n3,Ulm,S\n".formatted(regionOfBon)
+        };
+    }
+
+    private ImportedGraph imported(Kind kind) {
+        return ImportedGraph.create(small, "g" + serial++, kind, release("N"));
+    }
+
+    private static String schema(ImportedGraph graph) {
+        return graph.server().get(graph.path("/schema")).text("text");
+    }
+
+    @ParameterizedTest
+    @EnumSource
+    void importDeclaresTheLimitOnceAndTheErrorSaysHowToRemoveIt(Kind kind) {
+        ImportedGraph graph = imported(kind);
+        ok(graph.load(Map.of(), release("S")));
+        Answer second = write(graph, SECOND_REGION);
+
+        if (kind.isOpen()) {
+            assertRejected(second, "DROP CONSTRAINT import_");
+            graph.rows(second.body().replaceAll("(?s).*(DROP CONSTRAINT \\w+).*", "$1"));
+        } else {
+            assertRejected(second, "remove @card from HasRegion with 'hedgerow schema apply'");
+            apply(graph, schema(graph).replace(" @card(0..1)", ""));
+        }
+        graph.rows("MATCH ()-[r:HasRegion]->() DELETE r");
+        ok(graph.load(Map.of("overwrite", true), release("N")));
+        ok(graph.load(Map.of("dataset", "other"), release("N")));
+        graph.rows(SECOND_REGION);
+        assertThat(graph.query(REGIONS_OF_BON)).isEqualTo("[[N],[W]]");
+    }
+
+    @ParameterizedTest
+    @EnumSource
+    void limitDoesNotPreventASecondDataset(Kind kind) {
+        ImportedGraph graph = imported(kind);
+
+        ok(
+                graph.load(
+                        Map.of("dataset", "shops"),
+                        "shops.jsonl",
+                        "{\"id\": 1, \"name\": \"A\", \"region_code\": [\"N\", \"S\"]}\n"));
+        ok(graph.load(Map.of("dataset", "moved", "take", "theirs"), release("S")));
+        assertThat(graph.query(REGIONS_OF_BON)).isEqualTo("[[S]]");
+        assertRejected(write(graph, SECOND_REGION), "0..1 are allowed");
+
+        Answer lists =
+                graph.load(
+                        Map.of("dataset", "lists"),
+                        "towns.jsonl",
+                        "{\"id\": 1, \"name\": \"Bon\", \"region_code\": [\"S\", \"W\"]}\n");
+        ok(lists);
+        assertThat(lists.body())
+                .contains(kind.isOpen() ? "drop cardinality constraint" : "relax @card");
+        assertThat(graph.query(REGIONS_OF_BON)).isEqualTo("[[S],[W]]");
+    }
+
+    @Test
+    void importLimitsOnlyLabelsWithoutSuchRelationships() {
+        ImportedGraph used = towns(small);
+        used.rows("MATCH (s:Shop), (t:Town {id: 2}) DETACH DELETE t CREATE (s)-[:HasRegion]->(s)");
+        used.rows("MATCH (t:Town) REMOVE t:Town");
+        ImportedGraph own = used.fork("own");
+        own.rows("CREATE (:Town {id: 9})-[:HasRegion]->(:Area)");
+        String before = used.head();
+
+        assertThat(used.load(Map.of("dryRun", true), release("N")).body())
+                .contains("add cardinality constraint");
+        assertThat(used.head()).isEqualTo(before);
+        ok(own.load(Map.of(), release("N")));
+        ok(used.load(Map.of(), release("N")));
+        own.rows(SECOND_REGION);
+        assertRejected(write(used, SECOND_REGION), "0..1 are allowed");
+
+        used.post("/revert", Map.of("commit", used.head()));
+        assertThat(schema(used)).doesNotContain("@card");
+    }
+
+    @Test
+    void importInAReviewBringsTheLimitUnlessTheCallerMayNotChangeTheSchema() {
+        ImportedGraph graph = towns(small);
+        graph.rows("MATCH (t:Town) DETACH DELETE t");
+        String token =
+                small.post(
+                                "/v1/tokens",
+                                Map.of(
+                                        "name",
+                                        graph.name(),
+                                        "right",
+                                        "write",
+                                        "branches",
+                                        "agent/"))
+                        .text("token");
+        ImportedGraph agent = new ImportedGraph(small, token, graph.name(), "main").fork("agent/a");
+        ok(agent.load(Map.of(), release("N")));
+        agent.rows(SECOND_REGION);
+
+        Map<String, Object> target = Map.of("graph", graph.name());
+        Answer review = graph.run(target, target, release("N"));
+        ok(review);
+        ok(merge(graph, review.json().at("/written/branch").asString()));
+        assertRejected(write(graph, SECOND_REGION), "0..1 are allowed");
     }
 }
