@@ -197,6 +197,10 @@ function OpenConflict({
         window.addEventListener("keydown", press);
         return () => window.removeEventListener("keydown", press);
     });
+    const takesValue =
+        !!conflict.property &&
+        conflict.kind !== "to-one" &&
+        (!schema?.open || isTypable(conflict.ours.value ?? conflict.theirs.value));
     const result = take === "value" ? typed : take && outcome(conflict, conflict[take].value);
     return (
         <div className={next ? "conflict" : "conflict waiting"} aria-label={`Conflict ${conflict.id}`} role="group">
@@ -269,7 +273,7 @@ function OpenConflict({
                     </span>
                 )}
                 <span className="space" />
-                {conflict.property && (!schema?.open || isTypable(conflict.ours.value ?? conflict.theirs.value)) && (
+                {takesValue && (
                     <Button small onClick={() => setTake("value")}>
                         <PenLine /> Other value
                     </Button>

@@ -39,6 +39,12 @@ public record MergeConflict(
         /** Both branches gave a property different values. */
         PROPERTY,
         /**
+         * A node may have only one outgoing relationship of a type, and both branches set, moved or
+         * deleted it differently. The entity is that node, the property is the type after a colon,
+         * and each value is a text that names the target. A value cannot resolve it.
+         */
+        TO_ONE,
+        /**
          * One branch deleted the entity, and the other changed it, created it again or added a
          * relationship to it.
          */

@@ -14,7 +14,7 @@ import org.jspecify.annotations.Nullable;
 
 /** Digest of the three values of a conflict. It tells whether a decision still applies. */
 final class ConflictDigest {
-    private static final int BYTES = 16;
+    static final int BYTES = 16;
     private static final byte MISSING = 0;
     private static final byte PRESENT = 1;
     private static final byte UNSETTLED = 2;

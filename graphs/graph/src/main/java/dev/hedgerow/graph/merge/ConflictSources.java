@@ -2,16 +2,13 @@ package dev.hedgerow.graph.merge;
 
 import dev.hedgerow.graph.Commit;
 import dev.hedgerow.graph.MergeConflict;
-import dev.hedgerow.graph.Node;
 import dev.hedgerow.graph.branch.RowFields.Part;
 import dev.hedgerow.graph.branch.ValueOrigins;
 import dev.hedgerow.graph.branch.ValueOrigins.State;
 import dev.hedgerow.graph.merge.Conflicts.ConflictRow;
 import dev.hedgerow.graph.merge.value.OpenMerge;
 import dev.hedgerow.graph.storage.GraphContext;
-import dev.hedgerow.graph.storage.Ref;
 import dev.hedgerow.schema.OpenRow;
-import dev.hedgerow.store.Tuple;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -32,18 +29,16 @@ record ConflictSources(GraphContext graphContext, List<State> base, State ours, 
         try (var origins = new ValueOrigins(graphContext)) {
             for (ConflictRow each : conflicts) {
                 MergeConflict conflict = each.conflict();
-                Ref ref = each.row().ref();
-                Part part = new Part(conflict.property(), reader(each));
-                Ref our =
-                        conflict.ours().value() instanceof Node node
-                                        && conflict.kind() == MergeConflict.Kind.DUPLICATE
-                                ? new Ref.NodeRef(ref.type(), Tuple.ofAll(node.key()))
-                                : ref;
+                Part part =
+                        new Part(
+                                conflict.property()
+                                        .filter(_ -> conflict.kind() != MergeConflict.Kind.TO_ONE),
+                                reader(each));
                 complete.add(
                         conflict.withCommits(
                                 base(origins, each, part),
-                                origins.of(ours, our, part),
-                                origins.of(theirs, ref, part)));
+                                origins.of(ours, each.ours(), part),
+                                origins.of(theirs, each.theirs(), part)));
             }
         }
         return complete;

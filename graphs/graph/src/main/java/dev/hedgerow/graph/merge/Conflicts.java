@@ -28,6 +28,7 @@ import java.util.TreeMap;
 import java.util.function.BiPredicate;
 import java.util.function.Function;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -63,8 +64,15 @@ final class Conflicts {
      * A conflict with its row.
      *
      * @param property its number, or {@link RowVersions#WHOLE_ROW}
+     * @param ours the key of our version, which need not be that of the base
+     * @param theirs the same for their version
      */
-    record ConflictRow(MergeConflict conflict, RowVersions row, int property) {}
+    record ConflictRow(
+            MergeConflict conflict, RowVersions row, int property, Ref ours, Ref theirs) {
+        ConflictRow(MergeConflict conflict, RowVersions row, int property) {
+            this(conflict, row, property, row.ref(), row.ref());
+        }
+    }
 
     /** Whether a branch is merged, and not a single commit. */
     boolean isOfBranches() {
@@ -147,6 +155,24 @@ final class Conflicts {
     /** Whether the request names this conflict. */
     boolean isResolved(String id) {
         return resolutions.containsKey(id);
+    }
+
+    /** The id of the conflict of a property. */
+    String idOf(RowVersions row, String property) {
+        return rowMapper.key(row.ref()) + "." + property;
+    }
+
+    /** The id under which the request resolves it. {@code :Label.property} stands for many. */
+    String resolvedId(RowVersions row, String property) {
+        Stream<String> labels =
+                Stream.of(row.ours(), row.theirs())
+                        .filter(side -> side != null && rowMapper.of(row.ref()).isOpen())
+                        .flatMap(side -> OpenRow.of(side).labels().stream());
+        String id = idOf(row, property);
+        return Stream.concat(Stream.of(id), labels.map(label -> ":" + label + "." + property))
+                .filter(this::isResolved)
+                .findFirst()
+                .orElse(id);
     }
 
     /** A write to a dropped part is a conflict that only the side of the drop can win. */
@@ -274,7 +300,9 @@ final class Conflicts {
                                                                 codec.describe(taken)),
                                                 open(row)),
                                         row,
-                                        RowVersions.WHOLE_ROW)));
+                                        RowVersions.WHOLE_ROW,
+                                        our.ref(),
+                                        their.ref())));
         return values.isPresent();
     }
 }

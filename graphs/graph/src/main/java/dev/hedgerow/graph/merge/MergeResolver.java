@@ -7,6 +7,8 @@ import dev.hedgerow.graph.LoadRequest;
 import dev.hedgerow.graph.load.JoinedRow;
 import dev.hedgerow.graph.load.LoadedRow;
 import dev.hedgerow.graph.load.PeekingCursor;
+import dev.hedgerow.graph.merge.ToOneRelationships.Dispute;
+import dev.hedgerow.graph.merge.ToOneRelationships.Version;
 import dev.hedgerow.graph.storage.BranchOverlay;
 import dev.hedgerow.graph.storage.GraphKeys;
 import dev.hedgerow.graph.storage.Ref;
@@ -30,8 +32,8 @@ import org.jspecify.annotations.Nullable;
  * the rules between rows, above all that a relationship needs its ends.
  *
  * <ol>
- *   <li>The changed relationships are merged in key order. Each inserted or deleted one leaves a
- *       record at its two ends.
+ *   <li>The changed relationships are merged in key order, some as one value ({@link
+ *       ToOneRelationships}). Each inserted or deleted one leaves a record at its two ends.
  *   <li>The changed nodes are merged in key order, joined with these records. A deleted node with
  *       more relationships than the merge deletes is a conflict: the node stays, or they go too. A
  *       node that stays against a deletion keeps the relationships that were deleted with it.
@@ -77,6 +79,7 @@ final class MergeResolver implements AutoCloseable {
     private final ThreeWayMerge threeWay;
     private final Rows rows;
     private final RecreatedRows recreated;
+    private final ToOneRelationships toOne;
     private final ExternalSorter edges;
     private final ExternalSorter nodes;
 
@@ -98,6 +101,7 @@ final class MergeResolver implements AutoCloseable {
         this.threeWay = threeWay;
         this.rows = rows;
         recreated = new RecreatedRows(sides, threeWay, this::exists, limits);
+        toOne = new ToOneRelationships(sides, threeWay);
         edges = new ExternalSorter(limits.folder(), limits.partBytes());
         nodes = new ExternalSorter(limits.folder(), limits.partBytes());
         dangling = new ExternalSorter(limits.folder(), limits.partBytes());
@@ -156,9 +160,7 @@ final class MergeResolver implements AutoCloseable {
 
     private RowVersions read(Ref ref) {
         rows.step();
-        RowVersions stored = sides.stored(ref, state -> rows.read(state, ref));
-        recreated.observe(stored);
-        return sides.aligned(stored);
+        return sides.stored(ref, state -> rows.read(state, ref));
     }
 
     private void decide(RowVersions row, @Nullable Map<Integer, Object> result) {
@@ -174,8 +176,16 @@ final class MergeResolver implements AutoCloseable {
 
     private void mergeEdge(byte[] key) {
         var edge = (EdgeRef) LoadedRow.ref(key);
-        RowVersions row = read(edge);
-        Map<Integer, Object> result = threeWay.merge(row);
+        RowVersions stored = read(edge);
+        RowVersions row = sides.aligned(stored);
+        Optional<Dispute> dispute = toOne.find(row, rows::has);
+        Map<Integer, Object> result;
+        if (dispute.isPresent()) {
+            result = settle(dispute.get(), edge);
+        } else {
+            recreated.observe(stored);
+            result = threeWay.merge(row);
+        }
         decide(row, result);
         if ((row.ours() == null) != (result == null)) {
             byte[] value = result == null ? DELETED : key;
@@ -188,6 +198,21 @@ final class MergeResolver implements AutoCloseable {
         }
     }
 
+    /** The result for one row of a dispute. Ours need not be among the changed rows. */
+    private @Nullable Map<Integer, Object> settle(Dispute dispute, EdgeRef edge) {
+        boolean isFirst = edge.equals(dispute.first());
+        Optional<Version> winner = toOne.settle(dispute, isFirst ? threeWay : threeWay.silent());
+        Version ours = dispute.ours();
+        if (isFirst
+                && ours != null
+                && !winner.map(Version::edge).equals(Optional.of(ours.edge()))) {
+            delete(ours.edge());
+        }
+        return winner.filter(each -> each.edge().equals(edge))
+                .map(each -> threeWay.checked(edge, each.values()))
+                .orElse(null);
+    }
+
     /** Takes the records of one node. The sort is stable, so its own record is the first. */
     private void mergeNode(PeekingCursor sorted) {
         KeyedBytes first = Objects.requireNonNull(sorted.peek());
@@ -196,7 +221,9 @@ final class MergeResolver implements AutoCloseable {
             sorted.skip();
             return;
         }
-        RowVersions row = read(node);
+        RowVersions stored = read(node);
+        recreated.observe(stored);
+        RowVersions row = sides.aligned(stored);
         Map<Integer, Object> result = threeWay.merge(row);
         long deletedEdges = 0;
         for (; sorted.has(first.key()); sorted.next()) {
@@ -233,9 +260,18 @@ final class MergeResolver implements AutoCloseable {
     }
 
     private Optional<EdgeRef> remainingEdge(NodeRef node) {
-        return sides.edges(sides.ours(), node)
-                .filter(edge -> threeWay.silent().merge(sides.versions(edge)) != null)
-                .findFirst();
+        return sides.edges(sides.ours(), node).filter(this::remains).findFirst();
+    }
+
+    /** Whether the result has a relationship, unless its ends decide otherwise. */
+    private boolean remains(EdgeRef edge) {
+        RowVersions row = sides.versions(edge);
+        return toOne.find(row, _ -> true)
+                .map(dispute ->
+                        toOne.settle(dispute, threeWay.silent())
+                                .map(Version::edge)
+                                .equals(Optional.of(edge)))
+                .orElseGet(() -> threeWay.silent().merge(row) != null);
     }
 
     /** Whether a node exists after the merge. */
@@ -253,7 +289,7 @@ final class MergeResolver implements AutoCloseable {
 
     /**
      * A relationship of a kept node was deleted only because the node was. So it stays, unless its
-     * other end goes or it has a conflict of its own.
+     * other end goes, another one has taken its place, or it has a conflict of its own.
      */
     private void keep(EdgeRef edge) {
         rows.step();
@@ -262,6 +298,7 @@ final class MergeResolver implements AutoCloseable {
         if (values != null
                 && values.equals(row.base())
                 && values.equals(JoinedRow.settled(values))
+                && !toOne.isReplaced(row)
                 && sides.ends(edge).stream().allMatch(this::exists)) {
             rows.set(edge, row.ours(), threeWay.checked(edge, values));
         }

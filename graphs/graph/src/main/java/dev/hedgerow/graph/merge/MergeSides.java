@@ -46,11 +46,16 @@ record MergeSides(
 
     /** The three versions of one row, in the schema after the merge. */
     RowVersions versions(Ref ref) {
-        return aligned(stored(ref, state -> read(state, ref)));
+        return aligned(stored(ref));
+    }
+
+    /** The three versions of a row, whichever entities they are. */
+    RowVersions stored(Ref ref) {
+        return stored(ref, state -> read(state, ref));
     }
 
     /**
-     * The three versions of a row, whichever entities they are.
+     * The same with another way to read.
      *
      * @param read gives the row of a state, in the schema after the merge
      */

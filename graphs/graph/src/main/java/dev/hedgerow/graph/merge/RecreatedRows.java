@@ -240,7 +240,7 @@ final class RecreatedRows implements AutoCloseable {
     }
 
     /** The values without ids and computed vectors, and with the labels in one order. */
-    private static Map<Integer, Object> comparable(EntityType type, Map<Integer, Object> values) {
+    static Map<Integer, Object> comparable(EntityType type, Map<Integer, Object> values) {
         var result =
                 new HashMap<>(
                         Objects.requireNonNull(RowConverter.shown(JoinedRow.settled(values))));

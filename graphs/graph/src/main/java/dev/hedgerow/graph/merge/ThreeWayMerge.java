@@ -258,10 +258,7 @@ final class ThreeWayMerge {
                                         .flatMap(type -> type.shape().find(number))
                                         .map(Property::merge)
                                         .orElse(MergePolicy.MANUAL);
-                        return settle(
-                                row,
-                                new Part(property.name(), property, policy, List.of()),
-                                values);
+                        return settle(row, new Part(property.name(), property, policy), values);
                     };
             // the text of one stored query with the parameters of another is one that nobody wrote
             boolean isInseparable =
@@ -336,8 +333,7 @@ final class ThreeWayMerge {
                                         new Part(
                                                 LABELS,
                                                 type.shape().property(OpenRow.LABELS),
-                                                MergePolicy.MANUAL,
-                                                List.of()),
+                                                MergePolicy.MANUAL),
                                         new Versions(base, our.labels(), their.labels())))
                         : OpenMerge.labels(OpenRow.names(base), our.labels(), their.labels());
         return new OpenRow(our.id(), merged, our.identity(), OpenValues.ByName.of(properties))
@@ -348,7 +344,7 @@ final class ThreeWayMerge {
             RowVersions row, List<String> labels, String name, Versions values) {
         EntityType type = target.find(row.ref().type()).orElseThrow();
         MergePolicy policy = OpenMerge.policy(type, labels, name, values.ours(), values.theirs());
-        var part = new Part(name, type.shape().property(OpenRow.PROPERTIES), policy, labels);
+        var part = new Part(name, type.shape().property(OpenRow.PROPERTIES), policy);
         Object value =
                 OpenMerge.areEqual(values.ours(), values.theirs())
                         ? values.ours()
@@ -386,10 +382,8 @@ final class ThreeWayMerge {
      * What can have a conflict within a row.
      *
      * @param stored the property itself, or the map that has it
-     * @param labels of an open graph's entity. The resolution {@code :Label.name} applies to all
-     *     with that label.
      */
-    private record Part(String name, Property stored, MergePolicy policy, List<String> labels) {
+    private record Part(String name, Property stored, MergePolicy policy) {
         boolean isInMap() {
             return stored.type() instanceof ValueType.OpenMap;
         }
@@ -400,15 +394,8 @@ final class ThreeWayMerge {
     }
 
     private @Nullable Object settle(RowVersions row, Part part, Versions values) {
-        String id = rowMapper.key(row.ref()) + "." + part.name();
-        String resolved =
-                Stream.concat(
-                                Stream.of(id),
-                                part.labels().stream()
-                                        .map(label -> ":" + label + "." + part.name()))
-                        .filter(conflicts::isResolved)
-                        .findFirst()
-                        .orElse(id);
+        String id = conflicts.idOf(row, part.name());
+        String resolved = conflicts.resolvedId(row, part.name());
         Resolution.Choice choice = conflicts.choice(resolved, () -> digest(row, part));
         boolean converts =
                 !(values.ours() instanceof RowConverter.Failed
@@ -517,13 +504,20 @@ final class ThreeWayMerge {
                         ? null
                         : conflicts.choice(id, () -> conflicts.digest(row, RowVersions.WHOLE_ROW));
         conflicts.add(id, choice, () -> conflict(row, key, kind, problem));
+        return ofWholeRows(
+                id,
+                choice,
+                kind != MergeConflict.Kind.ID_COLLISION && !row.isRecreated() && hasWholeBase(row));
+    }
+
+    /** The choice if it applies to whole rows; otherwise null, with a violation. */
+    Resolution.@Nullable Choice ofWholeRows(
+            String id, Resolution.@Nullable Choice choice, boolean hasBase) {
         return switch (choice) {
             case null -> null;
             case Resolution.Ours _, Resolution.Theirs _ -> choice;
             case Resolution.Base _ -> {
-                if (kind == MergeConflict.Kind.ID_COLLISION
-                        || row.isRecreated()
-                        || !hasWholeBase(row)) {
+                if (!hasBase) {
                     violations.add(
                             id,
                             "cannot choose base: the branches have no common row",
@@ -545,7 +539,7 @@ final class ThreeWayMerge {
     /**
      * A virtual base can have disputed values, and one with another schema can lack required ones.
      */
-    private boolean hasWholeBase(RowVersions row) {
+    boolean hasWholeBase(RowVersions row) {
         Map<Integer, Object> base = row.base();
         return base == null
                 || (base.equals(JoinedRow.settled(base))

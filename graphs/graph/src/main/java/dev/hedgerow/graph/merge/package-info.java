@@ -18,7 +18,8 @@
  *
  * <p>For each property, the side that differs from the base wins ({@link ThreeWayMerge}). Two
  * different changes are a <i>conflict</i>, and so is a deletion against a change or a new
- * incarnation of the row, or against a new relationship at the node. A <i>resolution</i> in the
+ * incarnation of the row, or against a new relationship at the node. A relationship of which a node
+ * may have only one merges like a property ({@link ToOneRelationships}). A <i>resolution</i> in the
  * request settles a conflict; without one, the target's merge policy can settle that of a property.
  * A <i>violation</i> is a broken constraint in the result, or a resolution that cannot apply. An
  * open conflict or a violation ends the merge without a write. No merge is ever in progress between

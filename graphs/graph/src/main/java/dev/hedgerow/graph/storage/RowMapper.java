@@ -117,11 +117,6 @@ public final class RowMapper {
                 : labelLimitsByType.getOrDefault(edge.key().string(0), List.of());
     }
 
-    /** Whether any relationship of a stored type can be {@linkplain #isToOne to-one}. */
-    public boolean hasToOne(EdgeType type) {
-        return type.outgoing().max() == 1 || !labelLimits.isEmpty();
-    }
-
     /**
      * Whether the source of a relationship may have no other one of its type. In a typed graph,
      * that includes all types that are {@linkplain Schema#countedTogether counted together}.
