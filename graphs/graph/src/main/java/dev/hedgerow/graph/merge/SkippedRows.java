@@ -10,7 +10,6 @@ import dev.hedgerow.kernel.CommitTimestamp;
 import dev.hedgerow.store.KeyRange;
 import java.util.IdentityHashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
@@ -31,7 +30,8 @@ final class SkippedRows {
     private final RowMapper rows;
 
     /** For the states of the base, the last commit if it has markers. */
-    private final Map<BranchOverlay, Optional<CommitTimestamp>> marked = new IdentityHashMap<>();
+    private final IdentityHashMap<BranchOverlay, Optional<CommitTimestamp>> marked =
+            new IdentityHashMap<>();
 
     SkippedRows(Set<Ref> skipped, BranchOverlay ours, BranchOverlay theirs, RowMapper rows) {
         this.skipped = skipped;

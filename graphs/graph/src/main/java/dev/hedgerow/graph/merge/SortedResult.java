@@ -35,8 +35,8 @@ final class SortedResult implements MergeResolver.Rows, AutoCloseable {
     private final int progressRows;
     private final LongConsumer progress;
     private final ExternalSorter results;
-    private final Map<BranchOverlay, Lookup> nodes = new IdentityHashMap<>();
-    private final Map<BranchOverlay, Lookup> edges = new IdentityHashMap<>();
+    private final IdentityHashMap<BranchOverlay, Lookup> nodes = new IdentityHashMap<>();
+    private final IdentityHashMap<BranchOverlay, Lookup> edges = new IdentityHashMap<>();
     private @Nullable Ref current;
     private byte[] currentKey = {};
     private long compared;
@@ -78,7 +78,7 @@ final class SortedResult implements MergeResolver.Rows, AutoCloseable {
 
     private Optional<Entry> stored(BranchOverlay state, Ref ref) {
         byte[] key = key(ref);
-        Map<BranchOverlay, Lookup> lookups = ref instanceof NodeRef ? nodes : edges;
+        IdentityHashMap<BranchOverlay, Lookup> lookups = ref instanceof NodeRef ? nodes : edges;
         Lookup lookup = lookups.get(state);
         if (lookup == null
                 || lookup.type != ref.type()

@@ -142,8 +142,9 @@ final class ToOneRelationships {
                 .flatMap(state -> alternatives(state, edge))
                 .distinct()
                 .flatMap(each ->
-                        Stream.ofNullable(side.apply(sides.stored(each)))
-                                .map(values -> new Version(each, values)))
+                        Optional.ofNullable(side.apply(sides.stored(each)))
+                                .map(values -> new Version(each, values))
+                                .stream())
                 .limit(2)
                 .toList();
     }

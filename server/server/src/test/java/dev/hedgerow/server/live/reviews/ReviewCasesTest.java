@@ -107,7 +107,7 @@ final class ReviewCasesTest {
         var review = new Case(create(kind), kind, Edit.DELETE_A, List.of(Edit.SET_A), "theirs");
         String edge =
                 review.rows.keySet().stream()
-                        .filter(id -> review.rows.get(id).contains("-R->"))
+                        .filter(id -> review.rows.getOrDefault(id, "").contains("-R->"))
                         .findFirst()
                         .orElseThrow();
 
@@ -367,8 +367,8 @@ final class ReviewCasesTest {
             // the relationships that leave the node of a standing branch are part of it
             removed.removeIf(each ->
                     kind == Kind.STANDING
-                            && before.get(id).contains("node")
-                            && before.get(each).contains("-R->"));
+                            && before.getOrDefault(id, "").contains("node")
+                            && before.getOrDefault(each, "").contains("-R->"));
             assertThat(removed).as("removed, but not confirmed").isEmpty();
             return true;
         }
