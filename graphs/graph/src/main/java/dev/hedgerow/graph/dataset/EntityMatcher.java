@@ -2,8 +2,8 @@ package dev.hedgerow.graph.dataset;
 
 import dev.hedgerow.disk.KeyedBytes;
 import dev.hedgerow.graph.LoadRequest;
+import dev.hedgerow.graph.load.KeyJoin;
 import dev.hedgerow.graph.load.LoadedRow;
-import dev.hedgerow.graph.load.PeekingCursor;
 import dev.hedgerow.graph.storage.Ref;
 import dev.hedgerow.graph.storage.TypeRowCodec;
 import dev.hedgerow.kernel.ResourceAccount;
@@ -15,6 +15,7 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collections;
 import java.util.Comparator;
+import java.util.Iterator;
 import java.util.List;
 import java.util.Objects;
 import java.util.UUID;
@@ -22,7 +23,6 @@ import java.util.function.BiConsumer;
 import java.util.function.BiFunction;
 import java.util.function.Function;
 import java.util.stream.Stream;
-import org.jspecify.annotations.Nullable;
 
 /**
  * The nodes or relationships of an open graph and of a baseline, sorted by the keys that files name
@@ -38,7 +38,6 @@ final class EntityMatcher implements AutoCloseable {
 
     private final ExternalSorter sorter;
     private final BiConsumer<Ref, Ref> moves;
-    private @Nullable PeekingCursor sorted;
 
     /** Why an entity has a key, the best reason first. */
     private enum Rank {
@@ -59,11 +58,12 @@ final class EntityMatcher implements AutoCloseable {
     }
 
     /**
-     * Reads all entities of a type.
+     * Reads all entities of a type, as the stored side of a {@link KeyJoin}.
      *
      * @param keys gives those of an entity. Each begins with whether it identifies at most one
      */
-    void read(Baseline baseline, TypeRowCodec type, BiFunction<byte[], OpenRow, List<Tuple>> keys) {
+    Iterator<KeyedBytes> read(
+            Baseline baseline, TypeRowCodec type, BiFunction<byte[], OpenRow, List<Tuple>> keys) {
         baseline.join(
                 type.type(),
                 (key, imported, stored) -> {
@@ -83,7 +83,7 @@ final class EntityMatcher implements AutoCloseable {
                         }
                     }
                 });
-        sorted = new PeekingCursor(sorter.sorted());
+        return sorter.sorted();
     }
 
     private void add(Tuple key, Rank rank, byte[] entity) {
@@ -96,36 +96,19 @@ final class EntityMatcher implements AutoCloseable {
                         .array());
     }
 
-    /**
-     * The ids with a key. Several are ambiguous, or else equal parallel relationships. Keys must
-     * ascend.
-     */
-    List<UUID> find(byte[] key) {
-        PeekingCursor cursor = Objects.requireNonNull(sorted);
-        for (KeyedBytes next = cursor.peek();
-                next != null && Arrays.compareUnsigned(next.key(), key) <= 0;
-                next = cursor.peek()) {
-            List<UUID> ids = take(cursor, next);
-            if (Arrays.equals(next.key(), key)) {
-                return ids;
-            }
-        }
-        return List.of();
-    }
-
     boolean isEmpty() {
         return sorter.count() == 0;
     }
 
-    /** Finds the moves among the remaining keys. */
-    void finish() {
-        var _ = find(new byte[] {(byte) 0xff});
-    }
-
-    private List<UUID> take(PeekingCursor cursor, KeyedBytes first) {
+    /**
+     * The ids among the entities with one key. Several are ambiguous, or else equal parallel
+     * relationships. This finds the moves, so it must also get the keys that the files lack.
+     */
+    List<UUID> ids(Iterable<byte[]> entities) {
         var all = new ArrayList<Candidate>(1);
-        for (; cursor.has(first.key()); cursor.next()) {
-            byte[] value = Objects.requireNonNull(cursor.peek()).value();
+        boolean isUnique = false;
+        for (byte[] value : entities) {
+            isUnique = value[value.length - 1] == 1;
             all.add(
                     new Candidate(
                             RANKS.get(value[value.length - 2]),
@@ -134,12 +117,12 @@ final class EntityMatcher implements AutoCloseable {
                 ResourceAccount.current().reserve(CANDIDATE_BYTES);
             }
         }
-        if (all.size() == 1) {
-            return List.of(id(all.getFirst().ref()));
+        if (all.size() <= 1) {
+            return all.isEmpty() ? List.of() : List.of(id(all.getFirst().ref()));
         }
         ResourceAccount.current()
                 .release((long) CANDIDATE_BYTES * Math.max(0, all.size() - FREE_CANDIDATES));
-        boolean isUnique = first.value()[first.value().length - 1] == 1;
+
         Function<Rank, List<Ref>> of =
                 rank ->
                         all.stream()

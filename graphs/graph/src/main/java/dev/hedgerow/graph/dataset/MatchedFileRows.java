@@ -11,11 +11,13 @@ import dev.hedgerow.graph.Counts;
 import dev.hedgerow.graph.Dataset;
 import dev.hedgerow.graph.ImportRequest;
 import dev.hedgerow.graph.LoadRequest;
+import dev.hedgerow.graph.load.Endpoints;
 import dev.hedgerow.graph.load.JoinedRows;
+import dev.hedgerow.graph.load.KeyJoin;
 import dev.hedgerow.graph.load.LoadViolations;
 import dev.hedgerow.graph.load.LoadedRow;
 import dev.hedgerow.graph.load.Loader;
-import dev.hedgerow.graph.load.PeekingCursor;
+import dev.hedgerow.graph.load.Mention;
 import dev.hedgerow.graph.load.SourceLocations;
 import dev.hedgerow.graph.merge.value.OpenMerge;
 import dev.hedgerow.graph.open.NewEntities;
@@ -35,9 +37,7 @@ import dev.hedgerow.schema.Schema;
 import dev.hedgerow.schema.Values;
 import dev.hedgerow.store.ExternalSorter;
 import dev.hedgerow.store.Tuple;
-import java.nio.ByteBuffer;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.Collections;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -51,13 +51,12 @@ import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.BiConsumer;
-import java.util.function.BiFunction;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Finds the ids of an open graph for the rows of tables or graph files, by sort-merge joins.
+ * Finds the ids of an open graph for the rows of tables or graph files, by {@link KeyJoin}.
  *
  * <p>The files name a node by a <i>handle</i>: a table by label and key, and a graph file by an id
  * of its own. The nodes and the ends of relationships are sorted by handle, and get the ids of the
@@ -68,7 +67,6 @@ final class MatchedFileRows implements FileRows {
     /** Of the combinations of labels. */
     private static final int SHAPES_MAX = 10_000;
 
-    private static final long NODE = -1;
     private static final byte[] NOTHING = {};
 
     private final Optional<Schema> tables;
@@ -89,10 +87,10 @@ final class MatchedFileRows implements FileRows {
     private final List<List<String>> identities = new ArrayList<>();
     private final Map<Shape, Integer> shapeNumbers = new HashMap<>();
     private final List<ExternalSorter> sorters = new ArrayList<>();
-    private final ExternalSorter byHandle;
+    private final KeyJoin byHandle;
 
     /** For graph files, the handle of each node under each of its keys. */
-    private final ExternalSorter byKey;
+    private final KeyJoin byKey;
 
     private long ends;
 
@@ -107,41 +105,6 @@ final class MatchedFileRows implements FileRows {
             List<String> labels,
             List<String> key,
             Set<String> columns) {}
-
-    /**
-     * A row in a sorter.
-     *
-     * @param end for a relationship, twice its number, and one more at its target; else {@link
-     *     #NODE}
-     */
-    @SuppressWarnings("ArrayRecordComponent")
-    private record Mention(int shape, int file, long line, long end, byte[] content) {
-        private static final int HEADER = 2 * Integer.BYTES + 2 * Long.BYTES;
-
-        byte[] with(byte[] other) {
-            return ByteBuffer.allocate(HEADER + other.length)
-                    .putInt(shape)
-                    .putInt(file)
-                    .putLong(line)
-                    .putLong(end)
-                    .put(other)
-                    .array();
-        }
-
-        static Mention of(byte[] bytes) {
-            var in = ByteBuffer.wrap(bytes);
-            return new Mention(
-                    in.getInt(),
-                    in.getInt(),
-                    in.getLong(),
-                    in.getLong(),
-                    Arrays.copyOfRange(bytes, HEADER, bytes.length));
-        }
-
-        byte[] location() {
-            return SourceLocations.encode(file, line);
-        }
-    }
 
     MatchedFileRows(
             ImportRequest.Files files,
@@ -184,8 +147,8 @@ final class MatchedFileRows implements FileRows {
                     .map(EdgeType::declaredName)
                     .forEach(keylessTypes::add);
         }
-        byHandle = newSorter();
-        byKey = newSorter();
+        byHandle = new KeyJoin(newSorter());
+        byKey = new KeyJoin(newSorter());
     }
 
     private static List<String> keyOf(EntityType type) {
@@ -244,10 +207,16 @@ final class MatchedFileRows implements FileRows {
                                         List.of(type),
                                         keysOfType(type).iterator().next(),
                                         Set.of()));
-                addEnds(
-                        mention(shape, edge, cells.properties(edge, edge.values())),
-                        Tuple.of(edge.from().getFirst().toString()),
-                        Tuple.of(edge.to().getFirst().toString()));
+                byHandle.add(
+                        Tuple.of(edge.from().getFirst().toString()).encode(),
+                        mention(
+                                shape,
+                                edge,
+                                ends++,
+                                Values.encode(cells.properties(edge, edge.values()))));
+                byHandle.add(
+                        Tuple.of(edge.to().getFirst().toString()).encode(),
+                        mention(shape, edge, ends++, NOTHING));
             }
         }
     }
@@ -256,13 +225,14 @@ final class MatchedFileRows implements FileRows {
         return typeKeys.getOrDefault(type, tables.isPresent() ? Set.of() : Set.of(List.of()));
     }
 
-    private Mention mention(int shape, Row row, OpenValues.ByName properties) {
-        return new Mention(
+    private Mention mention(int shape, Row row, long end, byte[] content) {
+        return Mention.of(
                 shape,
                 locations.number(row.place().file()),
                 row.place().line(),
-                NODE,
-                Values.encode(properties));
+                end,
+                NOTHING,
+                content);
     }
 
     private void addNode(Row.NodeRow node) {
@@ -279,30 +249,17 @@ final class MatchedFileRows implements FileRows {
             return;
         }
         String label = Collections.min(keys).string(1);
-        Mention row =
-                mention(
-                        number(
-                                new Shape(
-                                        Dataset.GRAPH_FILES,
-                                        label,
-                                        labels,
-                                        nodeKeys.getOrDefault(label, List.of()),
-                                        Set.of())),
-                        node,
-                        properties);
-        Tuple handle = Tuple.of(String.valueOf(node.values().get("id")));
-        keys.forEach(key -> byKey.add(key.encode(), row.with(handle.encode())));
-        addMention(handle, row);
-    }
-
-    /** A node sorts before the ends that name it. */
-    private void addMention(Tuple handle, Mention row) {
-        byHandle.add(handle.with(row.end() != NODE).encode(), row.with(row.content()));
-    }
-
-    private void addEnds(Mention row, Tuple source, Tuple target) {
-        addMention(source, new Mention(row.shape(), row.file(), row.line(), ends++, row.content()));
-        addMention(target, new Mention(row.shape(), row.file(), row.line(), ends++, NOTHING));
+        int shape =
+                number(
+                        new Shape(
+                                Dataset.GRAPH_FILES,
+                                label,
+                                labels,
+                                nodeKeys.getOrDefault(label, List.of()),
+                                Set.of()));
+        byte[] handle = Tuple.of(String.valueOf(node.values().get("id"))).encode();
+        keys.forEach(key -> byKey.add(key.encode(), mention(shape, node, Mention.NODE, handle)));
+        byHandle.add(handle, mention(shape, node, Mention.NODE, Values.encode(properties)));
     }
 
     private void addTable(RowBatch batch, Schema schema) {
@@ -326,23 +283,23 @@ final class MatchedFileRows implements FileRows {
         int file = locations.number(batch.file());
         for (int i = 0; i < batch.size(); i++) {
             Map<String, Object> values = cells.of(batch, i, columns, vectors);
-            var row =
-                    new Mention(
-                            shape,
-                            file,
-                            batch.lines()[i],
-                            NODE,
-                            Values.encode(OpenValues.ByName.of(values)));
+            byte[] content = Values.encode(OpenValues.ByName.of(values));
+            long line = batch.lines()[i];
             if (type instanceof EdgeType edge) {
-                addEnds(
-                        row,
+                byHandle.add(
                         keyOfNode(
-                                edge.from().name(),
-                                cells.of(batch, i, edge.from().key(), batch.from())),
-                        keyOfNode(
-                                edge.to().name(), cells.of(batch, i, edge.to().key(), batch.to())));
+                                        edge.from().name(),
+                                        cells.of(batch, i, edge.from().key(), batch.from()))
+                                .encode(),
+                        Mention.of(shape, file, line, ends++, NOTHING, content));
+                byHandle.add(
+                        keyOfNode(edge.to().name(), cells.of(batch, i, edge.to().key(), batch.to()))
+                                .encode(),
+                        Mention.of(shape, file, line, ends++, NOTHING, NOTHING));
             } else {
-                addMention(keyOfNode(type.name(), values), row);
+                byHandle.add(
+                        keyOfNode(type.name(), values).encode(),
+                        Mention.of(shape, file, line, Mention.NODE, NOTHING, content));
             }
         }
     }
@@ -378,6 +335,19 @@ final class MatchedFileRows implements FileRows {
         return Tuple.of(isUnique, nodeIds, type, Tuple.ofAll(names), texts(names, values));
     }
 
+    private List<Tuple> keysOfRelationship(byte[] stored, OpenRow row) {
+        Tuple edge = Tuple.decode(stored);
+        return keysOfType(row.type()).stream()
+                .filter(row.properties().keySet()::containsAll)
+                .map(own ->
+                        keyOfRelationship(
+                                edge.tuple(2).with(edge.tuple(3)),
+                                row.type(),
+                                own,
+                                row.properties()))
+                .toList();
+    }
+
     private String named(byte[] key) {
         Tuple parts = Tuple.decode(key);
         return "%s with %s '%.100s'"
@@ -396,8 +366,9 @@ final class MatchedFileRows implements FileRows {
                 result.add(
                         LoadedRow.key(ref),
                         row.with(
-                                datasets.rows.encode(
-                                        ref, entity.values(ref instanceof Ref.NodeRef)))));
+                                        datasets.rows.encode(
+                                                ref, entity.values(ref instanceof Ref.NodeRef)))
+                                .bytes()));
         return result.sorted();
     }
 
@@ -426,7 +397,7 @@ final class MatchedFileRows implements FileRows {
     }
 
     private void join(Sink result) {
-        ExternalSorter found = newSorter();
+        var found = new Endpoints(newSorter());
         var movedNodes = new HashMap<Tuple, Tuple>();
         BiConsumer<Ref, Ref> move = (from, to) -> baseline.move(from, to, out);
         try (byHandle;
@@ -435,37 +406,36 @@ final class MatchedFileRows implements FileRows {
                                 datasets.context.loads(),
                                 move.andThen(
                                         (from, to) -> movedNodes.put(from.tuple(), to.tuple())))) {
-            stored.read(baseline, nodes, (_, node) -> keysOfNode(node.labels(), node.properties()));
-            joinNodes(
-                    tables.isPresent()
-                            ? (handle, row) -> find(stored, handle, row)
-                            : matches(stored),
-                    found,
-                    result);
-            stored.finish();
+            Iterator<KeyedBytes> all =
+                    stored.read(
+                            baseline,
+                            nodes,
+                            (_, node) -> keysOfNode(node.labels(), node.properties()));
+            byHandle.join(
+                    tables.isPresent() ? all : matches(all, stored),
+                    (handle, entities, rows) ->
+                            matchNode(
+                                    handle,
+                                    tables.isPresent() ? stored.ids(entities) : distinct(entities),
+                                    rows,
+                                    found,
+                                    result));
         }
         if (!movedNodes.isEmpty()) {
             moveEnds(movedNodes);
         }
-        try (var paired = pairEnds(found);
+        try (var paired = new KeyJoin(newSorter());
                 var stored = new EntityMatcher(datasets.context.loads(), move)) {
-            stored.read(
-                    baseline,
-                    relationships,
-                    (key, row) -> {
-                        Tuple edge = Tuple.decode(key);
-                        return keysOfType(row.type()).stream()
-                                .filter(row.properties().keySet()::containsAll)
-                                .map(own ->
-                                        keyOfRelationship(
-                                                edge.tuple(2).with(edge.tuple(3)),
-                                                row.type(),
-                                                own,
-                                                row.properties()))
-                                .toList();
-                    });
-            joinRelationships(new PeekingCursor(paired.sorted()), stored, result);
-            stored.finish();
+            found.pair((row, nodeIds, _) -> addRelationship(row, nodeIds, paired));
+            paired.join(
+                    stored.read(baseline, relationships, this::keysOfRelationship),
+                    (key, entities, rows) ->
+                            matchRelationships(
+                                    Tuple.decode(key),
+                                    stored.ids(entities),
+                                    rows,
+                                    !stored.isEmpty(),
+                                    result));
         }
         if (!violations.isEmpty()) {
             var _ = violations.rejected().orThrow();
@@ -489,83 +459,74 @@ final class MatchedFileRows implements FileRows {
                 });
     }
 
-    private Optional<UUID> find(EntityMatcher stored, byte[] key, Mention row) {
-        List<UUID> ids = stored.find(key);
-        if (ids.size() > 1) {
-            refuse(
-                    row,
-                    "several nodes match " + named(key),
-                    "delete one of them, or choose a key that is unique");
-        }
-        return ids.isEmpty() ? Optional.empty() : Optional.of(ids.getFirst());
+    private void refuseAmbiguous(Mention row, byte[] key) {
+        refuse(
+                row,
+                "several nodes match " + named(key),
+                "delete one of them, or choose a key that is unique");
     }
 
-    /**
-     * Finds the nodes of graph files by each of their labels. The result takes ascending handles.
-     */
-    private BiFunction<byte[], Mention, Optional<UUID>> matches(EntityMatcher stored) {
+    /** Finds the nodes of graph files by each of their labels, and sorts their ids by handle. */
+    private Iterator<KeyedBytes> matches(Iterator<KeyedBytes> all, EntityMatcher stored) {
         ExternalSorter matches = newSorter();
         try (byKey) {
-            var sorted = new PeekingCursor(byKey.sorted());
-            for (KeyedBytes first = sorted.peek(); first != null; first = sorted.peek()) {
-                Mention row = Mention.of(first.value());
-                find(stored, first.key(), row)
-                        .ifPresent(id -> matches.add(row.content(), Tuple.of(id).encode()));
-                for (sorted.next(); sorted.has(first.key()); sorted.next()) {
-                    refuse(
-                            current(sorted),
-                            "%s already appears in %s"
-                                    .formatted(
-                                            named(first.key()), locations.decode(row.location())),
-                            "keep one of the rows");
-                }
-            }
+            byKey.join(
+                    all,
+                    (key, entities, rows) -> {
+                        List<UUID> ids = stored.ids(entities);
+                        Mention first = null;
+                        for (Mention row : rows) {
+                            if (first != null) {
+                                refuse(
+                                        row,
+                                        "%s already appears in %s"
+                                                .formatted(
+                                                        named(key),
+                                                        locations.decode(first.location())),
+                                        "keep one of the rows");
+                            } else if (ids.size() > 1) {
+                                refuseAmbiguous(row, key);
+                            } else if (ids.size() == 1) {
+                                matches.add(row.cells(), Tuple.of(ids.getFirst()).encode());
+                            }
+                            first = first == null ? row : first;
+                        }
+                    });
         }
-        var cursor = new PeekingCursor(matches.sorted());
-        return (handle, row) -> {
-            var ids = new LinkedHashSet<UUID>();
-            for (; cursor.has(handle); cursor.next()) {
-                ids.add(id(Tuple.decode(Objects.requireNonNull(cursor.peek()).value()), 0));
-            }
-            if (ids.size() > 1) {
-                refuse(
-                        row,
-                        "the keys of the labels %s match different nodes"
-                                .formatted(String.join(" and ", shapes.get(row.shape()).labels())),
-                        "delete one of these nodes, or give the labels keys that agree");
-            }
-            return ids.stream().findFirst();
-        };
+        return matches.sorted();
     }
 
-    private static Mention current(PeekingCursor cursor) {
-        return Mention.of(Objects.requireNonNull(cursor.peek()).value());
+    private static List<UUID> distinct(Iterable<byte[]> matches) {
+        var ids = new LinkedHashSet<UUID>();
+        matches.forEach(match -> ids.add(id(Tuple.decode(match), 0)));
+        return List.copyOf(ids);
     }
 
     private static UUID id(Tuple tuple, int index) {
         return (UUID) Objects.requireNonNull(tuple.get(index));
     }
 
-    private void joinNodes(
-            BiFunction<byte[], Mention, Optional<UUID>> stored, ExternalSorter found, Sink result) {
-        byte[] handle = NOTHING;
-        Optional<UUID> id = Optional.empty();
-        for (Iterator<KeyedBytes> sorted = byHandle.sorted(); sorted.hasNext(); ) {
-            KeyedBytes record = sorted.next();
-            Mention row = Mention.of(record.value());
-            if (!Arrays.equals(
-                    handle, 0, handle.length, record.key(), 0, record.key().length - 1)) {
-                handle = Arrays.copyOf(record.key(), record.key().length - 1);
-                id = stored.apply(handle, row);
+    private void matchNode(
+            byte[] handle, List<UUID> ids, Iterable<Mention> rows, Endpoints found, Sink result) {
+        Optional<UUID> id = ids.isEmpty() ? Optional.empty() : Optional.of(ids.getFirst());
+        boolean isAmbiguous = ids.size() > 1;
+        for (Mention row : rows) {
+            if (isAmbiguous && tables.isPresent()) {
+                refuseAmbiguous(row, handle);
+            } else if (isAmbiguous) {
+                refuse(
+                        row,
+                        "the keys of the labels %s match different nodes"
+                                .formatted(String.join(" and ", shapes.get(row.shape()).labels())),
+                        "delete one of these nodes, or give the labels keys that agree");
             }
-            if (row.end() == NODE) {
+            isAmbiguous = false;
+            if (row.isNode()) {
                 OpenRow node = entity(row, id, List.of());
                 id = Optional.of(node.id());
                 result.add(row, node, created.ref(node, List.of()));
             } else if (id.isPresent()) {
-                found.add(
-                        Tuple.of(row.end(), id.get()).encode(),
-                        row.end() % 2 == 0 ? record.value() : NOTHING);
+                found.add(row, id.get(), false);
             } else if (tables.isPresent() || violations.isEmpty()) {
                 refuse(
                         row,
@@ -578,7 +539,7 @@ final class MatchedFileRows implements FileRows {
 
     private OpenRow entity(Mention row, Optional<UUID> id, List<UUID> nodeIds) {
         Shape shape = shapes.get(row.shape());
-        var properties = new OpenValues.Encoded(row.content());
+        var properties = new OpenValues.Encoded(row.cells());
         return id.isPresent()
                 ? new OpenRow(id.get(), shape.labels(), List.of(), properties)
                 : created.create(
@@ -589,70 +550,52 @@ final class MatchedFileRows implements FileRows {
                         _ -> false);
     }
 
-    /** Sorts the relationships by their keys, once the ids of both ends are known. */
-    private ExternalSorter pairEnds(ExternalSorter found) {
-        ExternalSorter paired = newSorter();
-        try (found) {
-            // After a violation, an end can be missing.
-            for (Iterator<KeyedBytes> sorted = found.sorted();
-                    violations.isEmpty() && sorted.hasNext(); ) {
-                KeyedBytes source = sorted.next();
-                Tuple nodeIds =
-                        Tuple.of(
-                                id(Tuple.decode(source.key()), 1),
-                                id(Tuple.decode(sorted.next().key()), 1));
-                Mention row = Mention.of(source.value());
-                Shape shape = shapes.get(row.shape());
-                var values = new OpenValues.Encoded(row.content());
-                if (!values.keySet().containsAll(shape.key())) {
-                    refuse(
-                            row,
-                            "the relationship %s has no `%s`"
-                                    .formatted(shape.name(), String.join(", ", shape.key())),
-                            "add that value, or specify no key for its type");
-                }
-                paired.add(
-                        keyOfRelationship(nodeIds, shape.name(), shape.key(), values).encode(),
-                        source.value());
-            }
+    private void addRelationship(Mention row, List<UUID> nodeIds, KeyJoin paired) {
+        Shape shape = shapes.get(row.shape());
+        var values = new OpenValues.Encoded(row.cells());
+        if (values.keySet().containsAll(shape.key())) {
+            paired.add(
+                    keyOfRelationship(Tuple.ofAll(nodeIds), shape.name(), shape.key(), values)
+                            .encode(),
+                    row);
+        } else {
+            refuse(
+                    row,
+                    "the relationship %s has no `%s`"
+                            .formatted(shape.name(), String.join(", ", shape.key())),
+                    "add that value, or specify no key for its type");
         }
-        return paired;
     }
 
-    private void joinRelationships(PeekingCursor sorted, EntityMatcher stored, Sink result) {
-        for (KeyedBytes first = sorted.peek(); first != null; first = sorted.peek()) {
-            Tuple key = Tuple.decode(first.key());
-            List<UUID> nodeIds = List.of(id(key.tuple(1), 0), id(key.tuple(1), 1));
-            List<UUID> ids = stored.find(first.key());
-            var attempts = new AtomicLong();
-            for (int ordinal = 0; sorted.has(first.key()); sorted.next(), ordinal++) {
-                Mention row = current(sorted);
-                if (key.bool(0) && (ordinal > 0 || ids.size() > 1)) {
-                    refuse(
-                            row,
-                            "several %s relationships in the %s have the same endpoints and key"
-                                    .formatted(key.string(2), ordinal > 0 ? "files" : "graph"),
-                            "delete one of them, or choose a key that is unique");
-                }
-                OpenRow edge =
-                        ordinal < ids.size() || key.bool(0)
-                                ? entity(
-                                        row,
-                                        ordinal < ids.size()
-                                                ? Optional.of(ids.get(ordinal))
-                                                : Optional.empty(),
-                                        nodeIds)
-                                : created.createParallel(
-                                        key.string(2),
-                                        new OpenValues.Encoded(row.content()),
-                                        nodeIds,
-                                        attempts,
-                                        ref ->
-                                                !stored.isEmpty()
-                                                        && (datasets.state.has(ref)
-                                                                || baseline.get(ref) != null));
-                result.add(row, edge, created.ref(edge, nodeIds));
+    private void matchRelationships(
+            Tuple key, List<UUID> ids, Iterable<Mention> rows, boolean hasStored, Sink result) {
+        List<UUID> nodeIds = List.of(id(key.tuple(1), 0), id(key.tuple(1), 1));
+        var attempts = new AtomicLong();
+        int ordinal = 0;
+        for (Mention row : rows) {
+            if (key.bool(0) && (ordinal > 0 || ids.size() > 1)) {
+                refuse(
+                        row,
+                        "several %s relationships in the %s have the same endpoints and key"
+                                .formatted(key.string(2), ordinal > 0 ? "files" : "graph"),
+                        "delete one of them, or choose a key that is unique");
             }
+            Optional<UUID> id =
+                    ordinal < ids.size() ? Optional.of(ids.get(ordinal)) : Optional.empty();
+            OpenRow edge =
+                    id.isPresent() || key.bool(0)
+                            ? entity(row, id, nodeIds)
+                            : created.createParallel(
+                                    key.string(2),
+                                    new OpenValues.Encoded(row.cells()),
+                                    nodeIds,
+                                    attempts,
+                                    ref ->
+                                            hasStored
+                                                    && (datasets.state.has(ref)
+                                                            || baseline.get(ref) != null));
+            result.add(row, edge, created.ref(edge, nodeIds));
+            ordinal++;
         }
     }
 
@@ -667,7 +610,7 @@ final class MatchedFileRows implements FileRows {
 
     @Override
     public FileRow row(KeyedBytes record, MergedRow target) {
-        Mention row = Mention.of(record.value());
+        var row = new Mention(record.value());
         return new Found(row, shapes.get(row.shape()), target, syncs);
     }
 
@@ -685,12 +628,12 @@ final class MatchedFileRows implements FileRows {
 
         @Override
         public boolean isStoredAs(byte[] row) {
-            return RowParts.areEqual(target.type.rows(), mention.content(), row);
+            return RowParts.areEqual(target.type.rows(), mention.cells(), row);
         }
 
         @Override
         public Map<Integer, Object> onto(@Nullable Map<Integer, Object> row) {
-            OpenRow own = OpenRow.of(target.type.rows().decode(mention.content()));
+            OpenRow own = OpenRow.of(target.type.rows().decode(mention.cells()));
             OpenRow old = row == null ? own : OpenRow.of(row);
             // A graph file has all properties and labels, unless a table has given the row others.
             // A node with only its key can be a mere end, as in an edge list.

@@ -14,7 +14,8 @@
  *
  * <ol>
  *   <li>{@link FileRows} sorts the input by the stored key of each row. For an open graph, {@link
- *       MatchedFileRows} first finds the id of each key, in the baseline and then in the branch.
+ *       MatchedFileRows} first finds the id of each key, in the baseline and then in the branch. It
+ *       shares {@link dev.hedgerow.graph.load.KeyJoin} with loads.
  *   <li>{@link ImportMerge} joins them with the baseline (base) and the branch (ours). It produces
  *       the changed rows of both, or conflicts.
  *   <li>{@link Importer} commits these and the mapping as one load, which checks all constraints.

@@ -2,6 +2,8 @@ package dev.hedgerow.graph.load;
 
 import dev.hedgerow.schema.OpenValues;
 import dev.hedgerow.schema.TextValues;
+import java.nio.ByteBuffer;
+import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
@@ -26,6 +28,31 @@ record KeyValue(String canonical, @Nullable String text, boolean isUntyped) {
                 OpenValues.canonical(shown instanceof List || shown instanceof Map ? text : shown),
                 text,
                 isUntyped);
+    }
+
+    byte[] encode() {
+        byte[] own = canonical.getBytes(StandardCharsets.UTF_8);
+        byte[] shown = text == null ? new byte[0] : text.getBytes(StandardCharsets.UTF_8);
+        return ByteBuffer.allocate(2 + Integer.BYTES + own.length + shown.length)
+                .put((byte) (text == null ? 0 : 1))
+                .put((byte) (isUntyped ? 1 : 0))
+                .putInt(own.length)
+                .put(own)
+                .put(shown)
+                .array();
+    }
+
+    static KeyValue decode(ByteBuffer in) {
+        boolean hasText = in.get() == 1;
+        boolean isUntyped = in.get() == 1;
+        String canonical = text(in, in.getInt());
+        return new KeyValue(canonical, hasText ? text(in, in.remaining()) : null, isUntyped);
+    }
+
+    private static String text(ByteBuffer in, int length) {
+        var text = new byte[length];
+        in.get(text);
+        return new String(text, StandardCharsets.UTF_8);
     }
 
     /** The canonical form of the value itself, unless it {@link #isUntyped}. */

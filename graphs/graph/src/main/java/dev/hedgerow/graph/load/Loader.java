@@ -427,7 +427,7 @@ public final class Loader {
                 return sorter.sorted();
             }
             JoinedRows rows = joined.get();
-            try (var ends = rows.newSorter()) {
+            try (var ends = new Endpoints(rows.newSorter())) {
                 new NodeJoin(rows, ends).run();
                 new RelationshipJoin(rows).run(ends);
             }

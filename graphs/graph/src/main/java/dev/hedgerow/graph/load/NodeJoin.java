@@ -3,7 +3,6 @@ package dev.hedgerow.graph.load;
 import dev.hedgerow.disk.KeyedBytes;
 import dev.hedgerow.graph.LoadRequest;
 import dev.hedgerow.graph.load.TableLoad.Label;
-import dev.hedgerow.graph.load.TableLoad.Mention;
 import dev.hedgerow.graph.storage.Ref;
 import dev.hedgerow.kernel.ResourceAccount;
 import dev.hedgerow.schema.Constraint;
@@ -14,7 +13,6 @@ import dev.hedgerow.store.Reader.Entry;
 import dev.hedgerow.store.Tuple;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -26,15 +24,13 @@ import org.jspecify.annotations.Nullable;
 /**
  * Finds the nodes that the tables of a load into an open graph name by a key property.
  *
- * <p>The store has nodes by id, so this is a sort-merge join on label and key:
+ * <p>The store has nodes by id, so this is a {@link KeyJoin} on label and key:
  *
  * <ol>
  *   <li>{@link #findStored} sorts the stored nodes of the load's labels by key. It probes a unique
  *       index if the load has few keys, and scans otherwise.
- *   <li>{@link #joinByKey} merges them with the sorted {@linkplain Mention mentions}. Of one key,
- *       rows sort before the ends of relationships, so an end also finds a node that the load
- *       inserts. A row without a match is inserted at once. Each end goes to {@link
- *       RelationshipJoin} with its node's id.
+ *   <li>{@link #match} gets them with the mentions of each key. A row without a match is inserted
+ *       at once. Each end goes to {@link RelationshipJoin} with its node's id.
  *   <li>{@link #applyEdits} changes each stored node once. Two tables can find one node by two of
  *       its labels, so the {@linkplain Edit edits} are sorted again, by id.
  * </ol>
@@ -44,7 +40,7 @@ final class NodeJoin {
     private static final int CANDIDATES_MAX = 100;
 
     private final JoinedRows out;
-    private final ExternalSorter ends;
+    private final Endpoints ends;
     private final List<Label> labels;
     private final ExternalSorter stored;
     private final ExternalSorter edits;
@@ -58,13 +54,12 @@ final class NodeJoin {
         void addTo(ExternalSorter edits, UUID node) {
             edits.add(
                     Tuple.of(node).encode(),
-                    Tuple.of(label, row == null ? null : row.encode()).encode());
+                    Tuple.of(label, row == null ? null : row.bytes()).encode());
         }
 
         static Edit of(KeyedBytes record) {
             Tuple parts = Tuple.decode(record.value());
-            return new Edit(
-                    parts.string(0), parts.isNull(1) ? null : Mention.decode(parts.bytes(1)));
+            return new Edit(parts.string(0), parts.isNull(1) ? null : new Mention(parts.bytes(1)));
         }
     }
 
@@ -84,10 +79,7 @@ final class NodeJoin {
         }
     }
 
-    /**
-     * @param ends receives each end that is found, as {@link RelationshipJoin.End}
-     */
-    NodeJoin(JoinedRows out, ExternalSorter ends) {
+    NodeJoin(JoinedRows out, Endpoints ends) {
         this.out = out;
         this.ends = ends;
         labels = out.tables.labels();
@@ -99,9 +91,7 @@ final class NodeJoin {
         try (edits) {
             try (stored) {
                 findStored();
-                joinByKey(
-                        new PeekingCursor(out.tables.mentions()),
-                        new PeekingCursor(stored.sorted()));
+                out.tables.mentions().join(stored.sorted(), this::match);
             }
 
             applyEdits(new PeekingCursor(edits.sorted()));
@@ -170,62 +160,38 @@ final class NodeJoin {
         if (value != null) {
             KeyValue key = KeyValue.of(value, false);
             stored.add(
-                    TableLoad.prefix(label.number(), key),
+                    TableLoad.joinKey(label.number(), key),
                     Tuple.of(node.id(), key.text()).encode());
         }
     }
 
-    private Label labelOf(byte[] key) {
-        return labels.get(ByteBuffer.wrap(key).getShort());
-    }
-
-    private void joinByKey(PeekingCursor mentions, PeekingCursor nodes) {
-        for (KeyedBytes first = mentions.peek(); first != null; first = mentions.peek()) {
-            byte[] prefix = Arrays.copyOf(first.key(), first.key().length - 1);
-            Label label = labelOf(prefix);
-            var candidates = new ArrayList<Candidate>();
-            for (KeyedBytes node = nodes.peek();
-                    node != null && Arrays.compareUnsigned(node.key(), prefix) <= 0;
-                    node = nodes.peek()) {
-                if (Arrays.equals(node.key(), prefix) && candidates.size() < CANDIDATES_MAX) {
-                    candidates.add(candidate(node));
-                } else {
-                    removeLabelIfSynced(node);
-                }
-                nodes.next();
-            }
-            for (KeyedBytes next = first; next != null; next = mentions.peek(prefix)) {
-                Mention mention = Mention.decode(next.value());
-                if (mention.isNode()) {
-                    joinRow(label, mention, candidates);
-                } else {
-                    joinEnd(label, mention, candidates);
-                }
-                mentions.next();
-            }
-            for (Candidate each : candidates) {
-                if (each.row == null) {
-                    removeLabelIfSynced(label, each.id);
-                }
+    private void match(byte[] key, Iterable<byte[]> nodes, Iterable<Mention> mentions) {
+        Label label = labels.get(ByteBuffer.wrap(key).getShort());
+        if (!isSynced(label) && !mentions.iterator().hasNext()) {
+            return;
+        }
+        var candidates = new ArrayList<Candidate>();
+        for (byte[] node : nodes) {
+            Tuple parts = Tuple.decode(node);
+            var id = (UUID) Objects.requireNonNull(parts.get(0));
+            if (candidates.size() < CANDIDATES_MAX) {
+                candidates.add(
+                        new Candidate(id, new KeyValue("", (String) parts.get(1), false), false));
+            } else {
+                removeLabelIfSynced(label, id);
             }
         }
-        for (KeyedBytes node = nodes.peek(); node != null; node = nodes.peek()) {
-            removeLabelIfSynced(node);
-            nodes.next();
+        for (Mention mention : mentions) {
+            if (mention.isNode()) {
+                joinRow(label, mention, candidates);
+            } else {
+                joinEnd(label, mention, candidates);
+            }
         }
-    }
-
-    private static Candidate candidate(KeyedBytes node) {
-        Tuple parts = Tuple.decode(node.value());
-        return new Candidate(
-                (UUID) Objects.requireNonNull(parts.get(0)),
-                new KeyValue("", (String) parts.get(1), false),
-                false);
-    }
-
-    private void removeLabelIfSynced(KeyedBytes node) {
-        if (out.mode == LoadRequest.Mode.SYNC) {
-            removeLabelIfSynced(labelOf(node.key()), candidate(node).id);
+        for (Candidate each : candidates) {
+            if (each.row == null) {
+                removeLabelIfSynced(label, each.id);
+            }
         }
     }
 
@@ -268,8 +234,9 @@ final class NodeJoin {
                 return;
             }
             String key = label.key().get();
-            UUID id = out.insertNode(shape, properties, key, row.key(), row.location());
-            Object value = shape.inferred().isPresent() ? properties.get(key) : row.key().text();
+            KeyValue own = row.key();
+            UUID id = out.insertNode(shape, properties, key, own, row.location());
+            Object value = shape.inferred().isPresent() ? properties.get(key) : own.text();
             candidates.add(
                     new Candidate(
                             id,
@@ -306,12 +273,7 @@ final class NodeJoin {
                                 ? candidates.stream().filter(each -> each.row != null).toList()
                                 : candidates);
         if (found.size() == 1) {
-            new RelationshipJoin.End(
-                            end.end(),
-                            found.getFirst().id,
-                            found.getFirst().isNew,
-                            end.isSource() ? end.encode() : new byte[0])
-                    .addTo(ends);
+            ends.add(end, found.getFirst().id, found.getFirst().isNew);
         } else if (found.isEmpty() && !out.tables.hasUnread()) {
             out.refuse(
                     end.location(),

@@ -2,19 +2,15 @@ package dev.hedgerow.graph.load;
 
 import dev.hedgerow.disk.KeyedBytes;
 import dev.hedgerow.graph.LoadRequest;
-import dev.hedgerow.graph.load.TableLoad.Mention;
 import dev.hedgerow.graph.storage.GraphKeys;
-import dev.hedgerow.graph.storage.Ref;
 import dev.hedgerow.kernel.ResourceAccount;
 import dev.hedgerow.schema.OpenRow;
 import dev.hedgerow.schema.OpenValues;
-import dev.hedgerow.store.ExternalSorter;
 import dev.hedgerow.store.Reader.Entry;
 import dev.hedgerow.store.Tuple;
-import java.nio.ByteBuffer;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
-import java.util.Arrays;
+import java.util.Collections;
 import java.util.Deque;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -28,6 +24,7 @@ import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.Collectors;
+import java.util.stream.StreamSupport;
 
 /**
  * Joins the rows of relationships, whose ends are found, with the stored ones of the same ends and
@@ -36,35 +33,6 @@ import java.util.stream.Collectors;
 final class RelationshipJoin {
     private final JoinedRows out;
     private final boolean hasStored;
-
-    /**
-     * The node at one end of a relationship.
-     *
-     * @param number see {@link Mention#end}
-     * @param row the encoded mention of the source; empty for the target
-     */
-    @SuppressWarnings("ArrayRecordComponent")
-    record End(long number, UUID node, boolean isNew, byte[] row) {
-        void addTo(ExternalSorter sorter) {
-            sorter.add(
-                    ByteBuffer.allocate(Long.BYTES).putLong(number).array(),
-                    ByteBuffer.allocate(2 * Long.BYTES + 1 + row.length)
-                            .putLong(node.getMostSignificantBits())
-                            .putLong(node.getLeastSignificantBits())
-                            .put((byte) (isNew ? 1 : 0))
-                            .put(row)
-                            .array());
-        }
-
-        static End of(KeyedBytes record) {
-            var in = ByteBuffer.wrap(record.value());
-            return new End(
-                    ByteBuffer.wrap(record.key()).getLong(),
-                    new UUID(in.getLong(), in.getLong()),
-                    in.get() == 1,
-                    Arrays.copyOfRange(record.value(), in.position(), in.limit()));
-        }
-    }
 
     private record Row(
             Mention mention,
@@ -77,24 +45,10 @@ final class RelationshipJoin {
         hasStored = out.branch.count(out.relationships.type()) > 0;
     }
 
-    void run(ExternalSorter ends) {
-        try (var groups = out.newSorter()) {
-            End source = null;
-            for (Iterator<KeyedBytes> sorted = ends.sorted(); sorted.hasNext(); ) {
-                End end = End.of(sorted.next());
-                // An end is missing only in a load that is refused.
-                if (source != null
-                        && source.number() % 2 == 0
-                        && end.number() == source.number() + 1) {
-                    add(source, end, groups);
-                }
-                source = end;
-            }
-            ends.close();
-            if (out.mode == LoadRequest.Mode.SYNC) {
-                addStored(groups);
-            }
-            join(new PeekingCursor(groups.sorted()));
+    void run(Endpoints found) {
+        try (var groups = new KeyJoin(out.newSorter())) {
+            found.pair((mention, ends, hasNewEnd) -> add(mention, ends, hasNewEnd, groups));
+            groups.join(synced(), (key, _, mentions) -> match(key, mentions));
         }
     }
 
@@ -104,67 +58,66 @@ final class RelationshipJoin {
         return new Row(mention, shape, cells, out.tables.properties(shape, cells));
     }
 
-    private void add(End source, End target, ExternalSorter groups) {
-        String type = out.tables.shapes().get(Mention.decode(source.row()).shape()).name();
+    private void add(Mention mention, List<UUID> ends, boolean hasNewEnd, KeyJoin groups) {
+        String type = out.tables.shapes().get(mention.shape()).name();
         if (out.mode == LoadRequest.Mode.INSERT && out.tables.keyOfType(type).isEmpty()) {
-            Row row = row(Mention.decode(source.row()));
+            Row row = row(mention);
             var _ =
                     out.insert(
                             row.shape(),
                             row.properties(),
-                            List.of(source.node(), target.node()),
+                            ends,
                             null,
                             _ -> false,
-                            row.mention().location());
+                            mention.location());
         } else {
             groups.add(
-                    Tuple.of(source.node(), target.node(), type).encode(),
-                    ByteBuffer.allocate(1 + source.row().length)
-                            .put((byte) (source.isNew() || target.isNew() ? 1 : 0))
-                            .put(source.row())
-                            .array());
+                    Tuple.of(ends.getFirst(), ends.getLast(), type, hasNewEnd).encode(), mention);
         }
     }
 
-    /** A sync also visits the ends and types that have only stored relationships. */
-    private void addStored(ExternalSorter groups) {
+    /**
+     * A sync also visits the ends and types that have only stored relationships. The store has them
+     * in this order.
+     */
+    private Iterator<KeyedBytes> synced() {
         Set<String> types = out.tables.syncedTypes();
-        for (Entry entry :
-                types.isEmpty()
-                        ? List.<Entry>of()
-                        : out.branch.scan(space -> space.rows(out.relationships.type()))) {
-            ResourceAccount.current().checkpoint();
-            Ref.EdgeRef edge = GraphKeys.edge(entry.key());
-            if (types.contains(edge.key().string(0))) {
-                groups.add(
-                        edge.from().with(edge.to()).with(edge.key().string(0)).encode(),
-                        new byte[1]);
-            }
+        if (out.mode != LoadRequest.Mode.SYNC || types.isEmpty()) {
+            return Collections.emptyIterator();
         }
+        return StreamSupport.stream(
+                        out.branch
+                                .scan(space -> space.rows(out.relationships.type()))
+                                .spliterator(),
+                        false)
+                .map(entry -> {
+                    ResourceAccount.current().checkpoint();
+                    return GraphKeys.edge(entry.key());
+                })
+                .filter(edge -> types.contains(edge.key().string(0)))
+                .map(edge ->
+                        new KeyedBytes(
+                                edge.from()
+                                        .with(edge.to())
+                                        .with(edge.key().string(0), false)
+                                        .encode(),
+                                new byte[0]))
+                .iterator();
     }
 
-    private void join(PeekingCursor sorted) {
-        for (KeyedBytes first = sorted.peek(); first != null; first = sorted.peek()) {
-            var group = new Group(Tuple.decode(first.key()));
-            boolean hasNewEnd = false;
-            for (KeyedBytes next = first;
-                    next != null && Arrays.equals(next.key(), first.key());
-                    next = sorted.peek()) {
-                // A value says whether an end is new, and then has the row unless it is of
-                // addStored.
-                hasNewEnd |= next.value()[0] == 1;
-                if (next.value().length > 1) {
-                    group.hold(next.value().length);
-                    group.rows.add(row(Mention.decode(next.value(), 1)));
-                }
-                sorted.next();
-            }
-            if (hasStored && !hasNewEnd) {
-                group.readStored();
-            }
-            group.join();
-            ResourceAccount.current().release(group.reserved);
+    private void match(byte[] key, Iterable<Mention> mentions) {
+        Tuple parts = Tuple.decode(key);
+        var group = new Group(parts);
+        for (Mention mention : mentions) {
+            group.hold(mention.bytes().length);
+            group.rows.add(row(mention));
         }
+        boolean hasNewEnd = parts.bool(3);
+        if (hasStored && !hasNewEnd) {
+            group.readStored();
+        }
+        group.join();
+        ResourceAccount.current().release(group.reserved);
     }
 
     /**

@@ -1,6 +1,5 @@
 package dev.hedgerow.graph.load;
 
-import dev.hedgerow.disk.KeyedBytes;
 import dev.hedgerow.files.RawVector;
 import dev.hedgerow.files.RowBatch;
 import dev.hedgerow.graph.Dataset;
@@ -17,11 +16,9 @@ import dev.hedgerow.store.ExternalSorter;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.Collections;
 import java.util.HashMap;
 import java.util.IdentityHashMap;
-import java.util.Iterator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -41,7 +38,7 @@ import org.jspecify.annotations.Nullable;
  * <p>A table names nodes by the values of a key property, and the store by their ids. So the rows,
  * and the ends of the relationships, are sorted by label and key while they are read. {@link
  * NodeJoin} joins them with the stored nodes, and {@link RelationshipJoin} then joins the
- * relationships with the stored ones. Both are sort-merge joins, so memory does not depend on the
+ * relationships with the stored ones. Both use a {@link KeyJoin}, so memory does not depend on the
  * number of rows. Their result is loaded like the rows of a typed graph, which checks all
  * constraints.
  */
@@ -57,7 +54,7 @@ final class TableLoad implements AutoCloseable {
     private final LoadRequest.Tables tables;
     private final RowMapper rowMapper;
     private final Violations violations;
-    private final ExternalSorter sorter;
+    private final KeyJoin mentions;
     private final List<TableShape> shapes = new ArrayList<>();
     private final Map<List<Object>, Integer> shapeNumbers = new HashMap<>();
     private final Map<String, Label> labels = new LinkedHashMap<>();
@@ -66,7 +63,6 @@ final class TableLoad implements AutoCloseable {
 
     private final Map<String, String> importedNodeKeys;
     private final Map<String, String> importedTypeKeys;
-    private @Nullable List<KeyedBytes> kept;
 
     private long relationships;
     private long keys;
@@ -86,89 +82,6 @@ final class TableLoad implements AutoCloseable {
             List<KeyValue> probes) {}
 
     /**
-     * A row of a table, or one end of a relationship, in the sorter.
-     *
-     * @param cells encoded; empty for the target of a relationship, whose source has them
-     * @param end for a relationship, twice its number, and one more for its target; else {@link
-     *     #NODE}
-     */
-    @SuppressWarnings("ArrayRecordComponent")
-    record Mention(int shape, int file, long line, KeyValue key, byte[] cells, long end) {
-        static final long NODE = -1;
-
-        /**
-         * The fields have fixed widths or lengths, because a tuple would escape the cells once in
-         * each sorter.
-         */
-        byte[] encode() {
-            byte[] canonical = key.canonical().getBytes(StandardCharsets.UTF_8);
-            String own = key.text();
-            byte[] text = own == null ? new byte[0] : own.getBytes(StandardCharsets.UTF_8);
-            return ByteBuffer.allocate(
-                            4 * Integer.BYTES
-                                    + 2 * Long.BYTES
-                                    + 2
-                                    + canonical.length
-                                    + text.length
-                                    + cells.length)
-                    .putInt(shape)
-                    .putInt(file)
-                    .putLong(line)
-                    .putLong(end)
-                    .put((byte) (own == null ? 0 : 1))
-                    .put((byte) (key.isUntyped() ? 1 : 0))
-                    .putInt(canonical.length)
-                    .put(canonical)
-                    .putInt(text.length)
-                    .put(text)
-                    .put(cells)
-                    .array();
-        }
-
-        static Mention decode(byte[] bytes) {
-            return decode(bytes, 0);
-        }
-
-        static Mention decode(byte[] bytes, int from) {
-            var in = ByteBuffer.wrap(bytes).position(from);
-            int shape = in.getInt();
-            int file = in.getInt();
-            long line = in.getLong();
-            long end = in.getLong();
-            boolean hasText = in.get() == 1;
-            boolean isUntyped = in.get() == 1;
-            String canonical = text(in);
-            String text = text(in);
-            return new Mention(
-                    shape,
-                    file,
-                    line,
-                    new KeyValue(canonical, hasText ? text : null, isUntyped),
-                    Arrays.copyOfRange(bytes, in.position(), bytes.length),
-                    end);
-        }
-
-        private static String text(ByteBuffer in) {
-            var text = new byte[in.getInt()];
-            in.get(text);
-            return new String(text, StandardCharsets.UTF_8);
-        }
-
-        /** Whether it is a row of a table of nodes, and not the end of a relationship. */
-        boolean isNode() {
-            return end == NODE;
-        }
-
-        boolean isSource() {
-            return end % 2 == 0;
-        }
-
-        byte[] location() {
-            return SourceLocations.encode(file, line);
-        }
-    }
-
-    /**
      * @param violations receives the problems of rows while they are read
      */
     TableLoad(
@@ -180,13 +93,13 @@ final class TableLoad implements AutoCloseable {
         this.tables = tables;
         this.rowMapper = rowMapper;
         this.violations = violations;
-        sorter = new ExternalSorter(limits.folder(), limits.partBytes());
+        mentions = new KeyJoin(new ExternalSorter(limits.folder(), limits.partBytes()));
         importedNodeKeys = Dataset.simpleKeys(datasets, true);
         importedTypeKeys = Dataset.simpleKeys(datasets, false);
     }
 
-    /** The first bytes of the records of a key in a sorter. No such prefix begins another one. */
-    static byte[] prefix(int label, KeyValue key) {
+    /** The key of a node in the {@link KeyJoin}. */
+    static byte[] joinKey(int label, KeyValue key) {
         byte[] text = key.canonical().replace('\0', '\1').getBytes(StandardCharsets.UTF_8);
         return ByteBuffer.allocate(Short.BYTES + text.length + 1)
                 .putShort((short) label)
@@ -282,13 +195,14 @@ final class TableLoad implements AutoCloseable {
         if (key.isPresent()) {
             add(
                     label,
-                    new Mention(
+                    key.get(),
+                    Mention.of(
                             number,
                             file,
                             batch.lines()[row],
-                            key.get(),
-                            shape.encode(cells),
-                            Mention.NODE));
+                            Mention.NODE,
+                            key.get().encode(),
+                            shape.encode(cells)));
         }
     }
 
@@ -314,28 +228,26 @@ final class TableLoad implements AutoCloseable {
                         .toList();
         if (isValid && ends.getFirst().isPresent() && ends.getLast().isPresent()) {
             for (int end = 0; end < 2; end++) {
+                KeyValue key = ends.get(end).orElseThrow();
                 add(
                         label(shape.ends().get(end)),
-                        new Mention(
+                        key,
+                        Mention.of(
                                 number,
                                 file,
                                 batch.lines()[row],
-                                ends.get(end).orElseThrow(),
-                                end == 0 ? shape.encode(cells) : new byte[0],
-                                2 * relationships + end));
+                                2 * relationships + end,
+                                key.encode(),
+                                end == 0 ? shape.encode(cells) : new byte[0]));
             }
             relationships++;
         }
     }
 
-    /** The rows of a key sort before the ends that name it. */
-    private void add(Label label, Mention mention) {
-        byte[] prefix = prefix(label.number(), mention.key());
-        byte[] key = Arrays.copyOf(prefix, prefix.length + 1);
-        key[prefix.length] = (byte) (mention.isNode() ? 0 : 1);
-        sorter.add(key, mention.encode());
+    private void add(Label label, KeyValue key, Mention mention) {
+        mentions.add(joinKey(label.number(), key), mention);
         if (++keys <= PROBES_MAX) {
-            label.probes().add(mention.key());
+            label.probes().add(key);
         }
     }
 
@@ -511,18 +423,12 @@ final class TableLoad implements AutoCloseable {
             }
         }
         if (isSmall) {
-            kept = list(sorter);
+            mentions.keep();
         }
     }
 
-    private static List<KeyedBytes> list(ExternalSorter records) {
-        var all = new ArrayList<KeyedBytes>();
-        records.sorted().forEachRemaining(all::add);
-        return all;
-    }
-
-    Iterator<KeyedBytes> mentions() {
-        return kept == null ? sorter.sorted() : kept.iterator();
+    KeyJoin mentions() {
+        return mentions;
     }
 
     Label label(String name) {
@@ -596,6 +502,6 @@ final class TableLoad implements AutoCloseable {
 
     @Override
     public void close() {
-        sorter.close();
+        mentions.close();
     }
 }

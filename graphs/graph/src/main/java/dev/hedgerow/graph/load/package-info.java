@@ -21,7 +21,7 @@
  *       {@link BatchEncoder} does that for column batches.
  *   <li>It opens the bulk load, which locks the rows of the branch, and then a snapshot.
  *   <li>For the tables of an open graph, {@link NodeJoin} and {@link RelationshipJoin} turn keys
- *       into ids. See {@link TableLoad}.
+ *       into ids, by the {@link KeyJoin} that imports also use. See {@link TableLoad}.
  *   <li>{@link LoadWriter} joins the rows with the snapshot, checks the constraints, and writes
  *       rows, index entries and the list of changed keys. A violation ends the load after this
  *       step.
