@@ -99,7 +99,7 @@ final class BulkCardinalityCheck implements AutoCloseable {
             long inserted,
             long deleted,
             byte[] location) {
-        if (inserted + deleted == 0) {
+        if (inserted == deleted) {
             return;
         }
         if (type.cardinality(outgoing).isLimited() && !isSurelyAllowed(type, outgoing, inserted)) {
@@ -166,7 +166,7 @@ final class BulkCardinalityCheck implements AutoCloseable {
         boolean isNew =
                 sources.has(source) && Objects.requireNonNull(sources.peek()).value()[0] == NEW;
         atSource.forEach((limit, change) -> {
-            if (!isNew || change > limit.allowed().max()) {
+            if (isNew ? change > limit.allowed().max() : change != 0) {
                 add(limit, source, change, location);
             }
         });

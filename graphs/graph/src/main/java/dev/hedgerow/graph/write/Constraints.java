@@ -71,8 +71,20 @@ public final class Constraints {
     /** A node whose number of relationships may have changed. */
     private record End(DegreeLimit limit, Tuple node) {}
 
+    /** Why a node is checked, and by how much its degree changes. */
+    private record Cause(StagedEntity entry, int change, boolean isOfNode) {
+        Cause plus(Cause other) {
+            return new Cause(entry, change + other.change, isOfNode || other.isOfNode);
+        }
+
+        /** A moved relationship keeps the degree, and conflicts with others that delete it. */
+        boolean needsCheck() {
+            return isOfNode || change != 0;
+        }
+    }
+
     private void cardinality() {
-        var touched = new LinkedHashMap<End, StagedEntity>();
+        var touched = new LinkedHashMap<End, Cause>();
         for (StagedEntity entry : changeSet.all()) {
             if (entry.isNew() || entry.isGone()) {
                 switch (entry.ref()) {
@@ -87,54 +99,56 @@ public final class Constraints {
         touched.forEach(this::count);
     }
 
-    private void touch(Map<End, StagedEntity> touched, EdgeRef edge, StagedEntity cause) {
+    private void touch(Map<End, Cause> touched, EdgeRef edge, StagedEntity entry) {
+        var cause = new Cause(entry, entry.isNew() ? 1 : -1, false);
         EdgeType type = rowMapper.schema().edge(edge.type());
         for (boolean outgoing : List.of(true, false)) {
             Tuple node = outgoing ? edge.from() : edge.to();
             if (type.cardinality(outgoing).isLimited()) {
-                touched.putIfAbsent(
-                        new End(DegreeLimit.of(rowMapper.schema(), type, outgoing), node), cause);
+                touched.merge(
+                        new End(DegreeLimit.of(rowMapper.schema(), type, outgoing), node),
+                        cause,
+                        Cause::plus);
             }
             for (DegreeLimit limit : rowMapper.pending().limits()) {
                 if (limit.counts(edge.type(), outgoing)) {
-                    touched.putIfAbsent(new End(limit, node), cause);
+                    touched.merge(new End(limit, node), cause, Cause::plus);
                 }
             }
         }
-        for (DegreeLimit limit :
-                cause.isNew() ? rowMapper.labelLimits(edge) : List.<DegreeLimit>of()) {
-            touched.putIfAbsent(new End(limit, edge.from()), cause);
+        for (DegreeLimit limit : rowMapper.labelLimits(edge)) {
+            touched.merge(new End(limit, edge.from()), cause, Cause::plus);
         }
     }
 
-    private void relabel(Map<End, StagedEntity> touched, NodeRef node, StagedEntity cause) {
+    private void relabel(Map<End, Cause> touched, NodeRef node, StagedEntity cause) {
         for (DegreeLimit limit : rowMapper.labelLimits()) {
             if (limit.end().number() == node.type()
                     && limit.beginsToApply(
                             Objects.requireNonNull(cause.before()),
                             Objects.requireNonNull(cause.after()))) {
-                touched.putIfAbsent(new End(limit, node.key()), cause);
+                touched.merge(new End(limit, node.key()), new Cause(cause, 0, true), Cause::plus);
             }
         }
     }
 
-    private void touch(Map<End, StagedEntity> touched, NodeRef node, StagedEntity cause) {
+    private void touch(Map<End, Cause> touched, NodeRef node, StagedEntity cause) {
         for (DegreeLimit limit : rowMapper.minima()) {
             if (limit.end().number() == node.type()) {
-                touched.putIfAbsent(new End(limit, node.key()), cause);
+                touched.merge(new End(limit, node.key()), new Cause(cause, 0, true), Cause::plus);
             }
         }
     }
 
-    private void count(End end, StagedEntity cause) {
+    private void count(End end, Cause cause) {
         DegreeLimit limit = end.limit();
         var node = new NodeRef(limit.end().number(), end.node());
-        if (limit.rule().isPresent() || reader.exists(node)) {
+        if (cause.needsCheck() && (limit.rule().isPresent() || reader.exists(node))) {
             limit.check(
                             end.node(),
                             () -> reader.values(node),
                             () -> reader.degree(limit, node),
-                            cause::place)
+                            cause.entry()::place)
                     .ifPresent(violations::add);
         }
     }
