@@ -41,8 +41,8 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
 import java.util.function.LongConsumer;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
-import java.util.stream.Stream;
 
 /**
  * Loads the rows of a proposal: into a new graph, into a branch, or on a new branch with a review.
@@ -363,7 +363,7 @@ record ImportLoad(
                         request.overwrite().orElse(false),
                         resolutions,
                         request.take().flatMap(ConflictViews::policy),
-                        mayChangeRules(graph, branch),
+                        limitChanges(graph, branch),
                         isPreview());
         List<RowSource> sources = proposal.files().sources().get();
         var events = new LoadEvents(client, sources, core.environment().clock());
@@ -405,11 +405,17 @@ record ImportLoad(
     }
 
     /** A rule that the caller could not bring to main would only obstruct the merge of its rows. */
-    private boolean mayChangeRules(Graph graph, String branch) {
-        return Stream.of(Branch.MAIN, branch)
-                .map(graph::branch)
-                .allMatch(each ->
-                        Authorizer.allows(principal, Privilege.SCHEMA, graph.entry(), each));
+    private ImportRequest.LimitChanges limitChanges(Graph graph, String branch) {
+        Predicate<String> mayChange =
+                name ->
+                        Authorizer.allows(
+                                principal, Privilege.SCHEMA, graph.entry(), graph.branch(name));
+        if (!mayChange.test(branch)) {
+            return ImportRequest.LimitChanges.NONE;
+        }
+        return mayChange.test(Branch.MAIN)
+                ? ImportRequest.LimitChanges.WITHDRAW_AND_DECLARE
+                : ImportRequest.LimitChanges.WITHDRAW;
     }
 
     private LoadRequest.Progress reports(LoadEvents events, LongConsumer operation) {

@@ -15,16 +15,22 @@ import java.util.function.Supplier;
  *     then owns
  * @param resolutions by the id of the conflict; each must name one
  * @param otherwise resolves all other conflicts
- * @param mayChangeRules whether it may declare and withdraw the cardinality constraints of an open
- *     graph's reference columns
+ * @param limits what it may do to the cardinality constraints of an open graph's reference columns
  */
 public record ImportRequest(
         Files files,
         boolean overwrites,
         Map<String, MergeRequest.Resolution> resolutions,
         Optional<MergeRequest.Resolution> otherwise,
-        boolean mayChangeRules,
+        LimitChanges limits,
         boolean isPreview) {
+
+    /** What an import may do to cardinality constraints. */
+    public enum LimitChanges {
+        NONE,
+        WITHDRAW,
+        WITHDRAW_AND_DECLARE
+    }
 
     /**
      * The converted files.

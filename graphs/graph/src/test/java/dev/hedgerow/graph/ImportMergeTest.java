@@ -48,7 +48,13 @@ final class ImportMergeTest {
         return test.graph.importFiles(
                 new LoadRequest(
                         branch, List.of(), "", "ann", Optional.empty(), (_, _) -> progress.run()),
-                new ImportRequest(files, false, Map.of(), Optional.empty(), true, false));
+                new ImportRequest(
+                        files,
+                        false,
+                        Map.of(),
+                        Optional.empty(),
+                        ImportRequest.LimitChanges.WITHDRAW_AND_DECLARE,
+                        false));
     }
 
     private static ImportRequest.Imported sync(TestGraph test, List<Row> rows) {

@@ -284,8 +284,13 @@ public final class Importer {
         }
 
         private Optional<Schemas.Plan> migration(BranchSnapshot branch, Datasets datasets) {
-            return request.mayChangeRules() && branch.branch().pendingVersion() == 0
-                    ? ReferenceLimits.schema(datasets, request.files())
+            return request.limits() != ImportRequest.LimitChanges.NONE
+                            && branch.branch().pendingVersion() == 0
+                    ? ReferenceLimits.schema(
+                                    datasets,
+                                    request.files(),
+                                    request.limits()
+                                            == ImportRequest.LimitChanges.WITHDRAW_AND_DECLARE)
                             .map(schema -> Schemas.evolve(datasets.rows.schema(), schema))
                     : Optional.empty();
         }

@@ -29,7 +29,7 @@ final class ReferenceLimits {
     private ReferenceLimits() {}
 
     /** The schema after an import; empty if it stays. */
-    static Optional<Schema> schema(Datasets datasets, ImportRequest.Files files) {
+    static Optional<Schema> schema(Datasets datasets, ImportRequest.Files files, boolean declares) {
         if (!(files.format() instanceof ImportRequest.Format.Tables(Schema tables))) {
             return Optional.empty();
         }
@@ -43,6 +43,7 @@ final class ReferenceLimits {
             if (table != null && table.kind() != ImportRequest.Kind.REFERENCE) {
                 rules.remove(rule);
             } else if (table != null
+                    && declares
                     && !isImported(known, rule)
                     && rules.stream().noneMatch(each -> each.subject().equals(rule.subject()))) {
                 added.add(rule);
