@@ -9,6 +9,7 @@ import dev.hedgerow.graph.storage.Ref.NodeRef;
 import dev.hedgerow.graph.storage.TypeRowCodec;
 import dev.hedgerow.graph.write.TypedRow;
 import dev.hedgerow.kernel.CommitTimestamp;
+import dev.hedgerow.schema.EdgeType;
 import dev.hedgerow.schema.EntityType;
 import dev.hedgerow.store.Key;
 import dev.hedgerow.store.Reader.Entry;
@@ -317,6 +318,17 @@ public final class LoadedRow {
     /** The encoded key of the node that is nested at an offset of a relationship's sort key. */
     public static byte[] nodeKeyAt(byte[] edgeKey, int offset) {
         return Arrays.copyOfRange(edgeKey, offset + 1, Tuple.end(edgeKey, offset) - 1);
+    }
+
+    /** The sort key of one end of a relationship, from the sort key of that relationship. */
+    public static byte[] keyOfEnd(byte[] edgeKey, EdgeType type, boolean isSource) {
+        int source = Tuple.end(edgeKey, Tuple.end(edgeKey, 0));
+        int offset = isSource ? source : Tuple.end(edgeKey, source);
+        var key = new TupleWriter();
+        key.integer(LoadedType.NODE);
+        key.integer(type.end(isSource).number());
+        key.encoded(edgeKey, offset + 1, Tuple.end(edgeKey, offset) - 1);
+        return key.bytes();
     }
 
     /** Whether two relationships have the same type and source. */

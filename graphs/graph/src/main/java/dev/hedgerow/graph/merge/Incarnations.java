@@ -258,7 +258,7 @@ final class Incarnations {
                 .getLeastSignificantBits();
     }
 
-    private static String incarnation(Map<Integer, Object> row) {
+    static String incarnation(Map<Integer, Object> row) {
         return OpenRow.incarnation(OpenRow.names(row.get(OpenRow.IDENTITY)));
     }
 

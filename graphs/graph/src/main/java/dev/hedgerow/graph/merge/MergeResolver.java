@@ -4,6 +4,7 @@ import com.github.benmanes.caffeine.cache.Cache;
 import com.github.benmanes.caffeine.cache.Caffeine;
 import dev.hedgerow.disk.KeyedBytes;
 import dev.hedgerow.graph.LoadRequest;
+import dev.hedgerow.graph.MergeRequest.Resolution;
 import dev.hedgerow.graph.load.JoinedRow;
 import dev.hedgerow.graph.load.LoadedRow;
 import dev.hedgerow.graph.load.PeekingCursor;
@@ -17,6 +18,7 @@ import dev.hedgerow.graph.storage.Ref.NodeRef;
 import dev.hedgerow.graph.storage.RowMapper;
 import dev.hedgerow.graph.storage.Sizes;
 import dev.hedgerow.kernel.CacheBudget;
+import dev.hedgerow.schema.EdgeType;
 import dev.hedgerow.schema.EntityType;
 import dev.hedgerow.store.ExternalSorter;
 import java.util.Arrays;
@@ -86,6 +88,9 @@ final class MergeResolver implements AutoCloseable {
     /** The inserted relationships that may lack an end, and the discarded ones. */
     private final ExternalSorter dangling;
 
+    /** One relationship of each to-one dispute. */
+    private final ExternalSorter disputes;
+
     /** Whether nodes exist after the merge. Finding out can read all relationships of a hub. */
     private final Cache<NodeRef, Boolean> existing =
             Caffeine.newBuilder()
@@ -104,6 +109,7 @@ final class MergeResolver implements AutoCloseable {
         toOne = new ToOneRelationships(sides, threeWay);
         edges = new ExternalSorter(limits.folder(), limits.partBytes());
         nodes = new ExternalSorter(limits.folder(), limits.partBytes());
+        disputes = new ExternalSorter(limits.folder(), limits.partBytes());
         dangling = new ExternalSorter(limits.folder(), limits.partBytes());
     }
 
@@ -129,6 +135,11 @@ final class MergeResolver implements AutoCloseable {
         for (var sorted = new PeekingCursor(nodes.sorted()); sorted.peek() != null; ) {
             mergeNode(sorted);
         }
+        disputes.sorted()
+                .forEachRemaining(each ->
+                        toOne.settleBaselines(
+                                (EdgeRef) LoadedRow.ref(each.key()),
+                                (row, result) -> rows.set(row.ref(), row.ours(), result)));
         recreated.resolve(changed, rows::step, this::discard);
         for (var sorted = new PeekingCursor(dangling.sorted()); sorted.peek() != null; ) {
             checkEnds(sorted);
@@ -189,11 +200,13 @@ final class MergeResolver implements AutoCloseable {
         decide(row, result);
         if ((row.ours() == null) != (result == null)) {
             byte[] value = result == null ? DELETED : key;
-            List<NodeRef> ends = sides.ends(edge);
-            nodes.add(LoadedRow.key(ends.getFirst()), value);
+            EdgeType type = mapper.schema().edge(edge.type());
+            byte[] source = LoadedRow.keyOfEnd(key, type, true);
+            byte[] target = LoadedRow.keyOfEnd(key, type, false);
+            nodes.add(source, value);
             // a loop counts once
-            if (!ends.getFirst().equals(ends.getLast())) {
-                nodes.add(LoadedRow.key(ends.getLast()), value);
+            if (!Arrays.equals(source, target)) {
+                nodes.add(target, value);
             }
         }
     }
@@ -201,16 +214,16 @@ final class MergeResolver implements AutoCloseable {
     /** The result for one row of a dispute. Ours need not be among the changed rows. */
     private @Nullable Map<Integer, Object> settle(Dispute dispute, EdgeRef edge) {
         boolean isFirst = edge.equals(dispute.first());
-        Optional<Version> winner = toOne.settle(dispute, isFirst ? threeWay : threeWay.silent());
-        Version ours = dispute.ours();
-        if (isFirst
-                && ours != null
-                && !winner.map(Version::edge).equals(Optional.of(ours.edge()))) {
-            delete(ours.edge());
+        Resolution.Choice choice = toOne.settle(dispute, isFirst ? threeWay : threeWay.silent());
+        if (isFirst) {
+            disputes.add(LoadedRow.key(edge), CHANGED);
+            Version ours = dispute.ours();
+            if (ours != null && dispute.result(choice, ours.edge()) == null) {
+                delete(ours.edge());
+            }
         }
-        return winner.filter(each -> each.edge().equals(edge))
-                .map(each -> threeWay.checked(edge, each.values()))
-                .orElse(null);
+        Map<Integer, Object> result = dispute.result(choice, edge);
+        return result == null ? null : threeWay.checked(edge, result);
     }
 
     /** Takes the records of one node. The sort is stable, so its own record is the first. */
@@ -267,10 +280,7 @@ final class MergeResolver implements AutoCloseable {
     private boolean remains(EdgeRef edge) {
         RowVersions row = sides.versions(edge);
         return toOne.find(row, _ -> true)
-                .map(dispute ->
-                        toOne.settle(dispute, threeWay.silent())
-                                .map(Version::edge)
-                                .equals(Optional.of(edge)))
+                .map(each -> each.result(toOne.settle(each, threeWay.silent()), edge) != null)
                 .orElseGet(() -> threeWay.silent().merge(row) != null);
     }
 
@@ -331,7 +341,8 @@ final class MergeResolver implements AutoCloseable {
     public void close() {
         try (recreated;
                 edges;
-                nodes) {
+                nodes;
+                disputes) {
             dangling.close();
         }
     }

@@ -99,7 +99,10 @@ record MergeSides(
         return recomputed(
                 ref,
                 to,
-                base.read(state -> skipped.wasSkipped(state, ref) ? null : read.apply(state)));
+                base.read(state -> {
+                    Map<Integer, Object> row = read.apply(state);
+                    return row == null || skipped.hides(state, ref, row) ? null : row;
+                }));
     }
 
     /**

@@ -10,6 +10,7 @@ import dev.hedgerow.kernel.CommitTimestamp;
 import dev.hedgerow.store.KeyRange;
 import java.util.IdentityHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
@@ -21,8 +22,11 @@ import java.util.function.Function;
  * <p>That merge reads them from the base instead of theirs. But afterwards the merged commit is the
  * next base, and a skipped row in it would look as if the target had deleted it. So in an open
  * graph, the merge inserts a <i>marker</i> for each one: a row of {@code RetiredId} whose id is the
- * commit and a hash of the key. A base that ends with that commit is read without these rows. As
- * rows, markers reach exactly the states that contain the merge.
+ * commit and a hash of the key. As rows, markers reach exactly the states that contain the merge.
+ *
+ * <p>A base that ends with that commit is read without a marked row, unless a side still has that
+ * entity. For a fork that has kept the row, the leave-out is a deletion. A writer can forge a
+ * marker, which therefore must never hide a change of an entity.
  */
 final class SkippedRows {
     private final Set<Ref> skipped;
@@ -53,8 +57,17 @@ final class SkippedRows {
                 .toList();
     }
 
-    /** Whether an earlier merge has skipped this row of a state of the base. */
-    boolean wasSkipped(BranchOverlay state, Ref ref) {
+    /** Whether an earlier merge has skipped this row of a state of the base, and it is gone. */
+    boolean hides(BranchOverlay state, Ref ref, Map<Integer, Object> row) {
+        return isMarked(state, ref)
+                && sides.stream()
+                        .flatMap(side -> side.get(space -> space.row(ref)).stream())
+                        .map(stored -> Incarnations.incarnation(rows.values(ref, stored.value())))
+                        .noneMatch(each ->
+                                each.isEmpty() || each.equals(Incarnations.incarnation(row)));
+    }
+
+    private boolean isMarked(BranchOverlay state, Ref ref) {
         return rows.schema().isOpen()
                 && marked.computeIfAbsent(
                                 state, _ -> Optional.of(state.head()).filter(this::hasMarkers))

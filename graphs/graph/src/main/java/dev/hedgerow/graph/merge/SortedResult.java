@@ -39,8 +39,12 @@ final class SortedResult implements MergeResolver.Rows, AutoCloseable {
     private final IdentityHashMap<BranchOverlay, Lookup> edges = new IdentityHashMap<>();
     private @Nullable Ref current;
     private byte[] currentKey = {};
+    private @Nullable Decoded decoded;
     private long compared;
     private long steps;
+
+    /** The last version of the current row that was read, with the version of its schema. */
+    private record Decoded(int version, byte[] bytes, @Nullable Map<Integer, Object> values) {}
 
     /** The position in the rows of one type in one state. */
     private static final class Lookup {
@@ -71,6 +75,7 @@ final class SortedResult implements MergeResolver.Rows, AutoCloseable {
     private byte[] key(Ref ref) {
         if (ref != current) {
             current = ref;
+            decoded = null;
             currentKey = LoadedRow.key(ref);
         }
         return currentKey;
@@ -93,7 +98,19 @@ final class SortedResult implements MergeResolver.Rows, AutoCloseable {
     @Override
     public @Nullable Map<Integer, Object> read(BranchOverlay state, Ref ref) {
         compared += state == sides.ours() ? 1 : 0;
-        return sides.decode(state, ref, stored(state, ref));
+        Optional<Entry> stored = stored(state, ref);
+        if (stored.isEmpty()) {
+            return null;
+        }
+        // Two of the three versions of a row are usually equal.
+        int version = sides.schemas().of(state).schema().version();
+        byte[] bytes = stored.get().value();
+        if (decoded == null
+                || decoded.version() != version
+                || !Arrays.equals(decoded.bytes(), bytes)) {
+            decoded = new Decoded(version, bytes, sides.decode(state, ref, stored));
+        }
+        return decoded.values();
     }
 
     @Override

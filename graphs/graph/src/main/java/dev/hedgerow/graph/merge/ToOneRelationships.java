@@ -1,9 +1,13 @@
 package dev.hedgerow.graph.merge;
 
+import dev.hedgerow.graph.Dataset;
 import dev.hedgerow.graph.MergeConflict;
 import dev.hedgerow.graph.MergeConflict.Side;
 import dev.hedgerow.graph.MergeRequest.Resolution;
+import dev.hedgerow.graph.dataset.Baseline;
+import dev.hedgerow.graph.dataset.Datasets;
 import dev.hedgerow.graph.load.JoinedRow;
+import dev.hedgerow.graph.load.LoadedRow;
 import dev.hedgerow.graph.merge.Conflicts.ConflictRow;
 import dev.hedgerow.graph.merge.value.OpenMerge;
 import dev.hedgerow.graph.storage.BranchOverlay;
@@ -21,6 +25,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.function.BiConsumer;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
@@ -43,15 +48,27 @@ final class ToOneRelationships {
     /** The relationship that one state has. */
     record Version(EdgeRef edge, Map<Integer, Object> values) {}
 
-    /** The relationships of a node in the three states; null for none. */
+    /**
+     * The relationships of a node in the three states; null for none.
+     *
+     * @param isUnsettled whether several merge bases dispute it too, so that there is no base
+     */
     record Dispute(
             RowVersions source,
             @Nullable Version base,
             @Nullable Version ours,
-            @Nullable Version theirs) {
+            @Nullable Version theirs,
+            boolean isUnsettled) {
         /** One row that theirs has changed, with which the merge reports the conflict. */
         EdgeRef first() {
-            return Objects.requireNonNull(theirs == null ? base : theirs).edge();
+            return Objects.requireNonNull(theirs != null ? theirs : base != null ? base : ours)
+                    .edge();
+        }
+
+        /** The values of a relationship after a choice; null if the node then has another one. */
+        @Nullable Map<Integer, Object> result(Resolution.Choice choice, EdgeRef edge) {
+            Version winner = chosen(choice, base, ours, theirs);
+            return winner != null && winner.edge().equals(edge) ? winner.values() : null;
         }
 
         Stream<Version> versions() {
@@ -73,38 +90,69 @@ final class ToOneRelationships {
     Optional<Dispute> find(RowVersions row, Predicate<NodeRef> isInOurs) {
         var edge = (EdgeRef) row.ref();
         if (!canBeToOne(edge)
-                || (row.ours() != null && row.ours().equals(row.base()))
+                || (row.ours() != null
+                        && row.ours().equals(row.base())
+                        && !sides.base().isVirtual())
                 || !isInOurs.test(source(edge))) {
             return Optional.empty();
         }
-        List<Version> ours = versions(List.of(sides.ours()), edge, RowVersions::ours);
-        List<Version> base = versions(sides.base().states(), edge, RowVersions::base);
-        if (ours.size() > 1 || base.size() > 1 || isUnchanged(base, ours, RowVersions::ours)) {
+        boolean isUnsettled = sides.base().isVirtual() && isUnsettled(edge);
+        List<Version> ours = ours(edge);
+        List<Version> base =
+                isUnsettled ? List.of() : versions(sides.base().states(), edge, RowVersions::base);
+        if (ours.size() > 1
+                || base.size() > 1
+                || (!isUnsettled && isUnchanged(base, ours, RowVersions::ours))) {
             return Optional.empty();
         }
-        // Theirs has the version of the base for a row that is left out.
-        var states =
-                Stream.concat(Stream.of(sides.theirs()), sides.base().states().stream()).toList();
-        List<Version> theirs = versions(states, edge, RowVersions::theirs);
+        List<Version> theirs = theirs(edge);
         if (theirs.size() > 1
-                || isUnchanged(base, theirs, RowVersions::theirs)
+                || (!isUnsettled && isUnchanged(base, theirs, RowVersions::theirs))
                 || keys(ours).equals(keys(theirs))) {
             return Optional.empty();
         }
         return Optional.of(
                         new Dispute(
-                                sides.versions(source(edge)), only(base), only(ours), only(theirs)))
-                .filter(each -> each.versions().map(Version::edge).distinct().count() > 1)
+                                sides.versions(source(edge)),
+                                only(base),
+                                only(ours),
+                                only(theirs),
+                                isUnsettled))
+                .filter(each ->
+                        isUnsettled || each.versions().map(Version::edge).distinct().count() > 1)
                 .filter(each -> each.source().ours() != null && each.source().theirs() != null)
                 .filter(each -> isToOne(edge, each.source()));
+    }
+
+    /** Whether the states of a virtual base have changed the relationship differently. */
+    private boolean isUnsettled(EdgeRef edge) {
+        return JoinedRow.UNSETTLED.equals(
+                sides.base()
+                        .<Object>merge(
+                                state -> alternatives(state, edge).limit(2).toList(),
+                                (base, one, other) ->
+                                        base.equals(one)
+                                                ? other
+                                                : base.equals(other) ? one : JoinedRow.UNSETTLED,
+                                (_, _) -> JoinedRow.UNSETTLED));
+    }
+
+    private List<Version> ours(EdgeRef edge) {
+        return versions(List.of(sides.ours()), edge, RowVersions::ours);
+    }
+
+    /** Theirs has the version of the base for a row that is left out. */
+    private List<Version> theirs(EdgeRef edge) {
+        var states = Stream.concat(Stream.of(sides.theirs()), sides.base().states().stream());
+        return versions(states.toList(), edge, RowVersions::theirs);
     }
 
     /** Whether the side that has deleted a relationship has another one in its place. */
     boolean isReplaced(RowVersions row) {
         var edge = (EdgeRef) row.ref();
         return canBeToOne(edge)
-                && alternatives(row.ours() == null ? sides.ours() : sides.theirs(), edge)
-                        .anyMatch(each -> !each.equals(edge))
+                && !(row.ours() == null ? ours(edge) : theirs(edge))
+                        .stream().map(Version::edge).allMatch(edge::equals)
                 && isToOne(edge, sides.versions(source(edge)));
     }
 
@@ -168,28 +216,66 @@ final class ToOneRelationships {
     }
 
     /**
-     * The relationship that the node has after the merge. In a conflict, it is ours.
+     * The side that wins. In a conflict, it is ours.
      *
      * @param merge gets the conflict
      */
-    Optional<Version> settle(Dispute dispute, ThreeWayMerge merge) {
+    Resolution.Choice settle(Dispute dispute, ThreeWayMerge merge) {
         Version base = dispute.base();
         Version ours = dispute.ours();
         Version theirs = dispute.theirs();
         if (ours != null && theirs != null && content(ours).equals(content(theirs))) {
-            return Optional.of(ours);
+            return new Resolution.Ours();
         }
         String id = merge.conflicts().idOf(dispute.source(), property(dispute));
         String resolved = merge.conflicts().resolvedId(dispute.source(), property(dispute));
         Resolution.Choice choice = merge.conflicts().choice(resolved, () -> digest(dispute));
         merge.conflicts().add(id, choice, () -> conflict(dispute, id));
-        boolean hasBase = base == null || merge.hasWholeBase(sides.stored(base.edge()));
-        return Optional.ofNullable(
-                switch (merge.ofWholeRows(id, choice, hasBase)) {
-                    case Resolution.Theirs _ -> theirs;
-                    case Resolution.Base _ -> base;
-                    case null, default -> ours;
-                });
+        boolean hasBase =
+                !dispute.isUnsettled()
+                        && (base == null || merge.hasWholeBase(sides.stored(base.edge())));
+        return Objects.requireNonNullElseGet(
+                merge.ofWholeRows(id, choice, hasBase), Resolution.Ours::new);
+    }
+
+    private static <T> @Nullable T chosen(
+            Resolution.Choice choice, @Nullable T base, @Nullable T ours, @Nullable T theirs) {
+        return switch (choice) {
+            case Resolution.Theirs _ -> theirs;
+            case Resolution.Base _ -> base;
+            default -> ours;
+        };
+    }
+
+    /**
+     * If both sides have imported the reference, the baseline follows the winner. With the rows of
+     * both, the next import would take the loser for a user's deletion, and remove the winner.
+     *
+     * @param result receives these hidden rows with their values
+     */
+    void settleBaselines(
+            EdgeRef first, BiConsumer<RowVersions, @Nullable Map<Integer, Object>> result) {
+        Dispute dispute = find(sides.versions(first), _ -> true).orElseThrow();
+        Resolution.Choice choice = settle(dispute, threeWay.silent());
+        try (var datasets = new Datasets(sides.schemas().context(), sides.ours(), rows)) {
+            for (Dataset dataset : datasets.list()) {
+                Baseline baseline = datasets.baseline(dataset.name());
+                List<RowVersions> hidden =
+                        dispute.versions()
+                                .map(each ->
+                                        sides.stored(baseline.hidden(LoadedRow.key(each.edge()))))
+                                .toList();
+                if (dispute.isUnsettled()
+                        || (hidden.stream().anyMatch(row -> !Objects.equals(row.base(), row.ours()))
+                                && hidden.stream()
+                                        .anyMatch(row ->
+                                                !Objects.equals(row.base(), row.theirs())))) {
+                    hidden.forEach(row ->
+                            result.accept(
+                                    row, chosen(choice, row.base(), row.ours(), row.theirs())));
+                }
+            }
+        }
     }
 
     /** Both sides can create the same relationship under different ids. */

@@ -528,4 +528,30 @@ final class FactReviewTest extends MemoryFixture {
         assertThat(memory.column("MATCH (f:Fact)-->(:Entity {name: 'Xena'}) RETURN f.text"))
                 .containsExactly("Xena lives in Oslo");
     }
+
+    @Test
+    void forkOfAStandingBranchLosesAFactThatWasLeftOut() {
+        wren.remember("Xena lives in Rome");
+        wren.remember("The office opens at nine");
+        String review = wren.propose();
+        JsonNode branch = memory.get("/reviews/" + review).get("from");
+        ok(memory.person("POST", "/branches", Map.of("name", "fork", "from", branch)));
+        ok(memory.read(review).leaveOut("Rome", false));
+        ok(memory.read(review).merge());
+
+        ok(memory.person("POST", "/merge", Map.of("from", "main", "into", "fork")));
+
+        assertThat(
+                        memory.person(
+                                        "POST",
+                                        "/query",
+                                        Map.of(
+                                                "at",
+                                                "fork",
+                                                "cypher",
+                                                "MATCH (f:Fact) RETURN f.text"))
+                                .body())
+                .contains("nine")
+                .doesNotContain("Rome");
+    }
 }

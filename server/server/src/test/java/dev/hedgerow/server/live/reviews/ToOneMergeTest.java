@@ -13,6 +13,7 @@ import java.util.Map;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -224,5 +225,78 @@ final class ToOneMergeTest {
 
         assertThat(graph.column("main", "MATCH (t:Town)-[:In]->(n) RETURN n.name ORDER BY t.id"))
                 .containsExactly("bonn", "west");
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void crissCrossMergesThatKeptBothMovesConflictAgain(boolean isOpen) {
+        LiveGraph graph = create(isOpen);
+        run(graph, "main", "MATCH (n:Region {name: 'west'}) CREATE (:Town {id: 1})-[:In]->(n)");
+        String move = "MATCH (t:Town)-[r:In]->(), (n:%s) DELETE r CREATE (t)-[:In]->(n)";
+        graph.branch(server.token(), "dev", move.formatted("City"));
+        run(graph, "main", move.formatted("Region {name: 'north'}"));
+        graph.branch(server.token(), "copy");
+        ok(graph.post(server.token(), "/merge", Map.of("from", "dev", "take", "ours")));
+        ok(
+                graph.post(
+                        server.token(),
+                        "/merge",
+                        Map.of("from", "copy", "into", "dev", "take", "ours")));
+
+        assertThat(graph.post(server.token(), "/merge", Map.of("from", "dev")).code())
+                .isEqualTo("merge_conflict");
+        ok(graph.post(server.token(), "/merge", Map.of("from", "dev", "take", "theirs")));
+        assertThat(graph.column("main", "MATCH (:Town)-[:In]->(n) RETURN n.name"))
+                .containsExactly("bonn");
+    }
+
+    @Test
+    void leavingOutAMoveAwayFromAKeptTargetAlsoKeepsTheOldRelationship() {
+        LiveGraph graph = create(true);
+        run(graph, "main", "MATCH (n:Region {name: 'west'}) CREATE (:Town {id: 1})-[:In]->(n)");
+        graph.branch(
+                server.token(),
+                "dev",
+                "MATCH (n:Region {name: 'west'}) DETACH DELETE n",
+                "MATCH (t:Town), (n:City) CREATE (t)-[:In]->(n)");
+        run(graph, "main", "MATCH (n:Region {name: 'west'}) SET n.size = 1");
+        String review = graph.path() + "/reviews/" + graph.review(server.token(), "dev").text("id");
+        JsonNode conflict = server.get(review + "/conflicts").json().at("/conflicts/0/conflict");
+        var decision =
+                Map.of(
+                        "conflict",
+                        conflict.get("id"),
+                        "digest",
+                        conflict.get("digest"),
+                        "take",
+                        "ours");
+        ok(
+                server.ask(
+                        server.token(),
+                        "PUT",
+                        review + "/resolutions",
+                        Map.of("resolutions", List.of(decision))));
+        List<JsonNode> added =
+                server.get(review + "/changes")
+                        .json()
+                        .get("changes")
+                        .valueStream()
+                        .filter(row -> row.get("op").asString().equals("insert"))
+                        .map(row -> row.at("/view/id"))
+                        .toList();
+
+        JsonNode answer =
+                ok(server.post(
+                                review + "/leave-out",
+                                Map.of(
+                                        "ids",
+                                        added,
+                                        "splitMoves",
+                                        true,
+                                        "ifFrom",
+                                        server.get(review).json().at("/effect/fromCommit"))))
+                        .json();
+
+        assertThat(answer.get("dependents").asInt()).isEqualTo(1);
     }
 }

@@ -307,4 +307,45 @@ final class ToOneTest {
         ok(merge(graph, review.json().at("/written/branch").asString()));
         assertRejected(write(graph, SECOND_REGION), "0..1 are allowed");
     }
+
+    @ParameterizedTest
+    @EnumSource
+    void releaseThatLostAConflictCanBeImportedLater(Kind kind) {
+        for (String side : List.of("ours", "theirs")) {
+            ImportedGraph main = imported(kind);
+            ok(main.fork("other").load(Map.of("sync", true), release("S")));
+            ok(main.load(Map.of("sync", true), release("W")));
+            main.post("/merge", Map.of("from", "other", "take", side));
+            String loser = side.equals("ours") ? "S" : "W";
+
+            ok(main.load(Map.of("sync", true), release(loser)));
+
+            assertThat(main.query(REGIONS_OF_BON)).isEqualTo("[[%s]]".formatted(loser));
+        }
+    }
+
+    @Test
+    void tokenForSomeBranchesWithdrawsTheLimitThere() {
+        String town = "{\"id\": 1, \"name\": \"Bon\", \"region_code\": %s}\n";
+        ImportedGraph main =
+                ImportedGraph.create(
+                        small,
+                        "g" + serial++,
+                        Kind.OPEN,
+                        "regions.csv",
+                        REGIONS,
+                        "towns.jsonl",
+                        town.formatted("\"N\""));
+        assertRejected(write(main, SECOND_REGION), "DROP CONSTRAINT");
+        String token =
+                ok(small.post(
+                                "/v1/tokens",
+                                Map.of("name", "lists", "right", "write", "branches", "ag/")))
+                        .text("token");
+        ImportedGraph branch = new ImportedGraph(small, token, main.name(), "main").fork("ag/1");
+
+        ok(branch.load(Map.of(), "towns.jsonl", town.formatted("[\"N\", \"S\"]")));
+
+        assertThat(branch.query(REGIONS_OF_BON)).isEqualTo("[[N],[S]]");
+    }
 }
