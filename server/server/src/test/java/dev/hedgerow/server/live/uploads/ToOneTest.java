@@ -3,6 +3,7 @@ package dev.hedgerow.server.live.uploads;
 import static dev.hedgerow.server.live.GraphTour.ok;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.hedgerow.harness.SystemTier;
 import dev.hedgerow.server.live.LiveServer;
 import dev.hedgerow.server.live.LiveServer.Answer;
 import dev.hedgerow.server.live.uploads.ImportedGraph.Kind;
@@ -28,6 +29,7 @@ import tools.jackson.databind.JsonNode;
  */
 @Timeout(120)
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
+@SystemTier
 final class ToOneTest {
     private static final String RULE = "open\nnode Town { @card(IN, 0..1, name: \"one\") }";
     private static final String TOO_MANY = "at least 2 outgoing relationships of type IN";
