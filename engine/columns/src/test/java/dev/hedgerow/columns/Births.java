@@ -1,5 +1,6 @@
 package dev.hedgerow.columns;
 
+import static dev.hedgerow.graph.CommitPolicy.TRUSTED;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.hedgerow.graph.CreateBranch;
@@ -116,6 +117,7 @@ final class Births {
         assertThat(
                         open.graph()
                                 .merge(
+                                        TRUSTED,
                                         request.resolving(resolutions)
                                                 .otherwise(new Resolution.Ours())))
                 .isInstanceOfAny(MergeOutcome.Merged.class, MergeOutcome.UpToDate.class);

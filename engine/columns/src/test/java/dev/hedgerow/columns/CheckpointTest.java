@@ -1,5 +1,6 @@
 package dev.hedgerow.columns;
 
+import static dev.hedgerow.graph.CommitPolicy.TRUSTED;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.hedgerow.files.Csv;
@@ -109,7 +110,7 @@ class CheckpointTest {
                             CsvLayout.node("N=n.csv"),
                             new ByteArrayInputStream(csv),
                             OptionalLong.empty());
-            graph.load(LoadRequest.of("main", List.of(rows), "ann")).orThrow();
+            graph.load(TRUSTED, LoadRequest.of("main", List.of(rows), "ann")).orThrow();
 
             var first = new OpenStore(store, graph, start(), environment);
             var expected = first.run("main", SUM);

@@ -1,5 +1,6 @@
 package dev.hedgerow.columns;
 
+import static dev.hedgerow.graph.CommitPolicy.TRUSTED;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.hedgerow.cypher.Cypher;
@@ -60,7 +61,7 @@ class CypherCasesTest {
                 new Graphs(store, environment)
                         .create(new CreateGraph("default", "people", schema, "people.pg", "ann"));
         var rows = JsonLines.of(file("people.jsonl"), "people.jsonl", OptionalLong.empty());
-        graph.load(LoadRequest.of("main", List.of(rows), "ann")).orThrow();
+        graph.load(TRUSTED, LoadRequest.of("main", List.of(rows), "ann")).orThrow();
         version =
                 new GraphVersions(environment.clock(), 64 << 20)
                         .get(

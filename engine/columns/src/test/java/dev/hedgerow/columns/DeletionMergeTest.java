@@ -1,5 +1,6 @@
 package dev.hedgerow.columns;
 
+import static dev.hedgerow.graph.CommitPolicy.TRUSTED;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.hedgerow.graph.CreateBranch;
@@ -126,7 +127,7 @@ final class DeletionMergeTest {
                             "",
                             "ann",
                             Optional.empty());
-            var _ = test.graph().revertTo(undo, _ -> {}).orThrow();
+            var _ = test.graph().revertTo(TRUSTED, undo, _ -> {}).orThrow();
         } else {
             test.run(isReversed ? "main" : "dev", given.deletion());
         }
@@ -149,7 +150,7 @@ final class DeletionMergeTest {
 
     /** Checks the accounts and rights that main has after the merge. */
     private static void assertMerges(OpenStore test, MergeRequest merge, int accounts, int rights) {
-        assertThat(test.graph().merge(merge))
+        assertThat(test.graph().merge(TRUSTED, merge))
                 .isInstanceOfAny(MergeOutcome.Merged.class, MergeOutcome.UpToDate.class);
         assertThat(test.run("main", "RETURN COUNT { (:Account) }, COUNT { ()-[:HAS]->() }"))
                 .hasToString("[[%d, %d]]", accounts, rights);
@@ -168,7 +169,8 @@ final class DeletionMergeTest {
                         .hasSize(deletesNode ? 2 : 1)
                         .allMatch(each -> each.kind() == MergeConflict.Kind.DELETED_AND_CHANGED)
                         .allMatch(each -> each.problem().contains("deleted and created again"));
-                assertThat(test.graph().merge(merge)).isInstanceOf(MergeOutcome.Conflicts.class);
+                assertThat(test.graph().merge(TRUSTED, merge))
+                        .isInstanceOf(MergeOutcome.Conflicts.class);
 
                 boolean deletes = takesTheirs != (route == Route.MERGE_INTO_DELETION);
                 Resolution side = takesTheirs ? new Resolution.Theirs() : new Resolution.Ours();
@@ -178,7 +180,8 @@ final class DeletionMergeTest {
                         deletes && deletesNode ? 0 : 1,
                         deletes ? 0 : 1);
                 if (merge.source() == Source.BRANCH) {
-                    assertThat(test.graph().merge(merge)).isInstanceOf(MergeOutcome.UpToDate.class);
+                    assertThat(test.graph().merge(TRUSTED, merge))
+                            .isInstanceOf(MergeOutcome.UpToDate.class);
                 }
             }
         }
@@ -229,7 +232,7 @@ final class DeletionMergeTest {
                         .as("%s", copy)
                         .hasSize(copy.conflicts())
                         .allMatch(each -> each.kind() == MergeConflict.Kind.DELETED_AND_CHANGED);
-                assertThat(test.graph().merge(merge))
+                assertThat(test.graph().merge(TRUSTED, merge))
                         .isInstanceOfSatisfying(
                                 MergeOutcome.Conflicts.class,
                                 found -> assertThat(found.total()).isEqualTo(copy.conflicts()));
@@ -239,8 +242,9 @@ final class DeletionMergeTest {
                 int accounts = deletes && copy.given().deletion().equals(REMOVE) ? 0 : 1;
                 assertMerges(test, merge.otherwise(side), accounts, deletes ? 0 : 1);
                 if (merge.source() == Source.BRANCH) {
-                    assertThat(test.graph().merge(merge)).isInstanceOf(MergeOutcome.UpToDate.class);
-                    assertThat(test.graph().merge(MergeRequest.of("main", "dev", "ann")))
+                    assertThat(test.graph().merge(TRUSTED, merge))
+                            .isInstanceOf(MergeOutcome.UpToDate.class);
+                    assertThat(test.graph().merge(TRUSTED, MergeRequest.of("main", "dev", "ann")))
                             .isInstanceOfAny(
                                     MergeOutcome.Merged.class, MergeOutcome.UpToDate.class);
                     assertThat(test.run("dev", "RETURN COUNT { ()-[:HAS]->() }"))
@@ -265,7 +269,7 @@ final class DeletionMergeTest {
                 route == Route.MERGE_INTO_DELETION
                         ? new Resolution.Ours()
                         : new Resolution.Theirs();
-        assertThat(test.graph().merge(merge.otherwise(new Resolution.Base())))
+        assertThat(test.graph().merge(TRUSTED, merge.otherwise(new Resolution.Base())))
                 .isNotInstanceOfAny(MergeOutcome.Merged.class, MergeOutcome.UpToDate.class);
         assertMerges(test, merge.otherwise(deletion), 0, 0);
     }
@@ -277,7 +281,7 @@ final class DeletionMergeTest {
         MergeRequest merge = prepare(test, route, new Case(REMOVE, REVOKE), LINK, LINK);
         boolean isReversed = route == Route.MERGE_INTO_DELETION;
         // a relationship of the target branch also gives its deleted node a conflict
-        assertThat(test.graph().merge(merge))
+        assertThat(test.graph().merge(TRUSTED, merge))
                 .isInstanceOfSatisfying(
                         MergeOutcome.Conflicts.class,
                         found -> assertThat(found.total()).isEqualTo(isReversed ? 1 : 2));
@@ -324,7 +328,7 @@ final class DeletionMergeTest {
         for (String feature : List.of("one", "two")) {
             test.run(feature, "CREATE (:Note)");
             for (String into : List.of("main", "dev")) {
-                assertThat(test.graph().merge(MergeRequest.of(feature, into, "ann")))
+                assertThat(test.graph().merge(TRUSTED, MergeRequest.of(feature, into, "ann")))
                         .isInstanceOf(MergeOutcome.Merged.class);
             }
         }
@@ -342,14 +346,14 @@ final class DeletionMergeTest {
         test.run("main", REVOKE + " WITH 1 AS one " + GRANT);
         MergeRequest revert = ofCommit(test.graph().head("main"), Source.REVERT);
         test.run("main", REVOKE);
-        assertThat(test.graph().merge(revert)).isInstanceOf(MergeOutcome.Conflicts.class);
+        assertThat(test.graph().merge(TRUSTED, revert)).isInstanceOf(MergeOutcome.Conflicts.class);
     }
 
     @Test
     void baseCannotResolveTheConflictBecauseNeitherSideHasItsEntity() {
         OpenStore test = create(Schemas.OPEN);
         MergeRequest merge = prepare(test, Route.MERGE_OF_DELETION, CASES.getFirst());
-        assertThat(test.graph().merge(merge.otherwise(new Resolution.Base())))
+        assertThat(test.graph().merge(TRUSTED, merge.otherwise(new Resolution.Base())))
                 .isNotInstanceOfAny(MergeOutcome.Merged.class, MergeOutcome.UpToDate.class);
     }
 

@@ -1,5 +1,6 @@
 package dev.hedgerow.columns;
 
+import static dev.hedgerow.graph.CommitPolicy.TRUSTED;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.hedgerow.columns.build.TableBuilder;
@@ -127,7 +128,7 @@ class DerivedVersionsTest {
     }
 
     private CommitTimestamp write(String branch, List<Row> rows) {
-        return graph.write(WriteRequest.of(branch, rows, "ann")).orThrow().commit();
+        return graph.write(TRUSTED, WriteRequest.of(branch, rows, "ann")).orThrow().commit();
     }
 
     /** More rows than are ever derived, in many chunks. */
@@ -150,8 +151,8 @@ class DerivedVersionsTest {
     private void migrate(String branch, String text) {
         Schema schema = Schemas.parse("items.pg", text);
         var _ =
-                store.transact(
-                        tx -> graph.changeSchema(tx, branch, schema, Optional.empty(), "ann"));
+                store.transact(tx ->
+                        graph.changeSchema(TRUSTED, tx, branch, schema, Optional.empty(), "ann"));
     }
 
     /**
@@ -360,6 +361,7 @@ class DerivedVersionsTest {
                     if (!from.equals(branch)) {
                         var _ =
                                 graph.merge(
+                                        TRUSTED,
                                         MergeRequest.of(from, branch, "ann")
                                                 .otherwise(new MergeRequest.Resolution.Theirs()));
                     }
@@ -368,6 +370,7 @@ class DerivedVersionsTest {
                     for (int i = random.nextInt(6); i >= 0; i--) {
                         var _ =
                                 graph.write(
+                                        TRUSTED,
                                         WriteRequest.of(
                                                 branch, List.of(row(graph.schema(branch))), "ann"));
                     }

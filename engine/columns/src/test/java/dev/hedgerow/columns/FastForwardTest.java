@@ -1,9 +1,11 @@
 package dev.hedgerow.columns;
 
+import static dev.hedgerow.graph.CommitPolicy.TRUSTED;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.hedgerow.cypher.Cypher;
 import dev.hedgerow.cypher.TestEngine;
+import dev.hedgerow.graph.CommitPolicy;
 import dev.hedgerow.graph.CreateBranch;
 import dev.hedgerow.graph.MergeOutcome;
 import dev.hedgerow.graph.MergeRequest;
@@ -55,8 +57,15 @@ class FastForwardTest {
      * Merges, compares the head with a scan of the store, and returns whether it had to be derived.
      */
     private boolean isDerivedAfter(MergeRequest request) {
+        return isDerivedAfter(request, TRUSTED);
+    }
+
+    private boolean isDerivedAfter(MergeRequest request, CommitPolicy policy) {
         open.versions()
-                .adopt(open.graph(), "main", (MergeOutcome.Merged) open.graph().merge(request));
+                .adopt(
+                        open.graph(),
+                        "main",
+                        (MergeOutcome.Merged) open.graph().merge(policy, request));
         long before = open.versions().statistics().derived();
         assertThat(open.run("main", ALL))
                 .isEqualTo(
@@ -84,7 +93,8 @@ class FastForwardTest {
 
         assertThat(
                         isDerivedAfter(
-                                MERGE.inCommit(_ -> {
+                                MERGE,
+                                CommitPolicy.of(_ -> {
                                     if (isFirst.getAndSet(false)) {
                                         var _ = open.run("main", "MATCH (n {k: 4}) SET n.v = 4");
                                     }
@@ -95,7 +105,7 @@ class FastForwardTest {
 
     @Test
     void commitOfTheBranchAfterTheMergeDoesNotReachTheTarget() {
-        var merged = (MergeOutcome.Merged) open.graph().merge(MERGE);
+        var merged = (MergeOutcome.Merged) open.graph().merge(TRUSTED, MERGE);
         var _ = open.run("dev", "MATCH (n {k: 4}) SET n.v = 4");
         var _ = open.version("dev");
 

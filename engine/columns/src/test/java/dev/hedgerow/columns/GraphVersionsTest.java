@@ -1,5 +1,6 @@
 package dev.hedgerow.columns;
 
+import static dev.hedgerow.graph.CommitPolicy.TRUSTED;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -108,7 +109,7 @@ class GraphVersionsTest {
             for (int i = 0; i < count; i++) {
                 rows.add(row(random, commit % 10 > 0 && random.nextInt(12) == 0));
             }
-            WriteOutcome outcome = graph.write(WriteRequest.of("main", rows, "ann"));
+            WriteOutcome outcome = graph.write(TRUSTED, WriteRequest.of("main", rows, "ann"));
             if (outcome instanceof WriteOutcome.Committed && random.nextInt(3) > 0) {
                 GraphVersion version = head("main");
                 assertThat(version.commit()).isEqualTo(graph.head("main"));
@@ -207,7 +208,7 @@ class GraphVersionsTest {
 
     private CommitTimestamp person(String branch, String name, int age) {
         Row row = node(RowOperation.UPSERT, "Person", Map.of("name", name, "age", age));
-        graph.write(WriteRequest.of(branch, List.of(row), "ann")).orThrow();
+        graph.write(TRUSTED, WriteRequest.of(branch, List.of(row), "ann")).orThrow();
         return graph.head(branch);
     }
 
@@ -286,7 +287,7 @@ class GraphVersionsTest {
                 IntStream.rangeClosed(0, VersionReader.CHANGES_MIN)
                         .mapToObj(i -> node(RowOperation.UPSERT, "Person", Map.of("name", "p" + i)))
                         .toList();
-        graph.write(WriteRequest.of("main", many, "ann")).orThrow();
+        graph.write(TRUSTED, WriteRequest.of("main", many, "ann")).orThrow();
 
         assertThat(head("early").count()).isOne();
         assertThat(versions.statistics().scanned()).isOne();

@@ -1,5 +1,6 @@
 package dev.hedgerow.columns;
 
+import static dev.hedgerow.graph.CommitPolicy.TRUSTED;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.hedgerow.cypher.Cancellation;
@@ -70,7 +71,8 @@ class IndexesTest {
                 for (int i = commit == 0 ? NODES : 1 + random.nextInt(60); i > 0; i--) {
                     rows.computeIfAbsent(random.nextLong(2 * NODES), id -> row(random, id, live));
                 }
-                graph.write(WriteRequest.of("main", List.copyOf(rows.values()), "ann")).orThrow();
+                graph.write(TRUSTED, WriteRequest.of("main", List.copyOf(rows.values()), "ann"))
+                        .orThrow();
                 versions.add(
                         cache.get(
                                         graph,

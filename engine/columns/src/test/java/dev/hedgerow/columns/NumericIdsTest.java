@@ -1,5 +1,6 @@
 package dev.hedgerow.columns;
 
+import static dev.hedgerow.graph.CommitPolicy.TRUSTED;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -79,7 +80,7 @@ class NumericIdsTest {
                                         Optional.empty(),
                                         Map.of("id", id.toString())))
                         .toList();
-        var _ = open.graph().write(WriteRequest.of("main", rows, "ann")).orThrow();
+        var _ = open.graph().write(TRUSTED, WriteRequest.of("main", rows, "ann")).orThrow();
     }
 
     @Test

@@ -1,5 +1,6 @@
 package dev.hedgerow.columns;
 
+import static dev.hedgerow.graph.CommitPolicy.TRUSTED;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -91,6 +92,7 @@ class OpenGraphTest {
         var _ =
                 loaded.graph()
                         .load(
+                                TRUSTED,
                                 LoadRequest.of(
                                         "main",
                                         List.of(

@@ -1,5 +1,6 @@
 package dev.hedgerow.columns;
 
+import static dev.hedgerow.graph.CommitPolicy.TRUSTED;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -91,7 +92,7 @@ class OpenMergeTest {
     }
 
     private static String merged(OpenStore open, MergeRequest request, String query) {
-        assertThat(open.graph().merge(request)).isInstanceOf(MergeOutcome.Merged.class);
+        assertThat(open.graph().merge(TRUSTED, request)).isInstanceOf(MergeOutcome.Merged.class);
         return open.run("main", query).toString();
     }
 
@@ -236,7 +237,7 @@ class OpenMergeTest {
                         "CREATE (:P {mail: 'a@x'})");
 
         assertThat(conflicts(open)).extracting(MergeConflict::kind).containsExactly(Kind.DUPLICATE);
-        assertThat(open.graph().merge(MERGE.otherwise(new Resolution.Theirs())))
+        assertThat(open.graph().merge(TRUSTED, MERGE.otherwise(new Resolution.Theirs())))
                 .isInstanceOf(MergeOutcome.Conflicts.class);
     }
 
@@ -306,6 +307,7 @@ class OpenMergeTest {
         var _ =
                 open.graph()
                         .load(
+                                TRUSTED,
                                 LoadRequest.of(
                                         "main", List.of(RowSource.of("ops", List.of(row))), "ann"))
                         .orThrow();
@@ -332,11 +334,11 @@ class OpenMergeTest {
             assertThat(conflicts(open))
                     .extracting(each -> each.kind().name())
                     .containsExactly("ID_COLLISION");
-            assertThat(open.graph().merge(MERGE.otherwise(new Resolution.Theirs())))
+            assertThat(open.graph().merge(TRUSTED, MERGE.otherwise(new Resolution.Theirs())))
                     .isInstanceOf(MergeOutcome.Conflicts.class);
-            assertThat(open.graph().merge(naming(open, new Resolution.Base())))
+            assertThat(open.graph().merge(TRUSTED, naming(open, new Resolution.Base())))
                     .isInstanceOf(MergeOutcome.Rejected.class);
-            assertThat(open.graph().merge(naming(open, new Resolution.Ours())))
+            assertThat(open.graph().merge(TRUSTED, naming(open, new Resolution.Ours())))
                     .isInstanceOf(MergeOutcome.Merged.class);
         }
     }
@@ -362,12 +364,14 @@ class OpenMergeTest {
         var own = forked("", "", cart + ours, cart + theirs);
         var inherited = forked("", cart, ours, theirs);
 
-        assertThat(own.graph().merge(ofHead(own, "dev", MergeRequest.Source.CHERRY_PICK)))
+        assertThat(own.graph().merge(TRUSTED, ofHead(own, "dev", MergeRequest.Source.CHERRY_PICK)))
                 .isInstanceOf(MergeOutcome.Conflicts.class);
         assertThat(
                         inherited
                                 .graph()
-                                .merge(ofHead(inherited, "dev", MergeRequest.Source.CHERRY_PICK)))
+                                .merge(
+                                        TRUSTED,
+                                        ofHead(inherited, "dev", MergeRequest.Source.CHERRY_PICK)))
                 .isInstanceOf(MergeOutcome.Merged.class);
     }
 
@@ -380,7 +384,7 @@ class OpenMergeTest {
     void pickedEntityThatHasLostItsIdentityDoesNotCollideWithItself(String creation) {
         String page = creation.contains("[p") ? "MATCH ()-[p:Page]->() " : "MATCH (p:Page) ";
         var open = forked("", "", "", creation);
-        var _ = open.graph().merge(ofHead(open, "dev", MergeRequest.Source.CHERRY_PICK));
+        var _ = open.graph().merge(TRUSTED, ofHead(open, "dev", MergeRequest.Source.CHERRY_PICK));
         run(open, "main", page + "SET p.views = 5");
         run(open, "dev", page + "SET p.body = 'new'");
         String read = page + "RETURN p.views, p.body, p.tag";
@@ -429,7 +433,7 @@ class OpenMergeTest {
                     var ours =
                             Map.<String, Resolution>of(
                                     found.conflicts().getFirst().id(), new Resolution.Ours());
-                    assertThat(open.graph().merge(request.resolving(ours)))
+                    assertThat(open.graph().merge(TRUSTED, request.resolving(ours)))
                             .isInstanceOfAny(
                                     MergeOutcome.Merged.class, MergeOutcome.UpToDate.class);
                     assertThat(open.run("main", MEALS)).isEqualTo(before);
@@ -465,7 +469,8 @@ class OpenMergeTest {
         var open = forked("", "", seat + ours, seat + theirs);
         MergeRequest pick = ofHead(open, "dev", MergeRequest.Source.CHERRY_PICK);
 
-        assertThat(open.graph().merge(pick) instanceof MergeOutcome.Conflicts).isEqualTo(collides);
+        assertThat(open.graph().merge(TRUSTED, pick) instanceof MergeOutcome.Conflicts)
+                .isEqualTo(collides);
         String read = "MATCH (s) UNWIND keys(s) AS k WITH k ORDER BY k RETURN collect(k)";
         assertThat(open.run("main", read)).hasToString(names);
     }
@@ -500,12 +505,14 @@ class OpenMergeTest {
             var _ =
                     open.graph()
                             .merge(
+                                    TRUSTED,
                                     MergeRequest.of("main", "dev", "ann")
                                             .otherwise(new Resolution.Ours()));
         }
         var _ =
                 reverted.graph()
                         .merge(
+                                TRUSTED,
                                 MergeRequest.of(
                                                 reverted.graph().head("main").toString(),
                                                 "dev",
@@ -547,12 +554,15 @@ class OpenMergeTest {
         Row deletion =
                 new Row.NodeRow(place, RowOperation.DELETE, "Node", id, Optional.empty(), Map.of());
 
-        var _ = open.graph().write(WriteRequest.of("main", List.of(seat), "ann")).orThrow();
+        var _ =
+                open.graph()
+                        .write(TRUSTED, WriteRequest.of("main", List.of(seat), "ann"))
+                        .orThrow();
         assertThat(conflicts(open)).isEmpty();
 
         var _ =
                 open.graph()
-                        .write(WriteRequest.of("main", List.of(deletion, seat), "ann"))
+                        .write(TRUSTED, WriteRequest.of("main", List.of(deletion, seat), "ann"))
                         .orThrow();
         assertThat(conflicts(open))
                 .extracting(MergeConflict::kind)
@@ -566,11 +576,11 @@ class OpenMergeTest {
         for (String branch : List.of("main", "dev", "sub")) {
             run(open, branch, "MERGE (c:Cart {user: 1}) MERGE (c)-[:R]->(c)");
         }
-        assertThat(open.graph().merge(MergeRequest.of("sub", "dev", "ann")))
+        assertThat(open.graph().merge(TRUSTED, MergeRequest.of("sub", "dev", "ann")))
                 .isInstanceOf(MergeOutcome.Merged.class);
         assertThat(open.graph().previewMerge(MERGE, MergePreview.Page.FIRST).changes())
                 .allMatch(change -> change.key().type().equals("RetiredId"));
-        var _ = open.graph().merge(MERGE);
+        var _ = open.graph().merge(TRUSTED, MERGE);
         run(open, "main", "MATCH (c:Cart) REMOVE c:Cart SET c:Order");
         run(open, "sub", "MATCH (c)-[r]->() SET c.tea = 1, r.tea = 2 CREATE (c)-[:HAS]->()");
 
@@ -588,9 +598,9 @@ class OpenMergeTest {
         open.graph().createBranch(CreateBranch.of("pay", "ann"));
         run(open, "pay", "MATCH (o:Order) SET o.paid = true");
         run(open, "main", "MATCH (o:Order) DETACH DELETE o");
-        var _ = open.graph().merge(MERGE);
+        var _ = open.graph().merge(TRUSTED, MERGE);
 
-        assertThat(open.graph().merge(MergeRequest.of("pay", "main", "ann")))
+        assertThat(open.graph().merge(TRUSTED, MergeRequest.of("pay", "main", "ann")))
                 .isInstanceOf(MergeOutcome.Conflicts.class);
     }
 
@@ -600,7 +610,7 @@ class OpenMergeTest {
         MergeRequest revert = ofHead(open, "main", MergeRequest.Source.REVERT);
         run(open, "main", ORDER.formatted("Coffee"));
 
-        assertThat(open.graph().merge(revert)).isInstanceOf(MergeOutcome.Conflicts.class);
+        assertThat(open.graph().merge(TRUSTED, revert)).isInstanceOf(MergeOutcome.Conflicts.class);
     }
 
     @ParameterizedTest
@@ -618,7 +628,7 @@ class OpenMergeTest {
         open.migrate("main", "node P { %s }".formatted(ours));
         open.migrate("dev", "node P { %s }".formatted(theirs));
 
-        assertThatThrownBy(() -> open.graph().merge(MERGE)).hasMessageContaining(reason);
+        assertThatThrownBy(() -> open.graph().merge(TRUSTED, MERGE)).hasMessageContaining(reason);
         assertThatThrownBy(() -> open.migrate("main", "node P { %s  %s }".formatted(ours, theirs)))
                 .isInstanceOf(HedgerowException.class);
     }
@@ -717,6 +727,7 @@ class OpenMergeTest {
             MergeOutcome outcome =
                     open.graph()
                             .merge(
+                                    TRUSTED,
                                     naming(open, new Resolution.Ours())
                                             .otherwise(
                                                     isByFacts
@@ -766,7 +777,7 @@ class OpenMergeTest {
         open.migrate("main", "node A { a: Any? @index }");
         open.migrate("dev", "node B { a: Any? @index }");
         open.migrate("many", "node C { a: Any? @index  b: Any? @index }");
-        assertThat(open.graph().merge(MERGE)).isInstanceOf(MergeOutcome.Merged.class);
+        assertThat(open.graph().merge(TRUSTED, MERGE)).isInstanceOf(MergeOutcome.Merged.class);
         open.migrate("main", "node A { a: Any? @index  b: Any? @index } node B { a: Any? @index }");
 
         assertThat(

@@ -1,5 +1,7 @@
 package dev.hedgerow.columns;
 
+import static dev.hedgerow.graph.CommitPolicy.TRUSTED;
+
 import dev.hedgerow.cypher.Cypher;
 import dev.hedgerow.cypher.GraphData;
 import dev.hedgerow.cypher.PreparedQuery;
@@ -81,6 +83,7 @@ public record OpenStore(Store store, Graph graph, GraphVersions versions, Enviro
 
     public WriteOutcome commit(String branch, WritableVersion.Changes changes) {
         return graph.commit(
+                TRUSTED,
                 new Statement.Write(
                         new Statement("", changes.reads()),
                         branch,
@@ -116,8 +119,8 @@ public record OpenStore(Store store, Graph graph, GraphVersions versions, Enviro
     public void migrateTo(String branch, String text) {
         Schema schema = Schemas.parse("open.pg", text);
         SchemaMigrationResult begun =
-                store.transact(
-                        tx -> graph.changeSchema(tx, branch, schema, Optional.empty(), "ann"));
-        graph.completeSchema(branch, begun.version(), "ann", (_, _) -> {});
+                store.transact(tx ->
+                        graph.changeSchema(TRUSTED, tx, branch, schema, Optional.empty(), "ann"));
+        graph.completeSchema(TRUSTED, branch, begun.version(), "ann", (_, _) -> {});
     }
 }

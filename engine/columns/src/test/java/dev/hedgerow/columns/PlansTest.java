@@ -1,5 +1,6 @@
 package dev.hedgerow.columns;
 
+import static dev.hedgerow.graph.CommitPolicy.TRUSTED;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.catchThrowable;
@@ -102,7 +103,7 @@ class PlansTest {
         byte[] bytes = lines.toString().replace('\'', '"').getBytes(StandardCharsets.UTF_8);
         var rows =
                 JsonLines.of(new ByteArrayInputStream(bytes), "plans.jsonl", OptionalLong.empty());
-        graph.load(LoadRequest.of("main", List.of(rows), "ann")).orThrow();
+        graph.load(TRUSTED, LoadRequest.of("main", List.of(rows), "ann")).orThrow();
         version =
                 new GraphVersions(environment.clock(), 64 << 20)
                         .get(

@@ -1,5 +1,6 @@
 package dev.hedgerow.columns;
 
+import static dev.hedgerow.graph.CommitPolicy.TRUSTED;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.hedgerow.cypher.TestEngine;
@@ -48,6 +49,7 @@ class PremisesTest {
         var reads = new Statement.ReadSet(at, Set.of(), List.of(), List.of(), List.of());
         return open.graph()
                 .commit(
+                        TRUSTED,
                         new Statement.Write(
                                 new Statement("", reads),
                                 "main",

@@ -1,5 +1,6 @@
 package dev.hedgerow.columns;
 
+import static dev.hedgerow.graph.CommitPolicy.TRUSTED;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.hedgerow.cypher.Cypher;
@@ -265,6 +266,7 @@ class SearchModelTest {
         if (!from.equals(into)) {
             var _ =
                     graph.merge(
+                            TRUSTED,
                             MergeRequest.of(from, into, "ann").otherwise(new Resolution.Theirs()));
         }
     }

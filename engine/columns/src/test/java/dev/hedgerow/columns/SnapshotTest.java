@@ -1,5 +1,6 @@
 package dev.hedgerow.columns;
 
+import static dev.hedgerow.graph.CommitPolicy.TRUSTED;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -86,7 +87,7 @@ class SnapshotTest {
         for (int i = 0; i < PERSONS; i++) {
             rows.add(knows(i, i * 7 % PERSONS));
         }
-        created.write(WriteRequest.of("main", rows, "ann")).orThrow();
+        created.write(TRUSTED, WriteRequest.of("main", rows, "ann")).orThrow();
         return created;
     }
 
@@ -156,7 +157,7 @@ class SnapshotTest {
     @Test
     void fileIsUsedAfterARestartWithTheCommitsSinceThen() {
         Path file = file(head());
-        graph.write(WriteRequest.of("main", List.of(person(3, 91)), "ann")).orThrow();
+        graph.write(TRUSTED, WriteRequest.of("main", List.of(person(3, 91)), "ann")).orThrow();
         restart();
         assertThat(file(head())).isEqualTo(file);
         assertThatHeadEqualsTheStore();
@@ -170,7 +171,7 @@ class SnapshotTest {
             for (int person = i; person < PERSONS; person += 300) {
                 rows.add(person(person, i));
             }
-            graph.write(WriteRequest.of("main", rows, "ann")).orThrow();
+            graph.write(TRUSTED, WriteRequest.of("main", rows, "ann")).orThrow();
             var _ = head();
         }
         assertThatHeadEqualsTheStore();
@@ -302,14 +303,14 @@ class SnapshotTest {
     void forkOfADeletedBranchSpillsLikeAnyOther() {
         graph.createBranch(CreateBranch.of("parent", "ann"));
         List<Row> rows = IntStream.range(0, PERSONS).mapToObj(i -> person(i, 99)).toList();
-        graph.write(WriteRequest.of("parent", rows, "ann")).orThrow();
+        graph.write(TRUSTED, WriteRequest.of("parent", rows, "ann")).orThrow();
         graph.createBranch(CreateBranch.of("fork", "ann").from(new ViewAddress.Head("parent")));
         graph.deleteBranch("parent");
         var fork = new OpenStore(store, graph, versions, environment);
         String count = "MATCH (p:Person {age: 99}) RETURN count(p)";
 
         assertThat(fork.run("fork", count)).containsExactly(List.of((long) PERSONS));
-        graph.write(WriteRequest.of("fork", List.of(person(0, 1)), "ann")).orThrow();
+        graph.write(TRUSTED, WriteRequest.of("fork", List.of(person(0, 1)), "ann")).orThrow();
         assertThat(fork.run("fork", count)).containsExactly(List.of(PERSONS - 1L));
     }
 }

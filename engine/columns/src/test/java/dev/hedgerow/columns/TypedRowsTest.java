@@ -1,5 +1,6 @@
 package dev.hedgerow.columns;
 
+import static dev.hedgerow.graph.CommitPolicy.TRUSTED;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.hedgerow.columns.table.GraphTables;
@@ -100,6 +101,7 @@ class TypedRowsTest {
         var _ =
                 typed.graph()
                         .load(
+                                TRUSTED,
                                 LoadRequest.of(
                                         "main",
                                         List.of(

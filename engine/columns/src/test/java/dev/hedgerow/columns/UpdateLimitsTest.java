@@ -1,5 +1,6 @@
 package dev.hedgerow.columns;
 
+import static dev.hedgerow.graph.CommitPolicy.TRUSTED;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -237,15 +238,16 @@ class UpdateLimitsTest {
         Schema all = Schemas.open(rules);
         for (int missing = 30; missing > 0; missing--) {
             Schema fewer = Schemas.open(rules.subList(missing, rules.size()), all);
-            store.transact(
-                    tx -> open.graph().changeSchema(tx, "main", fewer, Optional.empty(), "ann"));
+            store.transact(tx ->
+                    open.graph().changeSchema(TRUSTED, tx, "main", fewer, Optional.empty(), "ann"));
         }
         var restarted = new Graphs(store, environment).open(open.graph().id());
         var threads = (ThreadMXBean) ManagementFactory.getThreadMXBean();
         long before = threads.getCurrentThreadAllocatedBytes();
 
         Schema next = Schemas.open(rules, restarted.schema("main"));
-        store.transact(tx -> restarted.changeSchema(tx, "main", next, Optional.empty(), "ann"));
+        store.transact(
+                tx -> restarted.changeSchema(TRUSTED, tx, "main", next, Optional.empty(), "ann"));
 
         assertThat(threads.getCurrentThreadAllocatedBytes() - before).isLessThan(30L << 20);
         assertThat(restarted.schema("main").labelRules()).hasSameSizeAs(rules);

@@ -1,5 +1,7 @@
 package dev.hedgerow.database;
 
+import static dev.hedgerow.graph.CommitPolicy.TRUSTED;
+
 import dev.hedgerow.database.host.ApplySchema;
 import dev.hedgerow.database.host.Engine;
 import dev.hedgerow.database.host.Program;
@@ -77,6 +79,7 @@ final class BranchWrites {
         }
         return VersionControlMapper.outcome(
                 engine.merge(
+                        TRUSTED,
                         program.origin(),
                         program.account(),
                         graph,
@@ -95,7 +98,7 @@ final class BranchWrites {
                         actor,
                         Optional.empty());
         return VersionControlMapper.written(
-                graph.revertTo(request, _ -> program.requireOpen()).orThrow(), schema);
+                graph.revertTo(TRUSTED, request, _ -> program.requireOpen()).orThrow(), schema);
     }
 
     WriteResult unify(String into) {
@@ -108,7 +111,7 @@ final class BranchWrites {
                         actor,
                         Optional.empty());
         return VersionControlMapper.written(
-                engine.unify(program.account(), graph, into, request), schema);
+                engine.unify(TRUSTED, program.account(), graph, into, request), schema);
     }
 
     WriteResult load(Load load) {
@@ -133,7 +136,7 @@ final class BranchWrites {
                         VersionControlMapper.counts(preview.counts(), schema),
                         false);
             }
-            return VersionControlMapper.written(graph.load(request).orThrow(), schema);
+            return VersionControlMapper.written(graph.load(TRUSTED, request).orThrow(), schema);
         } finally {
             sources.forEach(RowSource::close);
         }

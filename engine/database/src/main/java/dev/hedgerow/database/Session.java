@@ -1,5 +1,7 @@
 package dev.hedgerow.database;
 
+import static dev.hedgerow.graph.CommitPolicy.TRUSTED;
+
 import dev.hedgerow.cypher.Cancellation;
 import dev.hedgerow.database.host.CheckedTransaction;
 import dev.hedgerow.database.host.Engine;
@@ -127,7 +129,8 @@ public final class Session {
                         new Cancellation());
         return call(() ->
                 new Transaction(
-                        program, new CheckedTransaction(engine, program, graph, at, settings)));
+                        program,
+                        new CheckedTransaction(TRUSTED, engine, program, graph, at, settings)));
     }
 
     /** Runs a call after checking that the graph still exists. */

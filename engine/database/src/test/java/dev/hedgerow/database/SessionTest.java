@@ -1,6 +1,7 @@
 package dev.hedgerow.database;
 
 import static dev.hedgerow.database.Failures.assertFails;
+import static dev.hedgerow.graph.CommitPolicy.TRUSTED;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -399,6 +400,7 @@ final class SessionTest {
 
         try (var tx =
                 new CheckedTransaction(
+                        TRUSTED,
                         db.program().engine(),
                         access,
                         shop.graph(),

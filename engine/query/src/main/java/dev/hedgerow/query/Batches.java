@@ -187,7 +187,8 @@ final class Batches implements PreparedQuery.Transactions {
         WriteAccess.Author author = access.allow(branch);
         return !call.has(Behavior.CLIENT_KEYS) || committed.isEmpty()
                 ? author
-                : new WriteAccess.Author(author.actor(), author.message(), Optional.empty());
+                : new WriteAccess.Author(
+                        author.policy(), author.actor(), author.message(), Optional.empty());
     }
 
     private void add(Committed next) {

@@ -7,6 +7,7 @@ import dev.hedgerow.cypher.Cypher;
 import dev.hedgerow.cypher.Dbms;
 import dev.hedgerow.cypher.PreparedQuery;
 import dev.hedgerow.cypher.SchemaRule;
+import dev.hedgerow.graph.CommitPolicy;
 import dev.hedgerow.graph.Graph;
 import dev.hedgerow.graph.ViewAddress;
 import dev.hedgerow.graph.WriteOutcome;
@@ -37,7 +38,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class GraphTransaction implements AutoCloseable {
     private static final WriteAccess.Author READER =
-            new WriteAccess.Author("", "", Optional.empty());
+            new WriteAccess.Author(CommitPolicy.READ_ONLY, "", "", Optional.empty());
 
     private final QueryExecutor executor;
     private final Graph graph;

@@ -12,7 +12,7 @@ import dev.hedgerow.cypher.PreparedQuery;
 import dev.hedgerow.embeddings.Model;
 import dev.hedgerow.embeddings.Models;
 import dev.hedgerow.graph.Commit;
-import dev.hedgerow.graph.CommitCondition;
+import dev.hedgerow.graph.CommitPolicy;
 import dev.hedgerow.graph.Graph;
 import dev.hedgerow.graph.GraphView;
 import dev.hedgerow.graph.Graphs;
@@ -505,9 +505,10 @@ public final class Queries {
      * Runs work like {@link #withMemory}, as the {@linkplain ResourceAccount#current current}
      * account, and lists it so that it can be cancelled until it commits.
      *
+     * @param work receives the policy for its commits, which a cancellation also prevents
      * @throws HedgerowException CANCELLED; DEADLINE_EXCEEDED for a preview after 15 minutes
      */
-    public <T> T run(Task task, Supplier<T> work) {
+    public <T> T run(Task task, CommitPolicy policy, Function<CommitPolicy, T> work) {
         var cancellation = new Cancellation();
         Deadline deadline = clock.deadline(PREVIEW_MAX);
         Runnable check =
@@ -525,8 +526,7 @@ public final class Queries {
                                         .formatted(task.title(), PREVIEW_MAX.toMinutes()));
                     }
                 };
-        Supplier<T> guarded =
-                () -> new CommitCondition(task.graph(), _ -> check.run()).during(work);
+        Supplier<T> guarded = () -> work.apply(policy.and(_ -> check.run()));
         return running.during(
                 task.origin().tenant(),
                 task.origin().actor(),

@@ -3,7 +3,6 @@ package dev.hedgerow.query;
 import dev.hedgerow.cypher.Cancellation;
 import dev.hedgerow.cypher.Cypher;
 import dev.hedgerow.cypher.Dbms;
-import dev.hedgerow.graph.CommitCondition;
 import dev.hedgerow.graph.Graph;
 import dev.hedgerow.kernel.Clock;
 import dev.hedgerow.kernel.Environment;
@@ -13,6 +12,7 @@ import dev.hedgerow.kernel.HedgerowException;
 import dev.hedgerow.kernel.Ids;
 import dev.hedgerow.query.admission.WorkScheduler;
 import dev.hedgerow.query.transaction.LockTable;
+import dev.hedgerow.store.Transaction;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Comparator;
@@ -21,6 +21,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Consumer;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 
@@ -216,22 +217,14 @@ public final class RunningQueries {
             this.listed = listed;
         }
 
-        /** Runs work on this thread, whose commits fail with CANCELLED after a cancellation. */
-        public <T> T unlessCancelled(Supplier<T> work) {
-            if (listed.isEmpty()) {
-                return work.get();
-            }
-            Entry entry = listed.get();
-            return new CommitCondition(
-                            entry.graph,
-                            _ -> {
-                                if (entry.cancellation.isRequested()) {
-                                    throw HedgerowException.of(
-                                            Failure.CANCELLED,
-                                            "The write was cancelled before its commit");
-                                }
-                            })
-                    .during(work);
+        /** The condition for its commits, which fails with CANCELLED after a cancellation. */
+        public Consumer<Transaction> notCancelled() {
+            return _ -> {
+                if (listed.filter(entry -> entry.cancellation.isRequested()).isPresent()) {
+                    throw HedgerowException.of(
+                            Failure.CANCELLED, "The write was cancelled before its commit");
+                }
+            };
         }
 
         @Override

@@ -1,5 +1,6 @@
 package dev.hedgerow.query;
 
+import dev.hedgerow.graph.CommitPolicy;
 import dev.hedgerow.graph.IdempotencyKey;
 import dev.hedgerow.kernel.Failure;
 import dev.hedgerow.kernel.HedgerowException;
@@ -27,17 +28,23 @@ public interface WriteAccess {
     /**
      * The author of a commit.
      *
+     * @param policy of its commits
      * @param message at most 4,096 characters, may be empty
      * @param act what the key is bound to, in place of the statement and its parameters
      */
     record Author(
+            CommitPolicy policy,
             String actor,
             String message,
             Optional<IdempotencyKey> idempotencyKey,
             Optional<String> act) {
         /** An author whose key is bound to the statement and its parameters. */
-        public Author(String actor, String message, Optional<IdempotencyKey> idempotencyKey) {
-            this(actor, message, idempotencyKey, Optional.empty());
+        public Author(
+                CommitPolicy policy,
+                String actor,
+                String message,
+                Optional<IdempotencyKey> idempotencyKey) {
+            this(policy, actor, message, idempotencyKey, Optional.empty());
         }
     }
 }

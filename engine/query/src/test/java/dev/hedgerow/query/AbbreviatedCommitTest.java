@@ -1,5 +1,6 @@
 package dev.hedgerow.query;
 
+import static dev.hedgerow.graph.CommitPolicy.TRUSTED;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -48,7 +49,12 @@ class AbbreviatedCommitTest {
                         var _ =
                                 store.transact(tx ->
                                         graph.changeSchema(
-                                                tx, "main", schema, Optional.empty(), "ann"));
+                                                TRUSTED,
+                                                tx,
+                                                "main",
+                                                schema,
+                                                Optional.empty(),
+                                                "ann"));
                         return graph.head("main");
                     };
             // A background commit of the store can take the first timestamp of a millisecond.

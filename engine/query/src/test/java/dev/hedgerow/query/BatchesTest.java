@@ -1,5 +1,6 @@
 package dev.hedgerow.query;
 
+import static dev.hedgerow.graph.CommitPolicy.TRUSTED;
 import static dev.hedgerow.query.QueryFixture.refused;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -41,7 +42,8 @@ import org.junit.jupiter.params.provider.ValueSource;
 final class BatchesTest {
     private static final String TYPED =
             "node Item { k: I64 @key  n: I64? }\nedge NEXT: Item -> Item";
-    private static final WriteAccess ANN = _ -> new WriteAccess.Author("ann", "", Optional.empty());
+    private static final WriteAccess ANN =
+            _ -> new WriteAccess.Author(TRUSTED, "ann", "", Optional.empty());
 
     private final Environment environment = Environment.system();
     private final Store store = TestStores.open(new MemoryDisk(environment.clock()), environment);
@@ -187,7 +189,10 @@ final class BatchesTest {
         WriteAccess keyed =
                 _ ->
                         new WriteAccess.Author(
-                                "ann", "", Optional.of(new IdempotencyKey("key", store.time())));
+                                TRUSTED,
+                                "ann",
+                                "",
+                                Optional.of(new IdempotencyKey("key", store.time())));
         QueryRequest request =
                 request(
                         "UNWIND [1, 2] AS k CALL (k) { CREATE (:Item {k: k}) } IN TRANSACTIONS OF 1 ROW ON ERROR CONTINUE");

@@ -1,11 +1,12 @@
 package dev.hedgerow.query;
 
+import static dev.hedgerow.graph.CommitPolicy.TRUSTED;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.hedgerow.files.JsonLines;
 import dev.hedgerow.files.RowSource;
 import dev.hedgerow.files.Times;
-import dev.hedgerow.graph.CommitCondition;
+import dev.hedgerow.graph.CommitPolicy;
 import dev.hedgerow.graph.CreateBranch;
 import dev.hedgerow.graph.Feed;
 import dev.hedgerow.graph.Graph;
@@ -54,7 +55,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** Does the same work on two branches, with the paths for many rows forced on and off. */
 @SystemTier
 final class BulkPathsTest {
-    private static final WriteAccess ANN = _ -> new WriteAccess.Author("ann", "", Optional.empty());
+
     private static final Pattern INCARNATION = Pattern.compile("#[0-9a-z]{8,13}\\b");
     private static final String TYPED =
             """
@@ -114,17 +115,25 @@ final class BulkPathsTest {
      */
     private record Side(String branch, int number, Graph graph, Queries queries) {
         QueryAnswer run(String at, String cypher) {
+            return run(CommitPolicy.TRUSTED, at, cypher);
+        }
+
+        QueryAnswer run(CommitPolicy policy, String at, String cypher) {
             return QueryFixture.autoCommit(
                     queries,
                     graph,
                     new ViewAddress.Head(at),
                     new QueryRequest(
                             cypher, Map.of(), Optional.empty(), QueryRequest.Limits.INTERACTIVE),
-                    ANN);
+                    _ -> new WriteAccess.Author(policy, "ann", "", Optional.empty()));
         }
 
         Object write(String cypher) {
-            return run(branch, cypher).committed().map(WriteOutcome.Committed::counts);
+            return write(CommitPolicy.TRUSTED, cypher);
+        }
+
+        Object write(CommitPolicy policy, String cypher) {
+            return run(policy, branch, cypher).committed().map(WriteOutcome.Committed::counts);
         }
     }
 
@@ -249,14 +258,13 @@ final class BulkPathsTest {
             compare(
                     cypher,
                     side ->
-                            new CommitCondition(
-                                            side.graph().id(),
-                                            _ -> {
-                                                if (side.queries().transactions().locks() == 0) {
-                                                    withoutLocks.add(side.branch());
-                                                }
-                                            })
-                                    .during(() -> side.write(cypher)));
+                            side.write(
+                                    CommitPolicy.of(_ -> {
+                                        if (side.queries().transactions().locks() == 0) {
+                                            withoutLocks.add(side.branch());
+                                        }
+                                    }),
+                                    cypher));
         }
 
         assertThat(withoutLocks).containsExactly("b1");
@@ -272,6 +280,7 @@ final class BulkPathsTest {
                         Times.OBJECTS);
         return side.graph()
                 .load(
+                        TRUSTED,
                         LoadRequest.of(side.branch(), List.of(source), "ann")
                                 .ofTables(Optional.of(new LoadRequest.Tables(Map.of(), List.of()))))
                 .orThrow()

@@ -1,5 +1,6 @@
 package dev.hedgerow.query;
 
+import static dev.hedgerow.graph.CommitPolicy.TRUSTED;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.hedgerow.cypher.NodeValue;
@@ -87,7 +88,7 @@ class ComparisonTest {
             change(graph, random.nextBoolean() ? Branch.MAIN : "dev", random);
             if (random.nextInt(10) == 0) {
                 var back = MergeRequest.of(Branch.MAIN, "dev", "ann");
-                var _ = graph.merge(back.otherwise(new Resolution.Theirs()));
+                var _ = graph.merge(TRUSTED, back.otherwise(new Resolution.Theirs()));
             }
             compared += compare(test, graph, random, round) ? 1 : 0;
         }
@@ -104,7 +105,7 @@ class ComparisonTest {
                 MergeRequest.of("dev", copy, "ann")
                         .resolving(merge.resolutions())
                         .otherwise(new Resolution.Ours());
-        if (graph.merge(made) instanceof MergeOutcome.Rejected) {
+        if (graph.merge(TRUSTED, made) instanceof MergeOutcome.Rejected) {
             return false;
         }
         for (String cypher : QUERIES) {
@@ -169,10 +170,10 @@ class ComparisonTest {
                         default -> edge("In", other, city);
                     });
         }
-        var _ = graph.write(WriteRequest.of(branch, rows, "ann")).orThrow();
+        var _ = graph.write(TRUSTED, WriteRequest.of(branch, rows, "ann")).orThrow();
         if (random.nextInt(3) == 0) {
             Row gone = row(RowOperation.DELETE, "Person", "name", "p" + random.nextInt(12));
-            var _ = graph.write(WriteRequest.of(branch, List.of(gone), "ann"));
+            var _ = graph.write(TRUSTED, WriteRequest.of(branch, List.of(gone), "ann"));
         }
     }
 

@@ -1,5 +1,6 @@
 package dev.hedgerow.query;
 
+import static dev.hedgerow.graph.CommitPolicy.TRUSTED;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.offset;
@@ -177,7 +178,7 @@ final class ComputedVectorsTest {
                         graph,
                         at,
                         request,
-                        _ -> new WriteAccess.Author("ann", "test", Optional.empty()))
+                        _ -> new WriteAccess.Author(TRUSTED, "ann", "test", Optional.empty()))
                 .rows();
     }
 
@@ -342,14 +343,16 @@ final class ComputedVectorsTest {
             case 4, 5 -> {
                 String from = BRANCHES.get((BRANCHES.indexOf(branch) + 1) % BRANCHES.size());
                 // conflicts of texts, and of schemas, leave the branch as it is
-                ignoringRefusal(() -> graph.merge(MergeRequest.of(from, branch, "ann")));
+                ignoringRefusal(() -> graph.merge(TRUSTED, MergeRequest.of(from, branch, "ann")));
             }
             case 6 -> {
                 List<Commit> log = graph.log(branch, Optional.empty(), 4);
                 var earlier =
                         new ViewAddress.AtTimestamp(
                                 branch, log.get(Math.max(0, log.size() - 2)).id());
-                var _ = graph.revertTo(MergeRequest.RevertTo.of(branch, earlier, "ann"), _ -> {});
+                var _ =
+                        graph.revertTo(
+                                TRUSTED, MergeRequest.RevertTo.of(branch, earlier, "ann"), _ -> {});
             }
             case 7 -> {
                 int choice = random.nextInt(4);
@@ -360,6 +363,7 @@ final class ComputedVectorsTest {
                 var _ =
                         store.transact(tx ->
                                 graph.changeSchema(
+                                        TRUSTED,
                                         tx,
                                         branch,
                                         Schemas.parse("g.pg", changed),

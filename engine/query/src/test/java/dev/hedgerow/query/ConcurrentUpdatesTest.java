@@ -1,5 +1,6 @@
 package dev.hedgerow.query;
 
+import static dev.hedgerow.graph.CommitPolicy.TRUSTED;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.hedgerow.columns.GraphVersions;
@@ -131,7 +132,7 @@ final class ConcurrentUpdatesTest {
                         request(cypher),
                         _ -> {
                             attempts.incrementAndGet();
-                            return new WriteAccess.Author("ann", "", Optional.empty());
+                            return new WriteAccess.Author(TRUSTED, "ann", "", Optional.empty());
                         });
         return attempts.get();
     }
@@ -237,6 +238,7 @@ final class ConcurrentUpdatesTest {
 
         WriteOutcome outcome =
                 graph.commit(
+                        TRUSTED,
                         new Statement.Write(
                                 new Statement("", changes.reads()),
                                 "main",
@@ -292,8 +294,8 @@ final class ConcurrentUpdatesTest {
                         "club.pg",
                         SCHEMA.replace("count: I64?", "count: I64?  level: I32 @default(3)"));
         beforeTransaction.set(() ->
-                stored.transact(
-                        tx -> graph.changeSchema(tx, "main", schema, Optional.empty(), "bob")));
+                stored.transact(tx ->
+                        graph.changeSchema(TRUSTED, tx, "main", schema, Optional.empty(), "bob")));
 
         assertThat(attempts(queries, "CREATE (:Log {id: 1})")).isEqualTo(2);
         assertThat(rows("MATCH (l:Log) RETURN l.level")).isEqualTo("[[3]]");

@@ -1,5 +1,6 @@
 package dev.hedgerow.query;
 
+import static dev.hedgerow.graph.CommitPolicy.TRUSTED;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.hedgerow.cypher.Cypher;
@@ -35,7 +36,7 @@ record GqFixture(QueryFixture node, Graph graph) {
                         .map(line -> JsonRows.parse(new SourceLocation("rows", 1), line))
                         .toList();
         if (!parsed.isEmpty()) {
-            graph.write(WriteRequest.of("main", parsed, "ann")).orThrow();
+            graph.write(TRUSTED, WriteRequest.of("main", parsed, "ann")).orThrow();
         }
     }
 
@@ -60,7 +61,7 @@ record GqFixture(QueryFixture node, Graph graph) {
                 graph,
                 ViewAddress.MAIN,
                 request,
-                _ -> new WriteAccess.Author("ann", "", Optional.empty()));
+                _ -> new WriteAccess.Author(TRUSTED, "ann", "", Optional.empty()));
     }
 
     /** The rows of a query, or of the body of one without parameters. */

@@ -1,5 +1,6 @@
 package dev.hedgerow.query;
 
+import static dev.hedgerow.graph.CommitPolicy.TRUSTED;
 import static dev.hedgerow.query.QueryFixture.refused;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -459,7 +460,7 @@ class GraphTransactionTest extends TransactionFixture {
                 run(transaction, "UNWIND range(1, %d) AS n CREATE (:Log {n: n})".formatted(rows));
                 losesOutcome.set(true);
                 transaction.commit(
-                        _ -> new WriteAccess.Author("ann", "", Optional.of(key)),
+                        _ -> new WriteAccess.Author(TRUSTED, "ann", "", Optional.of(key)),
                         Duration.ofSeconds(30));
 
                 assertThat(losesOutcome).isFalse();
@@ -489,7 +490,7 @@ class GraphTransactionTest extends TransactionFixture {
                                         new ViewAddress.Head("dev"),
                                         request("MATCH (i:Item) SET i.x = i.x + 1"),
                                         ANN);
-                        var _ = graph.merge(MergeRequest.of("dev", "main", "bob"));
+                        var _ = graph.merge(TRUSTED, MergeRequest.of("dev", "main", "bob"));
                     }
                 });
 
@@ -503,6 +504,7 @@ class GraphTransactionTest extends TransactionFixture {
             var _ =
                     store.transact(tx ->
                             graph.changeSchema(
+                                    TRUSTED,
                                     tx,
                                     "main",
                                     Schemas.parse("g.pg", schema("@index")),

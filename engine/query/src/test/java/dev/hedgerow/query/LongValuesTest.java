@@ -1,5 +1,6 @@
 package dev.hedgerow.query;
 
+import static dev.hedgerow.graph.CommitPolicy.TRUSTED;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.hedgerow.graph.CreateBranch;
@@ -94,7 +95,7 @@ final class LongValuesTest {
                 graph,
                 new ViewAddress.Head(branch),
                 request,
-                _ -> new WriteAccess.Author("ann", "", Optional.empty()));
+                _ -> new WriteAccess.Author(TRUSTED, "ann", "", Optional.empty()));
     }
 
     private List<List<@Nullable Object>> rows(String cypher) {

@@ -1,5 +1,6 @@
 package dev.hedgerow.query;
 
+import static dev.hedgerow.graph.CommitPolicy.TRUSTED;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.hedgerow.files.Row;
@@ -72,7 +73,7 @@ final class ManyGraphsTest {
                         Optional.empty(),
                         Optional.empty(),
                         Map.of("number", number));
-        var _ = graph.write(WriteRequest.of("main", List.of(row), "ann")).orThrow();
+        var _ = graph.write(TRUSTED, WriteRequest.of("main", List.of(row), "ann")).orThrow();
         return graph;
     }
 

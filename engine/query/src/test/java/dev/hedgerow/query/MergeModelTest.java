@@ -1,5 +1,6 @@
 package dev.hedgerow.query;
 
+import static dev.hedgerow.graph.CommitPolicy.TRUSTED;
 import static dev.hedgerow.query.ModelMerge.base;
 import static dev.hedgerow.query.ModelMerge.best;
 import static dev.hedgerow.query.ModelMerge.conflicts;
@@ -401,8 +402,9 @@ class MergeModelTest {
             Schema schema = Schemas.parse("g.pg", wanted.text());
             var plan = graph.planSchema(branch, schema, Long.MAX_VALUE).steps();
             var change =
-                    store.transact(
-                            tx -> graph.changeSchema(tx, branch, schema, Optional.empty(), "ann"));
+                    store.transact(tx ->
+                            graph.changeSchema(
+                                    TRUSTED, tx, branch, schema, Optional.empty(), "ann"));
             if (!change.changed()) {
                 return;
             }
@@ -414,6 +416,7 @@ class MergeModelTest {
             var calls = new int[1];
             try {
                 graph.completeSchema(
+                        TRUSTED,
                         branch,
                         change.version(),
                         "ann",
@@ -472,7 +475,10 @@ class MergeModelTest {
                             "",
                             "ann",
                             Optional.empty());
-            if (!graph.revertTo(request, _ -> {}).orThrow().commit().equals(head.commit())) {
+            if (!graph.revertTo(TRUSTED, request, _ -> {})
+                    .orThrow()
+                    .commit()
+                    .equals(head.commit())) {
                 graph.fillIndexes(branch, _ -> {});
                 ModelSchema restored = ModelSchema.of(graph.schema(branch), graph);
                 assertThat(earlier.schema().columns()).allMatch(restored::has);
@@ -507,9 +513,11 @@ class MergeModelTest {
                             "",
                             "ann",
                             Optional.empty(),
-                            Optional.of(part),
-                            _ -> {});
-            if (!graph.revertTo(request, _ -> {}).orThrow().commit().equals(head.commit())) {
+                            Optional.of(part));
+            if (!graph.revertTo(TRUSTED, request, _ -> {})
+                    .orThrow()
+                    .commit()
+                    .equals(head.commit())) {
                 commit(branch, List.of(head), rows);
                 blame.restored(
                         head(branch), best(head(into).reach(), head.reach()).iterator().next());
@@ -574,7 +582,7 @@ class MergeModelTest {
                 rows.put(key, after);
             }
             story.add("%s (%d): %s".formatted(branch, versions, cypher));
-            var author = new WriteAccess.Author("ann", "", Optional.empty());
+            var author = new WriteAccess.Author(TRUSTED, "ann", "", Optional.empty());
             try {
                 var _ =
                         QueryFixture.autoCommit(
@@ -742,7 +750,7 @@ class MergeModelTest {
             boolean take = random.nextBoolean();
             if (!found.isEmpty()) {
                 refused++;
-                assertThat(graph.merge(request)).isInstanceOf(Conflicts.class);
+                assertThat(graph.merge(TRUSTED, request)).isInstanceOf(Conflicts.class);
                 story.add(found + " settled by " + (take ? "theirs" : "ours"));
                 request =
                         request.otherwise(
@@ -757,7 +765,7 @@ class MergeModelTest {
             if (schema.allows(rows.values()) && (take ? lostThere : lostHere).isEmpty()) {
                 merge(request, isPick ? List.of(ours) : List.of(ours, theirs), rows);
             } else {
-                assertThat(graph.merge(request)).isInstanceOf(MergeOutcome.Rejected.class);
+                assertThat(graph.merge(TRUSTED, request)).isInstanceOf(MergeOutcome.Rejected.class);
             }
             check(into);
         }
@@ -765,7 +773,7 @@ class MergeModelTest {
         private void merge(
                 MergeRequest request, List<Version> sides, Map<String, Map<String, Object>> rows) {
             String into = request.into();
-            MergeOutcome outcome = graph.merge(request);
+            MergeOutcome outcome = graph.merge(TRUSTED, request);
             assertThat(outcome).isInstanceOfAny(Merged.class, UpToDate.class);
             if (outcome instanceof Merged) {
                 merged++;

@@ -1,5 +1,6 @@
 package dev.hedgerow.query;
 
+import static dev.hedgerow.graph.CommitPolicy.TRUSTED;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.catchThrowableOfType;
 
@@ -76,7 +77,9 @@ final class QueryFixture implements AutoCloseable {
                         Optional.empty(),
                         Optional.empty(),
                         Map.of("number", number));
-        return graph.write(WriteRequest.of(branch, List.of(row), "ann")).orThrow().commit();
+        return graph.write(TRUSTED, WriteRequest.of(branch, List.of(row), "ann"))
+                .orThrow()
+                .commit();
     }
 
     QueryAnswer ask(ViewAddress at) {

@@ -3,13 +3,14 @@ package dev.hedgerow.query;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.hedgerow.graph.CommitCondition;
+import dev.hedgerow.graph.CommitPolicy;
 import dev.hedgerow.graph.CreateBranch;
+import dev.hedgerow.graph.MergeOutcome;
 import dev.hedgerow.graph.MergePreview;
 import dev.hedgerow.graph.MergeRequest;
 import dev.hedgerow.operations.Origin;
 import java.time.Duration;
-import java.util.function.Supplier;
+import java.util.function.Function;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
@@ -32,7 +33,8 @@ class TasksTest {
                         node.graph.id(),
                         "preview",
                         true),
-                () -> {
+                CommitPolicy.READ_ONLY,
+                _ -> {
                     before.run();
                     return node.graph.previewMerge(
                             MergeRequest.of("fix", "main", "ann"),
@@ -62,12 +64,11 @@ class TasksTest {
                         "merge",
                         false);
         // The condition cancels the merge after its last checkpoint, in the commit's transaction.
-        var cancels =
-                new CommitCondition(
-                        node.graph.id(), _ -> running.cancel(running.list("default").getFirst()));
-        Supplier<?> merge = () -> node.graph.merge(MergeRequest.of("fix", "main", "ann"));
+        var cancels = CommitPolicy.of(_ -> running.cancel(running.list("default").getFirst()));
+        Function<CommitPolicy, MergeOutcome> merge =
+                policy -> node.graph.merge(policy, MergeRequest.of("fix", "main", "ann"));
 
-        assertThatThrownBy(() -> cancels.during(() -> node.queries.run(task, merge)))
+        assertThatThrownBy(() -> node.queries.run(task, cancels, merge))
                 .hasMessageContaining("The merge was cancelled; nothing was written");
         assertThat(node.graph.head("main")).isEqualTo(head);
     }

@@ -1,5 +1,6 @@
 package dev.hedgerow.query;
 
+import static dev.hedgerow.graph.CommitPolicy.TRUSTED;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.hedgerow.cypher.Cancellation;
@@ -34,7 +35,8 @@ import org.junit.jupiter.api.AfterEach;
 
 /** A graph with two servers, on a store with hooks around its commits. */
 abstract class TransactionFixture {
-    static final WriteAccess ANN = _ -> new WriteAccess.Author("ann", "", Optional.empty());
+    static final WriteAccess ANN =
+            _ -> new WriteAccess.Author(TRUSTED, "ann", "", Optional.empty());
 
     final Environment environment = Environment.system();
     final Store store = TestStores.open(new MemoryDisk(environment.clock()), environment);

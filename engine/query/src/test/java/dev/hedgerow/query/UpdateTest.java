@@ -1,5 +1,6 @@
 package dev.hedgerow.query;
 
+import static dev.hedgerow.graph.CommitPolicy.TRUSTED;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.hedgerow.files.Row;
@@ -97,6 +98,7 @@ final class UpdateTest {
                 request,
                 _ ->
                         new WriteAccess.Author(
+                                TRUSTED,
                                 "ann",
                                 "by test",
                                 key.map(text ->
@@ -350,7 +352,9 @@ final class UpdateTest {
                                             Map.of("p", value),
                                             Optional.empty(),
                                             QueryRequest.Limits.INTERACTIVE),
-                                    _ -> new WriteAccess.Author("ann", "", Optional.of(key)));
+                                    _ ->
+                                            new WriteAccess.Author(
+                                                    TRUSTED, "ann", "", Optional.of(key)));
 
             assertThat(send.apply(pair.getFirst()).commit())
                     .isEqualTo(send.apply(pair.getFirst()).commit());
@@ -418,7 +422,7 @@ final class UpdateTest {
                         request,
                         _ -> {
                             attempts.incrementAndGet();
-                            return new WriteAccess.Author("ann", "", Optional.empty());
+                            return new WriteAccess.Author(TRUSTED, "ann", "", Optional.empty());
                         });
 
         assertThat(attempts).hasValue(21);
@@ -434,7 +438,7 @@ final class UpdateTest {
                         Optional.empty(),
                         Optional.empty(),
                         Map.of("id", 1, "age", age));
-        var _ = graph.write(WriteRequest.of("main", List.of(row), "bob")).orThrow();
+        var _ = graph.write(TRUSTED, WriteRequest.of("main", List.of(row), "bob")).orThrow();
     }
 
     @Test

@@ -1,10 +1,10 @@
 package dev.hedgerow.memory;
 
 import dev.hedgerow.core.Core;
-import dev.hedgerow.core.access.CommitGuard;
 import dev.hedgerow.core.access.Principal;
 import dev.hedgerow.graph.Branch;
 import dev.hedgerow.graph.Commit.Difference;
+import dev.hedgerow.graph.CommitPolicy;
 import dev.hedgerow.graph.Graph;
 import dev.hedgerow.graph.MergeConflict;
 import dev.hedgerow.graph.MergeOutcome;
@@ -61,17 +61,9 @@ record MainMerge(MemoryBranch memory) {
         Principal principal = memory.principal();
         Graph graph = memory.graph();
         var _ = core.authorizer().commit(principal, "merge", graph.id().value(), merge.into());
-        MergeRequest request =
-                merge.inCommit(core.authorizer().guard(principal, graph, merge.into()).ofMerge());
-        MergeOutcome outcome =
-                CommitGuard.withoutProposal(() ->
-                        core.engine()
-                                .merge(
-                                        principal.origin(),
-                                        principal.account(),
-                                        graph,
-                                        request,
-                                        _ -> {}));
+        CommitPolicy policy =
+                core.authorizer().guard(principal, graph, merge.into()).proposing(false).ofMerge();
+        MergeOutcome outcome = core.merge(policy, principal, graph, merge, _ -> {});
         if (outcome instanceof MergeOutcome.Conflicts(var conflicts, _)
                 && merge.resolutions().isEmpty()
                 && !joins(conflicts).isEmpty()) {

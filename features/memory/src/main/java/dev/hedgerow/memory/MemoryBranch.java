@@ -2,7 +2,6 @@ package dev.hedgerow.memory;
 
 import dev.hedgerow.core.Core;
 import dev.hedgerow.core.access.Authorizer;
-import dev.hedgerow.core.access.CommitGuard;
 import dev.hedgerow.core.access.Permissions;
 import dev.hedgerow.core.access.Principal;
 import dev.hedgerow.core.access.Privilege;
@@ -180,12 +179,7 @@ record MemoryBranch(Core core, Principal principal, Graph graph, String name, bo
         List<LabelRule> missing =
                 MemorySchema.missing(schema, core.queries().hasModel(Optional.empty()));
         if (!missing.isEmpty()) {
-            var _ =
-                    CommitGuard.withoutProposal(() -> {
-                        core.cypher().declare(principal, graph, memory.name, missing);
-
-                        return true;
-                    });
+            core.cypher().declare(principal, graph, memory.name, missing);
         }
         return memory;
     }

@@ -7,7 +7,6 @@ import dev.hedgerow.api.OfGraph;
 import dev.hedgerow.api.Operation;
 import dev.hedgerow.api.Review;
 import dev.hedgerow.core.Core;
-import dev.hedgerow.core.access.CommitGuard;
 import dev.hedgerow.core.access.Principal;
 import dev.hedgerow.core.access.Privilege;
 import dev.hedgerow.core.catalog.GraphSettings;
@@ -19,6 +18,7 @@ import dev.hedgerow.core.route.Parameters;
 import dev.hedgerow.core.route.Route;
 import dev.hedgerow.graph.Branch;
 import dev.hedgerow.graph.Change;
+import dev.hedgerow.graph.CommitPolicy;
 import dev.hedgerow.graph.EntityKey;
 import dev.hedgerow.graph.MergePreview;
 import dev.hedgerow.graph.MergeRequest;
@@ -85,24 +85,28 @@ record MemoryResource(Core core, StandingBranches standing) {
 
     private Memory.Written remember(Call call, MemoryEndpoints.RememberRequest request) {
         Memory.Remember body = request.body();
+        boolean proposes = body.propose().orElse(true);
         return write(
                 open(call, Privilege.WRITE, REMEMBER, request.graph()),
                 body.scope(),
                 request.id(),
                 new Remember(body),
-                new CypherResource.Derived("Remember", call.key(), body.toString()),
-                body.propose().orElse(true));
+                policy ->
+                        new CypherResource.Derived(
+                                "Remember", call.key(), body.toString(), proposes, policy));
     }
 
     private Memory.Written forget(Call call, MemoryEndpoints.ForgetRequest request) {
         Memory.Forget body = request.body();
+        boolean proposes = body.propose().orElse(true);
         return write(
                 open(call, Privilege.WRITE, FORGET, request.graph()),
                 body.scope(),
                 request.id(),
                 new Forget(body),
-                new CypherResource.Derived("Forget", call.key(), body.toString()),
-                body.propose().orElse(true));
+                policy ->
+                        new CypherResource.Derived(
+                                "Forget", call.key(), body.toString(), proposes, policy));
     }
 
     private MemoryBranch open(Call call, Privilege needed, String action, String graph) {
@@ -146,10 +150,9 @@ record MemoryResource(Core core, StandingBranches standing) {
             Optional<String> requestedScope,
             Optional<String> id,
             MemoryWrite write,
-            CypherResource.Derived commit,
-            boolean proposes) {
+            Function<CommitPolicy, CypherResource.Derived> commits) {
         Optional<String> scope = found.scope(requestedScope);
-        boolean isReviewed = found.isStanding() && proposes;
+        boolean isReviewed;
         boolean exists = found.exists();
         Optional<QueryRequest.Merged> unmerged;
         MemoryBranch memory;
@@ -166,15 +169,15 @@ record MemoryResource(Core core, StandingBranches standing) {
                                 found.principal().account(),
                                 found.principal().actor(),
                                 OpenTransactions.MEMORY_WRITE)) {
+            CypherResource.Derived commit = commits.apply(CommitPolicy.of(listed.notCancelled()));
+            isReviewed = found.isStanding() && commit.proposes();
             // Main can bring the indexes, so it is merged first.
             unmerged = exists ? found.follow() : Optional.empty();
             memory = found.prepare();
             wasProposed = isReviewed && standing.isProposed(memory.graph(), memory.name());
             var attempt =
                     new MemoryWrite.Attempt(MemoryView.ofHead(memory, scope), unmerged, commit);
-            Supplier<MemoryWrite.Result> run =
-                    () -> listed.unlessCancelled(() -> write.run(attempt));
-            result = isReviewed ? run.get() : CommitGuard.withoutProposal(run);
+            result = write.run(attempt);
         }
         return written(
                 memory,

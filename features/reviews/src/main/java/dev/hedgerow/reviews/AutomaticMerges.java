@@ -6,6 +6,7 @@ import dev.hedgerow.core.access.Principal;
 import dev.hedgerow.core.catalog.GraphViews;
 import dev.hedgerow.core.change.ChangedRow;
 import dev.hedgerow.graph.Branch;
+import dev.hedgerow.graph.CommitPolicy;
 import dev.hedgerow.graph.Counts;
 import dev.hedgerow.graph.Dataset;
 import dev.hedgerow.graph.Graph;
@@ -144,22 +145,19 @@ public final class AutomaticMerges {
                         .part(review.part());
         MergeRequest request =
                 plain.message(
-                                "%s\n\nMerged automatically by the rule that %s has set for %s: at most %d rows and %d deletions"
-                                        .formatted(
-                                                MergeResource.message(review),
-                                                rule.actor(),
-                                                review.into(),
-                                                rule.perReview().rows(),
-                                                rule.perReview().deletions()))
-                        .inCommit(tx ->
-                                charge(
-                                        tx,
-                                        graph,
-                                        review,
-                                        rule,
-                                        Objects.requireNonNull(amount.get())));
+                        "%s\n\nMerged automatically by the rule that %s has set for %s: at most %d rows and %d deletions"
+                                .formatted(
+                                        MergeResource.message(review),
+                                        rule.actor(),
+                                        review.into(),
+                                        rule.perReview().rows(),
+                                        rule.perReview().deletions()));
+        CommitPolicy policy =
+                CommitPolicy.of(tx ->
+                        charge(tx, graph, review, rule, Objects.requireNonNull(amount.get())));
         MergeOutcome outcome =
                 merges.checked(
+                        policy,
                         principal,
                         graph,
                         request,

@@ -26,6 +26,7 @@ import dev.hedgerow.core.route.Route;
 import dev.hedgerow.core.row.RowViews;
 import dev.hedgerow.graph.Branch;
 import dev.hedgerow.graph.Commit;
+import dev.hedgerow.graph.CommitPolicy;
 import dev.hedgerow.graph.Graph;
 import dev.hedgerow.graph.IdempotencyKey;
 import dev.hedgerow.graph.MergeConflict;
@@ -45,7 +46,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
-import java.util.function.Supplier;
 import java.util.stream.Stream;
 
 /**
@@ -236,12 +236,9 @@ final class MergeResource {
                         request.body().message().orElse("Unify duplicates with " + into),
                         principal.actor(),
                         core.once().commitKey(principal, call.key()));
+        CommitPolicy policy = authorizer.guard(principal, open, from).ofRows();
         return RowViews.written(
-                open,
-                from,
-                authorizer
-                        .guard(principal, open, from)
-                        .around(() -> core.engine().unify(principal.account(), open, into, write)));
+                open, from, core.engine().unify(policy, principal.account(), open, into, write));
     }
 
     private Reply merge(Call call, String graph, Source source, Merge body) {
@@ -335,8 +332,7 @@ final class MergeResource {
             String reason,
             MergeRequest.Progress progress) {
         Graph open = authorizer.commit(principal, merge.source().verb(), graph, merge.into());
-        CommitGuard guard = authorizer.guard(principal, open, merge.into());
-        MergeRequest request = merge.inCommit(guard.ofMerge());
+        CommitPolicy policy = guard(principal, open, merge).ofMerge();
         Optional<StoredReview> review =
                 reviews.findOpen(open, merge.from(), merge.into())
                         .filter(_ -> merge.source() == Source.BRANCH);
@@ -349,13 +345,13 @@ final class MergeResource {
         Consumer<Effect> rules =
                 effect ->
                         seen.require(
-                                reviews.effects(), principal, open, review.get(), request, effect);
+                                reviews.effects(), principal, open, review.get(), merge, effect);
         var gate = new Gate(review.get(), reason, rules);
         return ConflictViews.written(
                 open,
-                request.into(),
-                replayed(open, request)
-                        .orElseGet(() -> checked(principal, open, request, gate, progress)));
+                merge.into(),
+                replayed(open, merge)
+                        .orElseGet(() -> checked(policy, principal, open, merge, gate, progress)));
     }
 
     /** Merges past every review, for a caller that {@link Authorizer#commit} has allowed. */
@@ -369,38 +365,25 @@ final class MergeResource {
                 graph.findBranch(merge.from())
                         .filter(_ -> merge.source() == Source.BRANCH)
                         .map(from -> graph.head(from.name()));
-        CommitGuard guard = authorizer.guard(principal, graph, merge.into());
-        MergeRequest audited =
-                merge.inCommit(
-                        guard.ofMerge()
-                                .andThen(foreign.ofDirect(principal, graph, merge, reason))
-                                .andThen(
-                                        guard.unreviewed(
-                                                merge.source().verb(), "from " + merge.from())));
+        CommitGuard guard = guard(principal, graph, merge);
+        CommitPolicy policy =
+                guard.ofMerge()
+                        .and(foreign.ofDirect(principal, graph, merge, reason))
+                        .and(guard.unreviewed(merge.source().verb(), "from " + merge.from()));
         MergeOutcome outcome =
                 turns.take(
-                        graph.id(), merge.into(), _ -> merge(principal, graph, audited, progress));
+                        graph.id(),
+                        merge.into(),
+                        _ -> core.merge(policy, principal, graph, merge, progress));
         head.ifPresent(each -> endBranch(graph, merge, each, outcome));
         return outcome;
     }
 
-    private MergeOutcome merge(
-            Principal principal,
-            Graph graph,
-            MergeRequest request,
-            MergeRequest.Progress progress) {
-        Supplier<MergeOutcome> merge =
-                () ->
-                        core.engine()
-                                .merge(
-                                        principal.origin(),
-                                        principal.account(),
-                                        graph,
-                                        request,
-                                        progress);
-        return request.source() == Source.BRANCH && request.from().equals(Branch.MAIN)
-                ? CommitGuard.withoutProposal(merge)
-                : merge.get();
+    /** What comes from main needs no review. */
+    private CommitGuard guard(Principal principal, Graph graph, MergeRequest merge) {
+        return authorizer
+                .guard(principal, graph, merge.into())
+                .proposing(merge.source() != Source.BRANCH || !merge.from().equals(Branch.MAIN));
     }
 
     private Reply mergeReview(Call call, MergeReviewRequest request) {
@@ -481,18 +464,16 @@ final class MergeResource {
                 tx ->
                         approvals.require(
                                 tx, principal, open, review, commit, digest.get(), gate.reason());
-        var guard = authorizer.guard(principal, open, review.into()).ofReview().andThen(approved);
+        var policy = authorizer.guard(principal, open, review.into()).ofReview().and(approved);
         return ConflictViews.written(
-                open,
-                merge.into(),
-                checked(principal, open, merge.inCommit(guard), gate, progress));
+                open, merge.into(), checked(policy, principal, open, merge, gate, progress));
     }
 
     /** The merge that an earlier request with the same idempotency key has made. */
     private static Optional<MergeOutcome> replayed(Graph graph, MergeRequest request) {
         // A replay is answered before the condition is tested.
         return request.idempotencyKey()
-                .map(_ -> graph.merge(request.ifHeads(NEVER)))
+                .map(_ -> graph.merge(CommitPolicy.READ_ONLY, request.ifHeads(NEVER)))
                 .filter(MergeOutcome.Merged.class::isInstance);
     }
 
@@ -507,6 +488,7 @@ final class MergeResource {
 
     /** Merges what the checks have passed. If a branch gets a commit meanwhile, they run again. */
     MergeOutcome checked(
+            CommitPolicy policy,
             Principal principal,
             Graph graph,
             MergeRequest request,
@@ -516,10 +498,11 @@ final class MergeResource {
         return turns.take(
                 graph.id(),
                 request.into(),
-                turn -> checked(principal, graph, reviewed, gate, progress, turn));
+                turn -> checked(policy, principal, graph, reviewed, gate, progress, turn));
     }
 
     private MergeOutcome checked(
+            CommitPolicy policy,
             Principal principal,
             Graph graph,
             MergeRequest request,
@@ -550,20 +533,11 @@ final class MergeResource {
                     "give a reason");
             var heads =
                     new MergeRequest.Heads(Optional.of(effect.from()), Optional.of(effect.into()));
-            MergeRequest ending =
-                    request.ifHeads(heads)
-                            .inCommit(
-                                    request.inCommit()
-                                            .andThen(
-                                                    foreign.ofReview(
-                                                            principal,
-                                                            graph,
-                                                            request,
-                                                            gate.reason()))
-                                            .andThen(tx ->
-                                                    reviews.merged(
-                                                            tx, principal, graph, review, effect)));
-            MergeOutcome outcome = merge(principal, graph, ending, progress);
+            CommitPolicy ending =
+                    policy.and(foreign.ofReview(principal, graph, request, gate.reason()))
+                            .and(tx -> reviews.merged(tx, principal, graph, review, effect));
+            MergeOutcome outcome =
+                    core.merge(ending, principal, graph, request.ifHeads(heads), progress);
             if (outcome instanceof MergeOutcome.UpToDate) {
                 reviews.mergedWithoutCommit(principal, graph, review);
             }

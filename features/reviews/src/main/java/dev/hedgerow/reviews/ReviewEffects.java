@@ -59,6 +59,7 @@ final class ReviewEffects {
                     .visible();
 
     private final Store store;
+    private final Core core;
     private final Queries queries;
     private final Checks checks;
 
@@ -106,6 +107,7 @@ final class ReviewEffects {
 
     ReviewEffects(Core core, Checks checks) {
         this.checks = checks;
+        this.core = core;
         this.queries = core.queries();
         this.store = core.store();
     }
@@ -206,7 +208,7 @@ final class ReviewEffects {
         }
         try {
             MergePreview then =
-                    previewed(
+                    core.preview(
                             principal,
                             graph,
                             () -> preview(graph, merge, NONE, review.intoCommit()));
@@ -244,7 +246,7 @@ final class ReviewEffects {
         Effect effect =
                 known.filter(each -> checked.isAbout(each) && !each.isRefused())
                         .orElseGet(() ->
-                                previewed(
+                                core.preview(
                                         principal,
                                         graph,
                                         () -> unchecked(principal, graph, merge, checked.into())));
@@ -276,7 +278,7 @@ final class ReviewEffects {
             return heads;
         }
         try {
-            return previewed(
+            return core.preview(
                     principal,
                     graph,
                     () -> {
@@ -300,13 +302,6 @@ final class ReviewEffects {
             String reason = "The result of the merge does not fit into memory. " + e.getMessage();
             return new Checked(heads.from(), heads.into(), Checks.Result.notRun(all, reason));
         }
-    }
-
-    private <T> T previewed(Principal principal, Graph graph, Supplier<T> work) {
-        return queries.run(
-                new Queries.Task(
-                        principal.origin(), principal.account(), graph.id(), "preview", true),
-                work);
     }
 
     /** A preview whose digest also covers what the text of a review calls its nodes. */

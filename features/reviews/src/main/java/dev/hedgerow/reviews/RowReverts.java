@@ -11,6 +11,7 @@ import dev.hedgerow.core.change.ChangedRow;
 import dev.hedgerow.core.event.Events;
 import dev.hedgerow.core.row.RowViews;
 import dev.hedgerow.database.host.RequestOperation;
+import dev.hedgerow.graph.CommitPolicy;
 import dev.hedgerow.graph.Edge;
 import dev.hedgerow.graph.EntityKey;
 import dev.hedgerow.graph.Graph;
@@ -87,8 +88,7 @@ record RowReverts(
                         message,
                         principal.actor() + StandingBranches.AS_REVIEWER,
                         Optional.empty(),
-                        Optional.of(keys),
-                        inCommit);
+                        Optional.of(keys));
         return RequestOperation.runIfLarge(
                 core.operations(),
                 principal.origin(),
@@ -99,7 +99,11 @@ record RowReverts(
                         core.engine()
                                 .charged(
                                         principal.account(),
-                                        () -> graph.revertTo(revert, run.and(_ -> {}))));
+                                        () ->
+                                                graph.revertTo(
+                                                        CommitPolicy.of(inCommit),
+                                                        revert,
+                                                        run.and(_ -> {}))));
     }
 
     /**

@@ -1,5 +1,7 @@
 package dev.hedgerow.sources;
 
+import static dev.hedgerow.graph.CommitPolicy.TRUSTED;
+
 import dev.hedgerow.connectors.ChangeLog;
 import dev.hedgerow.connectors.Connector;
 import dev.hedgerow.connectors.Database;
@@ -15,6 +17,7 @@ import dev.hedgerow.core.stored.SavedQuery.Kind;
 import dev.hedgerow.files.Row;
 import dev.hedgerow.graph.Branch;
 import dev.hedgerow.graph.Commit;
+import dev.hedgerow.graph.CommitPolicy;
 import dev.hedgerow.graph.CreateBranch;
 import dev.hedgerow.graph.Graph;
 import dev.hedgerow.graph.GraphView;
@@ -258,8 +261,14 @@ final class Rebuild {
                         .store()
                         .transact(tx ->
                                 graph.changeSchema(
-                                        tx, branch, next, Optional.empty(), SourceContext.ACTOR));
+                                        TRUSTED,
+                                        tx,
+                                        branch,
+                                        next,
+                                        Optional.empty(),
+                                        SourceContext.ACTOR));
         graph.completeSchema(
+                TRUSTED,
                 branch,
                 change.version(),
                 SourceContext.ACTOR,
@@ -267,6 +276,7 @@ final class Rebuild {
         try (GraphView view = graph.view(new ViewAddress.Head(branch))) {
             var snapshot = new SnapshotRows(rows, declared.names().keySet(), view);
             return graph.load(
+                            TRUSTED,
                             new LoadRequest(
                                     branch,
                                     List.of(snapshot),
@@ -302,6 +312,7 @@ final class Rebuild {
                 // the branch becomes the result of the merge, which can be too large for a preview
                 head =
                         merge(
+                                        TRUSTED,
                                         MergeRequest.of(Branch.MAIN, branch, SourceContext.ACTOR)
                                                 .otherwise(new MergeRequest.Resolution.Ours())
                                                 .ifHead(head))
@@ -319,7 +330,7 @@ final class Rebuild {
                                             Optional.of(main)
                                                     .filter(_ -> !checks.isEmpty() && !isLast)));
             Optional<CommitTimestamp> commit =
-                    Graphs.asSource(tx -> record(tx, loaded, tx.stamp()), () -> merge(request));
+                    merge(CommitPolicy.ofSource(tx -> record(tx, loaded, tx.stamp())), request);
             if (commit.isPresent()) {
                 context.write(tx -> {
                     // a snapshot without a difference makes no commit
@@ -357,8 +368,9 @@ final class Rebuild {
     }
 
     /** The new head of the target; empty if main has moved. */
-    private Optional<CommitTimestamp> merge(MergeRequest request) {
-        return switch (graph.merge(request, rows -> steps.progress().at(rows, "rows merged"))) {
+    private Optional<CommitTimestamp> merge(CommitPolicy policy, MergeRequest request) {
+        return switch (graph.merge(
+                policy, request, rows -> steps.progress().at(rows, "rows merged"))) {
             case MergeOutcome.Merged merged -> Optional.of(merged.commit());
             case MergeOutcome.UpToDate same -> Optional.of(same.head());
             case MergeOutcome.HeadMoved moved when moved.branch().equals(Branch.MAIN) ->

@@ -6,9 +6,9 @@ import dev.hedgerow.connectors.TableRows;
 import dev.hedgerow.files.Row;
 import dev.hedgerow.files.RowSource;
 import dev.hedgerow.graph.Branch;
+import dev.hedgerow.graph.CommitPolicy;
 import dev.hedgerow.graph.Graph;
 import dev.hedgerow.graph.GraphView;
-import dev.hedgerow.graph.Graphs;
 import dev.hedgerow.graph.LoadRequest;
 import dev.hedgerow.graph.ViewAddress;
 import dev.hedgerow.graph.WriteOutcome;
@@ -137,15 +137,9 @@ final class Subscriber {
                     context.checkMayCommit(tx, graph, settings.allowProtected());
                     next.set(advance(tx, position, tx.stamp()));
                 };
+        String message = "follow to " + Rebuild.position(settings, position);
         WriteOutcome.Committed written =
-                Graphs.asSource(
-                                advance,
-                                () ->
-                                        write(
-                                                rows,
-                                                "follow to "
-                                                        + Rebuild.position(settings, position)))
-                        .orThrow();
+                write(CommitPolicy.ofSource(advance), rows, message).orThrow();
         if (written.counts().total() > 0) {
             checkpoint = Objects.requireNonNull(next.get());
             context.commits().increment();
@@ -176,10 +170,11 @@ final class Subscriber {
         }
     }
 
-    private WriteOutcome write(List<Row> rows, String message) {
+    private WriteOutcome write(CommitPolicy policy, List<Row> rows, String message) {
         try {
             if (rows.size() <= MUTATION_ROWS_MAX) {
                 return graph.write(
+                        policy,
                         WriteRequest.of(Branch.MAIN, rows, SourceContext.ACTOR).message(message));
             }
         } catch (HedgerowException e) {
@@ -189,6 +184,7 @@ final class Subscriber {
             }
         }
         return graph.load(
+                policy,
                 new LoadRequest(
                         Branch.MAIN,
                         List.of(RowSource.of("log", rows)),

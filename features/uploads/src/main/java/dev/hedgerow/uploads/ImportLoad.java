@@ -20,6 +20,7 @@ import dev.hedgerow.core.row.LoadResource;
 import dev.hedgerow.core.row.RowViews;
 import dev.hedgerow.files.RowSource;
 import dev.hedgerow.graph.Branch;
+import dev.hedgerow.graph.CommitPolicy;
 import dev.hedgerow.graph.Graph;
 import dev.hedgerow.graph.ImportRequest;
 import dev.hedgerow.graph.LoadRequest;
@@ -39,6 +40,7 @@ import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.BiFunction;
 import java.util.function.Function;
 import java.util.function.LongConsumer;
 import java.util.function.Predicate;
@@ -192,18 +194,9 @@ record ImportLoad(
     }
 
     private String merge(Graph graph) {
-        MergeRequest merge =
-                MergeRequest.of(draft, branch(), principal.actor())
-                        .message(message())
-                        .inCommit(core.authorizer().guard(principal, graph, branch()).ofMerge());
-        MergeOutcome outcome =
-                core.engine()
-                        .merge(
-                                principal.origin(),
-                                principal.account(),
-                                graph,
-                                merge,
-                                _ -> folder.checkOpen());
+        MergeRequest merge = MergeRequest.of(draft, branch(), principal.actor()).message(message());
+        CommitPolicy policy = core.authorizer().guard(principal, graph, branch()).ofMerge();
+        MergeOutcome outcome = core.merge(policy, principal, graph, merge, _ -> folder.checkOpen());
         if (outcome instanceof MergeOutcome.Conflicts) {
             throw HedgerowException.of(
                     Failure.TRANSACTION_CONFLICT,
@@ -376,16 +369,16 @@ record ImportLoad(
                         Optional.empty(),
                         reports(events, progress),
                         LoadRequest.Mode.MERGE);
-        Function<LoadRequest, ImportRequest.Imported> work =
-                commit ->
-                        switch (graph.importFiles(commit, merge)) {
+        BiFunction<CommitPolicy, LoadRequest, ImportRequest.Imported> work =
+                (policy, commit) ->
+                        switch (graph.importFiles(policy, commit, merge)) {
                             case ImportRequest.Imported done -> done;
                             case ImportRequest.Conflicted(var conflicts) ->
                                     throw ConflictViews.refused(conflicts);
                         };
         ImportRequest.Imported done =
                 isPreview()
-                        ? core.loads().charged(principal, graph, load, Optional.empty(), work)
+                        ? core.loads().preview(principal, graph, load, work)
                         : core.loads().write(principal, graph, load, work);
         var committed =
                 new WriteOutcome.Committed(done.effect().head(), done.effect().counts(), false);

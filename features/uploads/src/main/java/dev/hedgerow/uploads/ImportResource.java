@@ -156,7 +156,7 @@ final class ImportResource {
                                 call.principal(),
                                 graph,
                                 load,
-                                commit -> graph.deleteDataset(commit, name)));
+                                (policy, commit) -> graph.deleteDataset(policy, commit, name)));
     }
 
     private static String id(String id) {

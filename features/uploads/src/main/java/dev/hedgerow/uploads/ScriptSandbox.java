@@ -1,5 +1,7 @@
 package dev.hedgerow.uploads;
 
+import static dev.hedgerow.graph.CommitPolicy.TRUSTED;
+
 import dev.hedgerow.core.access.Principal;
 import dev.hedgerow.cypher.Cancellation;
 import dev.hedgerow.cypher.Dbms;
@@ -148,7 +150,7 @@ final class ScriptSandbox implements Access {
                 new CheckedTransaction.Settings(
                         true, false, false, Optional.empty(), Optional.empty(), cancellation);
         try (var transaction =
-                new CheckedTransaction(engine, this, graph, ViewAddress.MAIN, settings)) {
+                new CheckedTransaction(TRUSTED, engine, this, graph, ViewAddress.MAIN, settings)) {
             check();
             var _ =
                     transaction.read(

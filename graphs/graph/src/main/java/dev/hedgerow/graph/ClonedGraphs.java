@@ -7,7 +7,6 @@ import dev.hedgerow.graph.branch.Ownership;
 import dev.hedgerow.graph.storage.ErasedRows;
 import dev.hedgerow.graph.storage.GraphKeys;
 import dev.hedgerow.graph.storage.OriginIndex;
-import dev.hedgerow.graph.storage.Replay;
 import dev.hedgerow.graph.storage.RowMapper;
 import dev.hedgerow.kernel.CommitTimestamp;
 import dev.hedgerow.kernel.Failure;
@@ -26,8 +25,6 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
-import java.util.function.Consumer;
-import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -57,17 +54,6 @@ public final class ClonedGraphs {
     public static void end(Transaction tx, GraphId graph) {
         Ownership.write(tx, graph, Map.of());
         tx.delete(OriginIndex.generation(graph));
-    }
-
-    /**
-     * Runs the writes that repeat a commit of the origin. They retire no ids, because the origin
-     * lists those as rows.
-     *
-     * @param inCommit joins the transaction of the commit on main, if there is one
-     */
-    public static <T> T replay(
-            CommitTimestamp origin, Consumer<Transaction> inCommit, Supplier<T> writes) {
-        return new Replay(origin).during(() -> Ownership.asOwner(inCommit, writes));
     }
 
     /** Records that main has the state of an origin's commit after this transaction. */

@@ -41,13 +41,14 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
  * One graph: writes, branches, merges, history and views. Instances are thread-safe and cheap to
- * create.
+ * create. Each method that can commit takes a {@link CommitPolicy}.
  */
 public final class Graph {
     private final GraphContext graphContext;
@@ -70,7 +71,6 @@ public final class Graph {
         this.loader = new Loader(graphContext);
         this.branches = new Branches(graphContext);
         this.merger = new Merger(graphContext);
-
         this.history = new History(graphContext);
         this.entityHistory = new EntityHistory(graphContext);
         this.schemas = new SchemaMigration(graphContext);
@@ -136,12 +136,14 @@ public final class Graph {
      *     during a large load
      */
     public SchemaMigrationResult changeSchema(
+            CommitPolicy policy,
             Transaction tx,
             String branch,
             Schema requested,
             Optional<Integer> ifVersion,
             String actor) {
-        return schemas.change(tx, branch, requested, ifVersion, actor);
+        return new SchemaMigration(graphContext.with(policy))
+                .change(tx, branch, requested, ifVersion, actor);
     }
 
     /**
@@ -153,8 +155,12 @@ public final class Graph {
      *     WRONG_STATE if the version was abandoned
      */
     public void completeSchema(
-            String branch, int version, String actor, SchemaMigrationResult.Progress progress) {
-        schemas.complete(branch, version, actor, progress);
+            CommitPolicy policy,
+            String branch,
+            int version,
+            String actor,
+            SchemaMigrationResult.Progress progress) {
+        new SchemaMigration(graphContext.with(policy)).complete(branch, version, actor, progress);
     }
 
     /** Abandons a schema version if it is still pending, so that writers no longer obey it. */
@@ -194,20 +200,26 @@ public final class Graph {
 
     /** The migrations that a branch has had, ordered by number. */
     public List<Migration> migrations(String branch) {
-        return new MigrationRecords(graphContext, branch).list();
+        try (var head = BranchSnapshot.open(graphContext, new ViewAddress.Head(branch))) {
+            return MigrationRecords.list(head.layers());
+        }
     }
 
     /**
      * Runs a migration, and records it in the same commit. If it changes nothing, the record is a
      * commit of its own.
      *
-     * @param earlier the {@link #migrations} that the branch must still have at the commit
-     * @param work makes at most one commit, to this branch and on this thread
+     * @param work makes at most one commit, to this branch and with the policy that it receives
      * @throws dev.hedgerow.kernel.HedgerowException WRONG_STATE if the branch has other migrations
      */
     public void migrate(
-            String branch, List<Migration> earlier, Migration next, String actor, Runnable work) {
-        new MigrationRecords(graphContext, branch).run(earlier, next, actor, work);
+            CommitPolicy policy,
+            CommitPolicy.Step migration,
+            String actor,
+            Consumer<CommitPolicy> work) {
+        GraphContext recording = graphContext.with(policy.recording(migration));
+        work.accept(recording.policy());
+        var _ = recording.store().transact(tx -> new Writer(recording).recordIfMissing(tx, actor));
     }
 
     /**
@@ -217,8 +229,8 @@ public final class Graph {
      *     not fit into one transaction; TOKEN_REUSED; TRANSACTION_CONFLICT if concurrent writers
      *     repeatedly changed the same rows
      */
-    public WriteOutcome write(WriteRequest request) {
-        return written(request.branch(), writer.write(request));
+    public WriteOutcome write(CommitPolicy policy, WriteRequest request) {
+        return written(request.branch(), new Writer(graphContext.with(policy)).write(request));
     }
 
     /** Reports a write, and completes the commands that its violations suggest. */
@@ -237,8 +249,8 @@ public final class Graph {
      * @throws dev.hedgerow.kernel.HedgerowException like {@link #write}; LOCKED while another load
      *     is written
      */
-    public WriteOutcome load(LoadRequest request) {
-        return written(request.branch(), loader.load(request));
+    public WriteOutcome load(CommitPolicy policy, LoadRequest request) {
+        return written(request.branch(), new Loader(graphContext.with(policy)).load(request));
     }
 
     /**
@@ -247,8 +259,9 @@ public final class Graph {
      * @return a conflict if a later commit has changed the schema, or what the statement read
      * @throws dev.hedgerow.kernel.HedgerowException like {@link #load}
      */
-    public WriteOutcome commit(Statement.Write write) {
-        return graphContext.written(write.branch(), loader.commit(write));
+    public WriteOutcome commit(CommitPolicy policy, Statement.Write write) {
+        return graphContext.written(
+                write.branch(), new Loader(graphContext.with(policy)).commit(write));
     }
 
     /** The number of written rows from which {@link #encode} pays. */
@@ -298,8 +311,9 @@ public final class Graph {
      * @throws dev.hedgerow.kernel.HedgerowException ROWS_INVALID; WRONG_STATE if the mapping has
      *     changed since the files were read; like {@link #load}
      */
-    public ImportRequest.Outcome importFiles(LoadRequest load, ImportRequest request) {
-        ImportRequest.Outcome outcome = new Importer(graphContext).run(load, request);
+    public ImportRequest.Outcome importFiles(
+            CommitPolicy policy, LoadRequest load, ImportRequest request) {
+        ImportRequest.Outcome outcome = new Importer(graphContext.with(policy)).run(load, request);
         return request.isPreview() ? outcome : graphContext.written(load.branch(), outcome);
     }
 
@@ -310,9 +324,10 @@ public final class Graph {
      * @param load as for {@link #importFiles}
      * @throws dev.hedgerow.kernel.HedgerowException NOT_FOUND
      */
-    public WriteOutcome.Committed deleteDataset(LoadRequest load, String dataset) {
+    public WriteOutcome.Committed deleteDataset(
+            CommitPolicy policy, LoadRequest load, String dataset) {
         return graphContext.written(
-                load.branch(), new Importer(graphContext).delete(load, dataset));
+                load.branch(), new Importer(graphContext.with(policy)).delete(load, dataset));
     }
 
     /**
@@ -504,8 +519,8 @@ public final class Graph {
         return merger.changedBySource(request);
     }
 
-    public MergeOutcome merge(MergeRequest request) {
-        return merge(request, _ -> {});
+    public MergeOutcome merge(CommitPolicy policy, MergeRequest request) {
+        return merge(policy, request, _ -> {});
     }
 
     /**
@@ -517,8 +532,10 @@ public final class Graph {
      *     base was collected; WRONG_STATE if the schemas cannot be merged; LOCKED while a load or
      *     another large merge is written; TOKEN_REUSED; TRANSACTION_CONFLICT
      */
-    public MergeOutcome merge(MergeRequest request, MergeRequest.Progress progress) {
-        return graphContext.written(request.into(), merger.merge(request, progress));
+    public MergeOutcome merge(
+            CommitPolicy policy, MergeRequest request, MergeRequest.Progress progress) {
+        return graphContext.written(
+                request.into(), new Merger(graphContext.with(policy)).merge(request, progress));
     }
 
     /**
@@ -531,8 +548,11 @@ public final class Graph {
      *     HISTORY_GONE; INVALID_REQUEST for a commit that is not in the history of the branch;
      *     LOCKED; TOKEN_REUSED
      */
-    public WriteOutcome revertTo(MergeRequest.RevertTo request, MergeRequest.Progress progress) {
-        return graphContext.written(request.branch(), merger.revertTo(request, progress));
+    public WriteOutcome revertTo(
+            CommitPolicy policy, MergeRequest.RevertTo request, MergeRequest.Progress progress) {
+        return graphContext.written(
+                request.branch(),
+                new Merger(graphContext.with(policy)).revertTo(request, progress));
     }
 
     /** Previews a revert, without writing anything. */

@@ -16,6 +16,7 @@ import dev.hedgerow.graph.storage.BranchKeys;
 import dev.hedgerow.graph.storage.BranchName;
 import dev.hedgerow.graph.storage.BranchRecord;
 import dev.hedgerow.graph.storage.CommitCodec;
+import dev.hedgerow.graph.storage.CommitWriter;
 import dev.hedgerow.graph.storage.ErasedRows;
 import dev.hedgerow.graph.storage.GraphContext;
 import dev.hedgerow.graph.storage.GraphKeys;
@@ -52,7 +53,6 @@ import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.LongConsumer;
-import java.util.function.Supplier;
 import java.util.stream.Stream;
 import java.util.stream.StreamSupport;
 
@@ -131,14 +131,16 @@ public final class Graphs {
         GraphId id = ids.graph();
         register(tx, id, request.tenant(), request.name(), request.actor(), Optional.empty());
         Schema first = schema.isOpen() ? schema.seeded(ids.body() + ids.body()) : schema;
-        createMain(tx, id, first, request.actor(), main);
+        createMain(tx, context(id).with(CommitPolicy.TRUSTED), first, request.actor(), main);
         return id;
     }
 
-    private void createMain(Transaction tx, GraphId id, Schema schema, String actor, Rules main) {
-        Branches.createMain(tx, context(id), schema, actor, main);
+    private static void createMain(
+            Transaction tx, GraphContext graph, Schema schema, String actor, Rules main) {
+        Branches.createMain(tx, graph, schema, actor, main);
         var head = new CommitCodec.Head(actor, "create graph", Optional.empty(), schema.version());
-        CommitCodec.write(tx, new BranchKeys(id, BranchRecord.MAIN), head, Counts.NONE, List.of());
+        new CommitWriter(graph, tx, new BranchKeys(graph.id(), BranchRecord.MAIN))
+                .write(head, Counts.NONE, List.of());
     }
 
     /**
@@ -148,12 +150,17 @@ public final class Graphs {
      * @param seed of an open graph's derived ids; random if empty
      */
     public Graph createUnlisted(
-            String tenant, String name, String actor, Schema schema, Optional<String> seed) {
+            CommitPolicy policy,
+            String tenant,
+            String name,
+            String actor,
+            Schema schema,
+            Optional<String> seed) {
         GraphId id = ids.graph();
         Schema first = schema.seeded(seed.orElseGet(() -> ids.body() + ids.body()));
         CatalogEntry entry =
                 store.transact(tx -> {
-                    createMain(tx, id, first, actor, Rules.NONE);
+                    createMain(tx, context(id).with(policy), first, actor, Rules.NONE);
                     var mark = new CatalogEntry(id, tenant, name, tx.stamp(), actor);
                     tx.put(GraphKeys.unlisted(id), encode(mark).tuple());
                     return mark;
@@ -259,7 +266,7 @@ public final class Graphs {
     public Staged stageFork(Graph source, ViewAddress at, MergeRequest.Progress progress) {
         return new Staged(
                 StagedFork.of(
-                        context(ids.graph()),
+                        context(ids.graph()).with(CommitPolicy.TRUSTED),
                         context(source.id()),
                         source.entry().name(),
                         at,
@@ -293,6 +300,7 @@ public final class Graphs {
                 ancestry,
                 summaries,
                 loads,
+                CommitPolicy.READ_ONLY,
                 (on, counts) -> {
                     usage.committed(id, counts);
                     writes.accept(id, on);
@@ -486,16 +494,6 @@ public final class Graphs {
         Ownership.write(tx, graph, types);
     }
 
-    /**
-     * Runs writes of the source for which types are {@linkplain #reserve reserved}.
-     *
-     * @param inCommit joins the transaction of each commit on main; an exception prevents the
-     *     commit
-     */
-    public static <T> T asSource(Consumer<Transaction> inCommit, Supplier<T> writes) {
-        return Ownership.asOwner(inCommit, writes);
-    }
-
     /** Returns the graph that owns a range from {@link #keys}. */
     public static Optional<GraphId> ownerOf(KeyRange keys) {
         return keys.startAfter().isPresent() ? Optional.empty() : GraphKeys.startingAt(keys.from());
@@ -507,7 +505,7 @@ public final class Graphs {
      * @param id unique in the graph, and chosen by the caller
      */
     public Erasure erasure(GraphId graph, String id) {
-        return new Erasure(context(graph), id);
+        return new Erasure(context(graph).with(CommitPolicy.TRUSTED), id);
     }
 
     /**

@@ -3,14 +3,12 @@ package dev.hedgerow.graph;
 import dev.hedgerow.graph.write.CommitRequest;
 import dev.hedgerow.kernel.CommitTimestamp;
 import dev.hedgerow.kernel.HeapSize;
-import dev.hedgerow.store.Transaction;
 import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -21,7 +19,6 @@ import org.jspecify.annotations.Nullable;
  * @param otherwise resolves all other conflicts
  * @param ifHeads the merge is refused unless the branches have these heads
  * @param message at most 4,096 characters; empty for a default message with the branch
- * @param inCommit joins the transaction of the commit; it can throw to abort the merge
  * @param part of the branch, if not all of it is merged
  * @param provenance for the log entry; the merge adds the resolvers
  */
@@ -35,7 +32,6 @@ public record MergeRequest(
         String message,
         String actor,
         Optional<IdempotencyKey> idempotencyKey,
-        Consumer<Transaction> inCommit,
         Optional<Part> part,
         Commit.Provenance provenance) {
     public MergeRequest(
@@ -58,7 +54,6 @@ public record MergeRequest(
                 message,
                 actor,
                 idempotencyKey,
-                _ -> {},
                 Optional.empty(),
                 Commit.Provenance.NONE);
     }
@@ -143,7 +138,6 @@ public record MergeRequest(
                 message,
                 actor,
                 idempotencyKey,
-                inCommit,
                 part,
                 provenance);
     }
@@ -159,7 +153,6 @@ public record MergeRequest(
                 message,
                 actor,
                 idempotencyKey,
-                inCommit,
                 merged,
                 provenance);
     }
@@ -175,7 +168,6 @@ public record MergeRequest(
                 message,
                 actor,
                 idempotencyKey,
-                inCommit,
                 part,
                 other);
     }
@@ -191,7 +183,6 @@ public record MergeRequest(
                 message,
                 actor,
                 idempotencyKey,
-                inCommit,
                 part,
                 provenance);
     }
@@ -207,7 +198,6 @@ public record MergeRequest(
                 message,
                 actor,
                 idempotencyKey,
-                inCommit,
                 part,
                 provenance);
     }
@@ -223,23 +213,6 @@ public record MergeRequest(
                 message,
                 actor,
                 idempotencyKey,
-                inCommit,
-                part,
-                provenance);
-    }
-
-    public MergeRequest inCommit(Consumer<Transaction> work) {
-        return new MergeRequest(
-                source,
-                from,
-                into,
-                resolutions,
-                otherwise,
-                ifHeads,
-                message,
-                actor,
-                idempotencyKey,
-                work,
                 part,
                 provenance);
     }
@@ -260,7 +233,6 @@ public record MergeRequest(
                 text,
                 actor,
                 idempotencyKey,
-                inCommit,
                 part,
                 provenance);
     }
@@ -330,8 +302,7 @@ public record MergeRequest(
             String message,
             String actor,
             Optional<IdempotencyKey> idempotencyKey,
-            Optional<Set<EntityKey>> part,
-            Consumer<Transaction> inCommit) {
+            Optional<Set<EntityKey>> part) {
         public RevertTo(
                 String branch,
                 ViewAddress at,
@@ -339,12 +310,7 @@ public record MergeRequest(
                 String message,
                 String actor,
                 Optional<IdempotencyKey> idempotencyKey) {
-            this(branch, at, ifHead, message, actor, idempotencyKey, Optional.empty(), _ -> {});
-        }
-
-        /** Adds work to the transaction of the revert's commit. */
-        public RevertTo inCommit(Consumer<Transaction> work) {
-            return new RevertTo(branch, at, ifHead, message, actor, idempotencyKey, part, work);
+            this(branch, at, ifHead, message, actor, idempotencyKey, Optional.empty());
         }
 
         /** A revert without conditions. */

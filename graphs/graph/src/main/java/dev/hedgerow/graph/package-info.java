@@ -9,7 +9,7 @@
  * <p>A write is one transaction. Rows are parsed before it ({@code RowValidator}) and applied in
  * their order to a change set ({@code RowApplier}, {@code ChangeSet}). The change set is validated
  * as a whole ({@code Constraints}, {@code Uniqueness}). Then rows, indexes, log entry and head are
- * written ({@code ChangeSetWriter}, {@code CommitCodec}). The transaction reads the row of the
+ * written ({@code ChangeSetWriter}, {@code CommitWriter}). The transaction reads the row of the
  * branch, the rows that it changes and what the constraints need. Log entry and head are blind
  * versionstamped writes, so writers of different keys do not conflict.
  *

@@ -1,5 +1,6 @@
 package dev.hedgerow.graph;
 
+import static dev.hedgerow.graph.CommitPolicy.TRUSTED;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -167,7 +168,8 @@ class ArchiveTest {
             assertThat(TestGraph.feed(fork, "main", CommitTimestamp.ZERO, 5))
                     .singleElement()
                     .satisfies(first -> assertThat(first.changes()).hasSize(4));
-            fork.write(WriteRequest.of("main", List.of(test.noPerson("ann")), "ann")).orThrow();
+            fork.write(TRUSTED, WriteRequest.of("main", List.of(test.noPerson("ann")), "ann"))
+                    .orThrow();
             assertThat(test.find("ann")).isPresent();
         }
     }

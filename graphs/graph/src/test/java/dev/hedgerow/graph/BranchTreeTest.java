@@ -1,5 +1,6 @@
 package dev.hedgerow.graph;
 
+import static dev.hedgerow.graph.CommitPolicy.TRUSTED;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -76,7 +77,7 @@ final class BranchTreeTest {
     }
 
     private void merge(String from, String into) {
-        assertThat(graph.merge(MergeRequest.of(from, into, "ann")))
+        assertThat(graph.merge(TRUSTED, MergeRequest.of(from, into, "ann")))
                 .isInstanceOf(MergeOutcome.Merged.class);
     }
 

@@ -1,5 +1,6 @@
 package dev.hedgerow.graph;
 
+import static dev.hedgerow.graph.CommitPolicy.TRUSTED;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.hedgerow.graph.EntityKey.NodeKey;
@@ -44,7 +45,7 @@ final class DeletedBranchTest {
     private static void merge(TestGraph test, String from, String into) {
         var request =
                 MergeRequest.of(from, into, "ann").otherwise(new MergeRequest.Resolution.Theirs());
-        assertThat(test.graph.merge(request))
+        assertThat(test.graph.merge(TRUSTED, request))
                 .isInstanceOfAny(MergeOutcome.Merged.class, MergeOutcome.UpToDate.class);
     }
 

@@ -1,5 +1,6 @@
 package dev.hedgerow.graph;
 
+import static dev.hedgerow.graph.CommitPolicy.TRUSTED;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.hedgerow.files.Row;
@@ -100,7 +101,7 @@ final class ErasureTest {
                                                     : any(List.copyOf(states.keySet()))));
                     branches.add(name);
                 }
-                case 1, 2 -> graph.merge(MergeRequest.of(any(branches), branch, "ann"));
+                case 1, 2 -> graph.merge(TRUSTED, MergeRequest.of(any(branches), branch, "ann"));
                 case 3 -> {
                     graph.deleteBranch(branch);
                     branches.remove(branch);
@@ -136,6 +137,7 @@ final class ErasureTest {
                                             "note",
                                             "of " + name));
                     graph.load(
+                            TRUSTED,
                             LoadRequest.of(
                                     branch, List.of(RowSource.of("test", List.of(row))), "ann"));
                 }
@@ -143,7 +145,8 @@ final class ErasureTest {
         }
 
         private void write(String branch, Row row) {
-            graph.write(WriteRequest.of(branch, List.of(row), "ann").message(row.toString()));
+            graph.write(
+                    TRUSTED, WriteRequest.of(branch, List.of(row), "ann").message(row.toString()));
         }
 
         private Row edge(RowOperation operation, List<String> names, Map<String, Object> values) {
@@ -252,7 +255,7 @@ final class ErasureTest {
                             RowOperation.INSERT,
                             Map.of("name", "new" + mail, "mail", mail, "age", 0));
             assertThat(
-                            site.graph.write(WriteRequest.of(branch, List.of(row), "ann"))
+                            site.graph.write(TRUSTED, WriteRequest.of(branch, List.of(row), "ann"))
                                     instanceof WriteOutcome.Rejected)
                     .isEqualTo(isHeld);
         }
@@ -264,7 +267,7 @@ final class ErasureTest {
             Row secret = person(RowOperation.INSERT, Map.of("name", SECRET, "age", 1));
             CommitTimestamp first =
                     site.graph
-                            .write(WriteRequest.of(Branch.MAIN, List.of(secret), "ann"))
+                            .write(TRUSTED, WriteRequest.of(Branch.MAIN, List.of(secret), "ann"))
                             .orThrow()
                             .commit();
             Erasure erasure = site.graphs.erasure(site.graph.id(), "e");
@@ -286,7 +289,7 @@ final class ErasureTest {
                                                     Optional.empty());
                                     assertThat(
                                                     site.graph
-                                                            .revertTo(request, _ -> {})
+                                                            .revertTo(TRUSTED, request, _ -> {})
                                                             .orThrow()
                                                             .counts()
                                                             .total())

@@ -1,5 +1,6 @@
 package dev.hedgerow.graph;
 
+import static dev.hedgerow.graph.CommitPolicy.TRUSTED;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.hedgerow.exports.ExportReader;
@@ -102,7 +103,10 @@ class ExportTest {
                         test.graphs.create(
                                 new CreateGraph(
                                         "default", format.toString(), SCHEMA, "c.pg", "ann"));
-                other.load(LoadRequest.of(Branch.MAIN, throughTables(test.graph, format), "ann"))
+                other.load(
+                                TRUSTED,
+                                LoadRequest.of(
+                                        Branch.MAIN, throughTables(test.graph, format), "ann"))
                         .orThrow();
                 assertThat(state(other)).as("%s, seed %d", format, seed).isEqualTo(all);
             }
@@ -110,7 +114,7 @@ class ExportTest {
             // the load removes values that the export does not contain
             List<Row> others = new ArrayList<>();
             all.keySet().forEach(key -> others.add(changed(test, key)));
-            copy.write(WriteRequest.of(Branch.MAIN, others, "ann")).orThrow();
+            copy.write(TRUSTED, WriteRequest.of(Branch.MAIN, others, "ann")).orThrow();
             assertThat(state(copy)).isNotEqualTo(all);
             load(copy, export);
             assertThat(state(copy)).as("seed %d", seed).isEqualTo(all);
@@ -254,7 +258,7 @@ class ExportTest {
     private static void load(Graph graph, byte[] export) {
         var in = new ByteArrayInputStream(export);
         var source = JsonLines.of(in, "export", OptionalLong.of(export.length));
-        graph.load(LoadRequest.of(Branch.MAIN, List.of(source), "ann")).orThrow();
+        graph.load(TRUSTED, LoadRequest.of(Branch.MAIN, List.of(source), "ann")).orThrow();
     }
 
     private List<RowSource> throughTables(Graph graph, Manifest.Format format) throws IOException {

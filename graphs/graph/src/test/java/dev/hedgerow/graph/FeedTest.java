@@ -1,5 +1,6 @@
 package dev.hedgerow.graph;
 
+import static dev.hedgerow.graph.CommitPolicy.TRUSTED;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -50,7 +51,7 @@ class FeedTest {
                                 .mapToObj(i -> test.person("p".repeat(900) + i))
                                 .toList();
                 var request = LoadRequest.of(Branch.MAIN, List.of(RowSource.of("r", rows)), "ann");
-                CommitTimestamp commit = test.graph.load(request).orThrow().commit();
+                CommitTimestamp commit = test.graph.load(TRUSTED, request).orThrow().commit();
 
                 var keys = new ArrayList<EntityKey>();
                 var reads = new ArrayList<Integer>();
@@ -122,7 +123,7 @@ class FeedTest {
             assertThat(test.graph.hasCommit(merged)).isTrue();
             // Without a transaction in between, the next timestamp can be that of the merge.
             test.graph.createBranch(CreateBranch.of("other", "ann"));
-            test.graph.merge(MergeRequest.of("dev", Branch.MAIN, "ann"));
+            test.graph.merge(TRUSTED, MergeRequest.of("dev", Branch.MAIN, "ann"));
             test.graph.deleteBranch("dev");
 
             assertThat(test.graph.hasCommit(merged)).isTrue();
@@ -154,8 +155,9 @@ class FeedTest {
         var requested = Schemas.parse("items.pg", text);
         SchemaMigrationResult result =
                 test.store.transact(tx ->
-                        test.graph.changeSchema(tx, branch, requested, Optional.empty(), "ann"));
-        test.graph.completeSchema(branch, result.version(), "ann", (_, _) -> {});
+                        test.graph.changeSchema(
+                                TRUSTED, tx, branch, requested, Optional.empty(), "ann"));
+        test.graph.completeSchema(TRUSTED, branch, result.version(), "ann", (_, _) -> {});
     }
 
     /** Applies the texts to a branch, and returns how the feed describes its merge. */
@@ -165,7 +167,7 @@ class FeedTest {
             Position before = head(test);
             test.graph.createBranch(CreateBranch.of("dev", "ann"));
             Stream.of(texts).forEach(text -> apply(test, "dev", text));
-            test.graph.merge(MergeRequest.of("dev", Branch.MAIN, "ann"));
+            test.graph.merge(TRUSTED, MergeRequest.of("dev", Branch.MAIN, "ann"));
             Feed feed = test.graph.feed(Branch.MAIN, before, 9, 9);
             return feed.parts().getFirst().migration().orElseThrow();
         }
@@ -200,7 +202,9 @@ class FeedTest {
             apply(test, Branch.MAIN, renamed);
             // A revert keeps a schema that has no stricter rule.
             apply(test, Branch.MAIN, renamed.replace("b: I64?", "b: I64? @unique"));
-            test.graph.revertTo(MergeRequest.RevertTo.of("main", first, "ann"), _ -> {}).orThrow();
+            test.graph
+                    .revertTo(TRUSTED, MergeRequest.RevertTo.of("main", first, "ann"), _ -> {})
+                    .orThrow();
 
             List<Feed.Migration> all =
                     test.graph.feed(Branch.MAIN, Position.START, 9, 9).parts().stream()

@@ -1,5 +1,6 @@
 package dev.hedgerow.graph;
 
+import static dev.hedgerow.graph.CommitPolicy.TRUSTED;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.hedgerow.files.Row;
@@ -63,14 +64,9 @@ class GraphModelTest {
                     return isOwned;
                 });
             } else if (what < 6) {
-                Graphs.asSource(
-                        _ -> {},
-                        () -> {
-                            write(test, Branch.MAIN, random, false);
-                            return true;
-                        });
+                write(CommitPolicy.ofSource(_ -> {}), test, Branch.MAIN, random, false);
             } else {
-                write(test, branch, random, isOwned(branch));
+                write(CommitPolicy.TRUSTED, test, branch, random, isOwned(branch));
             }
             if (step % 10 == 0) {
                 check(test, branch);
@@ -110,7 +106,7 @@ class GraphModelTest {
             return;
         }
         var theirs = new MergeRequest.Resolution.Theirs();
-        var there = test.graph.merge(MergeRequest.of(from, into, "ann").otherwise(theirs));
+        var there = test.graph.merge(TRUSTED, MergeRequest.of(from, into, "ann").otherwise(theirs));
         if (there instanceof MergeOutcome.Rejected) {
             check(test, into);
             return;
@@ -121,9 +117,9 @@ class GraphModelTest {
         branches.put(into, new TreeMap<>(test.state(into)));
         if (there instanceof MergeOutcome.Merged merged) {
             commits.put(merged.commit(), new TreeMap<>(branch(into)));
-            var again = test.graph.merge(MergeRequest.of(from, into, "ann"));
+            var again = test.graph.merge(TRUSTED, MergeRequest.of(from, into, "ann"));
             assertThat(again).isInstanceOf(MergeOutcome.UpToDate.class);
-            var back = test.graph.merge(MergeRequest.of(into, from, "ann"));
+            var back = test.graph.merge(TRUSTED, MergeRequest.of(into, from, "ann"));
             if (isOwned(from) && !people(branch(from)).equals(people(branch(into)))) {
                 assertThat(back).isInstanceOf(MergeOutcome.Rejected.class);
                 check(test, from);
@@ -138,7 +134,12 @@ class GraphModelTest {
         check(test, into);
     }
 
-    private void write(TestGraph test, String branch, Random random, boolean isRestricted) {
+    private void write(
+            CommitPolicy policy,
+            TestGraph test,
+            String branch,
+            Random random,
+            boolean isRestricted) {
         var after = new TreeMap<>(branch(branch));
         var rows = new ArrayList<Row>();
         for (int i = random.nextInt(4); i >= 0; i--) {
@@ -148,7 +149,7 @@ class GraphModelTest {
                 after.keySet().stream()
                         .filter(key -> key.startsWith("Knows"))
                         .anyMatch(key -> !ends(key).stream().allMatch(after::containsKey));
-        WriteOutcome outcome = test.graph.write(WriteRequest.of(branch, rows, "ann"));
+        WriteOutcome outcome = test.graph.write(policy, WriteRequest.of(branch, rows, "ann"));
         boolean trespasses = isRestricted && !people(after).equals(people(branch(branch)));
         assertThat(outcome instanceof Committed).isEqualTo(!dangling && !trespasses);
         if (outcome instanceof Committed committed) {

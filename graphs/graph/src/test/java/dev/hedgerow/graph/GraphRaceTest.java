@@ -1,5 +1,6 @@
 package dev.hedgerow.graph;
 
+import static dev.hedgerow.graph.CommitPolicy.TRUSTED;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -101,13 +102,13 @@ class GraphRaceTest {
                 }
                 test.graph.purgeDeletedBranches();
             });
-            WriteOutcome strict = test.graph.write(strict(test, head, "age", 1));
+            WriteOutcome strict = test.graph.write(TRUSTED, strict(test, head, "age", 1));
             assertThat(strict).isInstanceOf(Committed.class);
             assertThat(test.store.runs()).isEqualTo(1);
 
             CommitTimestamp next = strict.orThrow().commit();
             test.store.beforeNextCommit(() -> test.commit(test.person("bob")));
-            var conflict = (Conflict) test.graph.write(strict(test, next, "age", 2));
+            var conflict = (Conflict) test.graph.write(TRUSTED, strict(test, next, "age", 2));
             assertThat(conflict.keys()).containsExactly("Person[bob]");
             assertThat(test.property(Branch.MAIN, "ann", "age")).isEqualTo(1L);
         }
@@ -173,12 +174,12 @@ class GraphRaceTest {
             Row row = test.node(RowOperation.INSERT, "Note", "text", "once");
             var request = WriteRequest.of(Branch.MAIN, List.of(row), "ann").idempotent(key);
             test.store.loseNextReply();
-            assertThatThrownBy(() -> test.graph.write(request))
+            assertThatThrownBy(() -> test.graph.write(TRUSTED, request))
                     .isInstanceOfSatisfying(
                             HedgerowException.class,
                             e -> assertThat(e.failure()).isEqualTo(Failure.OUTCOME_UNKNOWN));
 
-            Committed again = test.graph.write(request).orThrow();
+            Committed again = test.graph.write(TRUSTED, request).orThrow();
 
             assertThat(again.replayed()).isTrue();
             assertThat(again.counts().of("Note").inserted()).isEqualTo(1);
@@ -188,7 +189,7 @@ class GraphRaceTest {
             var other =
                     WriteRequest.of(Branch.MAIN, List.of(test.person("bob")), "ann")
                             .idempotent(key);
-            assertThatThrownBy(() -> test.graph.write(other))
+            assertThatThrownBy(() -> test.graph.write(TRUSTED, other))
                     .isInstanceOfSatisfying(
                             HedgerowException.class,
                             e -> assertThat(e.failure()).isEqualTo(Failure.TOKEN_REUSED));

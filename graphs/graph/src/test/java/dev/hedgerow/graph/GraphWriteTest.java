@@ -1,5 +1,6 @@
 package dev.hedgerow.graph;
 
+import static dev.hedgerow.graph.CommitPolicy.TRUSTED;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -252,11 +253,11 @@ class GraphWriteTest {
             var request =
                     WriteRequest.of(Branch.MAIN, List.of(test.person("ann", "age", 2)), "ann");
 
-            var conflict = (Conflict) test.graph.write(request.ifHead(head));
+            var conflict = (Conflict) test.graph.write(TRUSTED, request.ifHead(head));
 
             assertThat(conflict.head()).isEqualTo(test.graph.head(Branch.MAIN));
             assertThat(conflict.keys()).containsExactly("Person[bob]");
-            assertThat(test.graph.write(request.ifHead(conflict.head())))
+            assertThat(test.graph.write(TRUSTED, request.ifHead(conflict.head())))
                     .isInstanceOf(Committed.class);
         }
     }

@@ -1,5 +1,6 @@
 package dev.hedgerow.graph;
 
+import static dev.hedgerow.graph.CommitPolicy.TRUSTED;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.hedgerow.files.Row;
@@ -46,6 +47,7 @@ final class ImportMergeTest {
                         new Dataset("d", List.of()),
                         MAPPING);
         return test.graph.importFiles(
+                TRUSTED,
                 new LoadRequest(
                         branch, List.of(), "", "ann", Optional.empty(), (_, _) -> progress.run()),
                 new ImportRequest(
@@ -117,6 +119,7 @@ final class ImportMergeTest {
             sync(test, people(test, 950, 3));
             assertThat(
                             test.graph.merge(
+                                    TRUSTED,
                                     MergeRequest.of("b", Branch.MAIN, "ann")
                                             .otherwise(new MergeRequest.Resolution.Theirs())))
                     .isInstanceOf(MergeOutcome.Merged.class);

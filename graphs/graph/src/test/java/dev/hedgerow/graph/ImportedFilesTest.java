@@ -1,5 +1,6 @@
 package dev.hedgerow.graph;
 
+import static dev.hedgerow.graph.CommitPolicy.TRUSTED;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.hedgerow.files.RowSource;
@@ -66,7 +67,7 @@ class ImportedFilesTest {
         var limits = new LoadRequest.Limits(place, 15 << 20, 2_000, 2);
         List<RowSource> rows = proposal.rows().get();
         try (var test = new TestGraph(StoreKind.MEMORY, place.resolve("store"), schema, limits)) {
-            WriteOutcome outcome = test.graph.load(LoadRequest.of("main", rows, "ann"));
+            WriteOutcome outcome = test.graph.load(TRUSTED, LoadRequest.of("main", rows, "ann"));
             assertThat(outcome).as(context).isInstanceOf(Committed.class);
             Map<String, String> targets = new TreeMap<>();
             proposal.tables().stream()

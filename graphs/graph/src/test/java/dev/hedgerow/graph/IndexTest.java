@@ -1,5 +1,6 @@
 package dev.hedgerow.graph;
 
+import static dev.hedgerow.graph.CommitPolicy.TRUSTED;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -179,7 +180,7 @@ class IndexTest {
             for (int i = 0; i < 2_000; i++) {
                 rows.add(person(test, "p" + i, i, "bonn"));
             }
-            test.graph.write(WriteRequest.of(Branch.MAIN, rows, "ann")).orThrow();
+            test.graph.write(TRUSTED, WriteRequest.of(Branch.MAIN, rows, "ann")).orThrow();
             test.store.takeReads();
             try (GraphView view = test.graph.view(ViewAddress.MAIN)) {
                 test.store.takeReads();

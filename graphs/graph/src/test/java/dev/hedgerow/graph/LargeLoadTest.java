@@ -1,5 +1,6 @@
 package dev.hedgerow.graph;
 
+import static dev.hedgerow.graph.CommitPolicy.TRUSTED;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -101,7 +102,7 @@ class LargeLoadTest {
     private static WriteOutcome load(
             TestGraph test, String branch, List<Row> rows, LoadRequest.Mode mode) {
         var source = RowSource.of("ops", rows);
-        return test.graph.load(LoadRequest.of(branch, List.of(source), "ann").mode(mode));
+        return test.graph.load(TRUSTED, LoadRequest.of(branch, List.of(source), "ann").mode(mode));
     }
 
     /** The stored rows of a branch, without the graph's id and unnecessary tombstones. */
@@ -250,6 +251,7 @@ class LargeLoadTest {
             int cancelled =
                     test.cancelEverywhere(report ->
                             test.graph.load(
+                                    TRUSTED,
                                     new LoadRequest(
                                             Branch.MAIN,
                                             List.of(RowSource.of("ops", people(test, 21_000))),
@@ -289,7 +291,7 @@ class LargeLoadTest {
                             new SequenceInputStream(bytes, cut), "people", OptionalLong.empty());
             var request = LoadRequest.of(Branch.MAIN, List.of(broken), "ann");
 
-            assertThatThrownBy(() -> test.graph.load(request))
+            assertThatThrownBy(() -> test.graph.load(TRUSTED, request))
                     .isInstanceOfSatisfying(
                             HedgerowException.class,
                             e -> assertThat(e.failure()).isEqualTo(Failure.INPUT_OUTPUT))
@@ -334,7 +336,7 @@ class LargeLoadTest {
             test.store.beforeNextCommit(() ->
                     test.store.transact(tx ->
                             test.graph.changeSchema(
-                                    tx, Branch.MAIN, requested, Optional.empty(), "ann")));
+                                    TRUSTED, tx, Branch.MAIN, requested, Optional.empty(), "ann")));
             assertThatThrownBy(() -> load(test, Branch.MAIN, people(test, 5)))
                     .hasMessageContaining("schema changed");
             assertThat(test.find("p1")).isEmpty();
@@ -365,6 +367,7 @@ class LargeLoadTest {
             Supplier<WriteOutcome> insert =
                     () ->
                             test.graph.load(
+                                    TRUSTED,
                                     new LoadRequest(
                                                     Branch.MAIN,
                                                     List.of(RowSource.of("ops", rows)),
@@ -381,6 +384,7 @@ class LargeLoadTest {
 
     private static WriteOutcome load(TestGraph test, List<Row> rows, IdempotencyKey key) {
         return test.graph.load(
+                TRUSTED,
                 new LoadRequest(
                         Branch.MAIN,
                         List.of(RowSource.of("ops", rows)),
@@ -435,7 +439,7 @@ class LargeLoadTest {
                     .filteredOn(change -> change.kind() == Change.Kind.UPDATED)
                     .extracting(change -> change.key().toString())
                     .containsExactly("Person[p3]");
-            assertThat(test.graph.merge(MergeRequest.of("dev", Branch.MAIN, "ann")))
+            assertThat(test.graph.merge(TRUSTED, MergeRequest.of("dev", Branch.MAIN, "ann")))
                     .isInstanceOf(MergeOutcome.Merged.class);
             assertThat(test.state(Branch.MAIN)).isEqualTo(test.state("dev"));
         }

@@ -1,5 +1,6 @@
 package dev.hedgerow.graph;
 
+import static dev.hedgerow.graph.CommitPolicy.TRUSTED;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -62,7 +63,7 @@ final class LargeRowsTest {
     }
 
     private WriteOutcome write(List<Row> rows) {
-        return graph.write(WriteRequest.of("main", rows, "ann")).orThrow();
+        return graph.write(TRUSTED, WriteRequest.of("main", rows, "ann")).orThrow();
     }
 
     private static void assertThatItExceedsItsMemory(Supplier<?> request) {
@@ -107,7 +108,7 @@ final class LargeRowsTest {
             for (int k : List.of(0, 100 + level, 200 + level)) {
                 rows.add(row(k, "words", List.of(tip, "x".repeat(k < 200 ? length : 1))));
             }
-            var _ = graph.write(WriteRequest.of(tip, rows, "ann")).orThrow();
+            var _ = graph.write(TRUSTED, WriteRequest.of(tip, rows, "ann")).orThrow();
         }
         return new ViewAddress.Head(tip);
     }

@@ -1,5 +1,6 @@
 package dev.hedgerow.graph;
 
+import static dev.hedgerow.graph.CommitPolicy.TRUSTED;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -65,7 +66,7 @@ class LoadModesTest {
     }
 
     private static WriteOutcome load(TestGraph test, LoadRequest.Mode mode, RowSource... sources) {
-        return test.graph.load(LoadRequest.of("main", List.of(sources), "ann").mode(mode));
+        return test.graph.load(TRUSTED, LoadRequest.of("main", List.of(sources), "ann").mode(mode));
     }
 
     private static void people(TestGraph test) {
@@ -178,7 +179,7 @@ class LoadModesTest {
             var again =
                     LoadRequest.of("main", List.of(people("name\nann\ncid\n")), "ann")
                             .mode(LoadRequest.Mode.SYNC);
-            Committed done = test.graph.load(again).orThrow();
+            Committed done = test.graph.load(TRUSTED, again).orThrow();
 
             assertThat(done.counts())
                     .isEqualTo(preview.counts())
@@ -318,7 +319,7 @@ class LoadModesTest {
                 var source = RowSource.of("ops", new ArrayList<>(rows.values()));
                 var request =
                         LoadRequest.of(branch, List.of(source), "ann").mode(LoadRequest.Mode.SYNC);
-                test.graph.load(request).orThrow();
+                test.graph.load(TRUSTED, request).orThrow();
                 assertThat(test.state(branch).keySet())
                         .as("seed %d round %d", seed, round)
                         .isEqualTo(rows.keySet());

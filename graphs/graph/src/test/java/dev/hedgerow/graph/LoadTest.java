@@ -1,5 +1,6 @@
 package dev.hedgerow.graph;
 
+import static dev.hedgerow.graph.CommitPolicy.TRUSTED;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.hedgerow.files.Csv;
@@ -77,7 +78,7 @@ class LoadTest {
                             Optional.empty(),
                             (rows, _) -> progress.add(rows));
 
-            Committed done = test.graph.load(request).orThrow();
+            Committed done = test.graph.load(TRUSTED, request).orThrow();
 
             assertThat(done.counts())
                     .isEqualTo(
@@ -112,6 +113,7 @@ class LoadTest {
             var rejected =
                     (Rejected)
                             test.graph.load(
+                                    TRUSTED,
                                     LoadRequest.of(Branch.MAIN, List.of(bad, worse), "ann"));
 
             assertThat(rejected.total()).isEqualTo(2);
@@ -134,6 +136,7 @@ class LoadTest {
             var rejected =
                     (Rejected)
                             test.graph.load(
+                                    TRUSTED,
                                     LoadRequest.of(
                                             Branch.MAIN, List.of(airports(2), routes), "ann"));
             assertThat(rejected.violations())
@@ -163,7 +166,7 @@ class LoadTest {
                             List.of(routes(routes, airports), airports(airports)),
                             "ann");
 
-            Committed done = test.graph.load(request).orThrow();
+            Committed done = test.graph.load(TRUSTED, request).orThrow();
 
             assertThat(test.store.bulkLoads()).isOne();
             assertThat(done.counts().total()).isEqualTo(routes + airports);
@@ -182,7 +185,9 @@ class LoadTest {
         try (var test = new TestGraph(kind, folder, FLIGHTS)) {
             Committed done =
                     test.graph
-                            .load(LoadRequest.of(Branch.MAIN, List.of(airports(30_000)), "ann"))
+                            .load(
+                                    TRUSTED,
+                                    LoadRequest.of(Branch.MAIN, List.of(airports(30_000)), "ann"))
                             .orThrow();
             assertThat(done.counts().of("Airport").inserted()).isEqualTo(30_000);
         }
@@ -211,7 +216,7 @@ class LoadTest {
                             new ByteArrayInputStream(out.toByteArray()),
                             "export",
                             OptionalLong.empty());
-            copy.load(LoadRequest.of(Branch.MAIN, List.of(source), "ann")).orThrow();
+            copy.load(TRUSTED, LoadRequest.of(Branch.MAIN, List.of(source), "ann")).orThrow();
             try (GraphView view = copy.view(ViewAddress.MAIN)) {
                 assertThat(TestGraph.state(view)).isEqualTo(test.state(Branch.MAIN));
             }

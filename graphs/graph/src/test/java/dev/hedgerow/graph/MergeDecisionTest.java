@@ -1,5 +1,6 @@
 package dev.hedgerow.graph;
 
+import static dev.hedgerow.graph.CommitPolicy.TRUSTED;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.catchThrowable;
 
@@ -43,6 +44,7 @@ class MergeDecisionTest {
         var row = test.person("ann", "age", age);
         return test.graph
                 .write(
+                        TRUSTED,
                         new WriteRequest(
                                 branch,
                                 List.of(row),
@@ -70,10 +72,11 @@ class MergeDecisionTest {
 
             MergeRequest request = TO_MAIN.ifHeads(new Heads(Optional.of(seen), Optional.empty()));
 
-            assertThat(test.graph.merge(request)).isEqualTo(new HeadMoved("dev", unseen));
+            assertThat(test.graph.merge(TRUSTED, request)).isEqualTo(new HeadMoved("dev", unseen));
             assertThat(test.find("dan")).isEmpty();
             assertThat(
                             test.graph.merge(
+                                    TRUSTED,
                                     TO_MAIN.ifHeads(
                                             new Heads(Optional.of(unseen), Optional.empty()))))
                     .isInstanceOf(Merged.class);
@@ -103,7 +106,7 @@ class MergeDecisionTest {
         try (var test = branched()) {
             test.graph.createBranch(CreateBranch.of("other", "ann"));
             CommitTimestamp ours = commit(test, "other", "there", 42);
-            assertThat(test.graph.merge(MergeRequest.of("other", Branch.MAIN, "mia")))
+            assertThat(test.graph.merge(TRUSTED, MergeRequest.of("other", Branch.MAIN, "mia")))
                     .isInstanceOf(Merged.class);
             commit(test, "dev", "there", 41);
 
@@ -133,11 +136,11 @@ class MergeDecisionTest {
             MergeRequest request = TO_MAIN.resolving(Map.of(AGE, decision));
 
             commit(test, Branch.MAIN, "here", 43);
-            assertThat(test.graph.merge(request)).isInstanceOf(Conflicts.class);
+            assertThat(test.graph.merge(TRUSTED, request)).isInstanceOf(Conflicts.class);
 
             commit(test, Branch.MAIN, "here", 42);
             test.commit(test.person("new"));
-            assertThat(test.graph.merge(request)).isInstanceOf(Merged.class);
+            assertThat(test.graph.merge(TRUSTED, request)).isInstanceOf(Merged.class);
             assertThat(test.property(Branch.MAIN, "ann", "age")).isEqualTo(41L);
         }
     }
@@ -150,7 +153,7 @@ class MergeDecisionTest {
             test.commitTo("dev", test.person("bob", "age", 9));
             test.commit(test.noPerson("bob"));
 
-            assertThat(test.graph.merge(TO_MAIN.otherwise(new Resolution.Base())))
+            assertThat(test.graph.merge(TRUSTED, TO_MAIN.otherwise(new Resolution.Base())))
                     .isInstanceOf(Merged.class);
 
             assertThat(test.property(Branch.MAIN, "ann", "age")).isEqualTo(40L);
@@ -219,7 +222,7 @@ class MergeDecisionTest {
 
             for (int read = 1; ; read++) {
                 untilFault.set(read);
-                Throwable thrown = catchThrowable(() -> test.graph.merge(request));
+                Throwable thrown = catchThrowable(() -> test.graph.merge(TRUSTED, request));
                 if (untilFault.get() > 0) {
                     assertThat(read).isGreaterThan(1);
                     break;

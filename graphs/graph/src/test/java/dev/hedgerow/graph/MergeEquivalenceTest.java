@@ -1,5 +1,6 @@
 package dev.hedgerow.graph;
 
+import static dev.hedgerow.graph.CommitPolicy.TRUSTED;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.hedgerow.files.Row;
@@ -133,7 +134,12 @@ class MergeEquivalenceTest {
             for (TestGraph test : List.of(large, small)) {
                 test.store.transact(tx ->
                         test.graph.changeSchema(
-                                tx, branch, Schemas.parse("s", WIDER), Optional.empty(), "ann"));
+                                TRUSTED,
+                                tx,
+                                branch,
+                                Schemas.parse("s", WIDER),
+                                Optional.empty(),
+                                "ann"));
                 test.graph.fillIndexes(branch, _ -> {});
             }
         }
@@ -172,8 +178,9 @@ class MergeEquivalenceTest {
                 TestGraph test, String branch, List<Row> rows, boolean loaded) {
             return loaded
                     ? test.graph.load(
+                            TRUSTED,
                             LoadRequest.of(branch, List.of(RowSource.of("ops", rows)), "ann"))
-                    : test.graph.write(WriteRequest.of(branch, rows, "ann"));
+                    : test.graph.write(TRUSTED, WriteRequest.of(branch, rows, "ann"));
         }
 
         private List<Row> row(boolean whole, String age) {
@@ -226,8 +233,8 @@ class MergeEquivalenceTest {
             assertThat(text(preview)).isEqualTo(text(small.graph.previewMerge(from, into)));
             var request = settled(MergeRequest.of(from, into, "ann"), preview);
             story.add("settled by " + request);
-            MergeOutcome one = large.graph.merge(request);
-            MergeOutcome other = small.graph.merge(request);
+            MergeOutcome one = large.graph.merge(TRUSTED, request);
+            MergeOutcome other = small.graph.merge(TRUSTED, request);
             outcomes.merge(one.getClass(), 1, Integer::sum);
             assertThat(text(one)).isEqualTo(text(other));
             assertThat(stored(large)).isEqualTo(stored(small));

@@ -1,5 +1,6 @@
 package dev.hedgerow.graph;
 
+import static dev.hedgerow.graph.CommitPolicy.TRUSTED;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -62,18 +63,19 @@ class MergeHistoryTest {
     }
 
     private void merge(String from, String into) {
-        assertThat(test.graph.merge(MergeRequest.of(from, into, "ann"))).isInstanceOf(Merged.class);
+        assertThat(test.graph.merge(TRUSTED, MergeRequest.of(from, into, "ann")))
+                .isInstanceOf(Merged.class);
     }
 
     private void resolve(Resolution choice) {
         var request = MergeRequest.of("dev", MAIN, "ann").resolving(Map.of("Person[ann]", choice));
-        assertThat(test.graph.merge(request)).isInstanceOf(Merged.class);
+        assertThat(test.graph.merge(TRUSTED, request)).isInstanceOf(Merged.class);
     }
 
     private void apply(String branch, String properties, String types) {
         var schema = Schemas.parse("s.pg", PERSON.formatted(properties) + KNOWS + types);
         test.store.transact(
-                tx -> test.graph.changeSchema(tx, branch, schema, Optional.empty(), "a"));
+                tx -> test.graph.changeSchema(TRUSTED, tx, branch, schema, Optional.empty(), "a"));
     }
 
     private boolean hasRows(long branch) {
@@ -192,7 +194,7 @@ class MergeHistoryTest {
         apply(MAIN, "mail: String?", "");
         test.commit(test.person("dan", "mail", "same"), test.person("eve", "mail", "same"));
 
-        assertThat(test.graph.merge(MergeRequest.of("dev", MAIN, "ann")).toString())
+        assertThat(test.graph.merge(TRUSTED, MergeRequest.of("dev", MAIN, "ann")).toString())
                 .contains("Rejected", "Person[eve] and Person[dan] have the same `mail`");
 
         apply("dev", "mail: String?", "");
@@ -257,7 +259,7 @@ class MergeHistoryTest {
         test.commitTo("dev", test.person("bob", "price", 0));
         test.commit(test.person("bob", "price", 9));
 
-        assertThat(test.graph.merge(MergeRequest.of("dev", MAIN, "a")))
+        assertThat(test.graph.merge(TRUSTED, MergeRequest.of("dev", MAIN, "a")))
                 .isInstanceOf(Conflicts.class);
     }
 
@@ -286,7 +288,7 @@ class MergeHistoryTest {
 
     @Test
     void branchCannotBeMergedIntoItself() {
-        assertThatThrownBy(() -> test.graph.merge(MergeRequest.of(MAIN, MAIN, "ann")))
+        assertThatThrownBy(() -> test.graph.merge(TRUSTED, MergeRequest.of(MAIN, MAIN, "ann")))
                 .hasMessageContaining("into itself");
     }
 }

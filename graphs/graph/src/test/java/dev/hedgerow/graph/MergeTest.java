@@ -1,5 +1,6 @@
 package dev.hedgerow.graph;
 
+import static dev.hedgerow.graph.CommitPolicy.TRUSTED;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.hedgerow.graph.MergeOutcome.Conflicts;
@@ -48,7 +49,8 @@ class MergeTest {
                         assertThat(conflict.ours().value()).isEqualTo(42L);
                         assertThat(conflict.theirs().value()).isEqualTo(41L);
                     });
-            assertThat(test.graph.merge(TO_MAIN)).isEqualTo(new Conflicts(preview.conflicts(), 1));
+            assertThat(test.graph.merge(TRUSTED, TO_MAIN))
+                    .isEqualTo(new Conflicts(preview.conflicts(), 1));
 
             var settled =
                     TO_MAIN.resolving(
@@ -56,7 +58,7 @@ class MergeTest {
                                             "Person[ann].age",
                                             new MergeRequest.Resolution.Value(43)))
                             .ifHead(preview.into());
-            var merged = (Merged) test.graph.merge(settled);
+            var merged = (Merged) test.graph.merge(TRUSTED, settled);
             assertThat(merged.counts())
                     .isEqualTo(TestGraph.counts("Person", TestGraph.of(0, 1, 0)));
             assertThat(test.state(Branch.MAIN))
@@ -91,7 +93,10 @@ class MergeTest {
             assertThat(ids)
                     .containsExactlyInAnyOrder(
                             "Person[ann].age", "Person[bob]", "Person[cid]", "Person[new].age");
-            assertThat(test.graph.merge(TO_MAIN.otherwise(new MergeRequest.Resolution.Theirs())))
+            assertThat(
+                            test.graph.merge(
+                                    TRUSTED,
+                                    TO_MAIN.otherwise(new MergeRequest.Resolution.Theirs())))
                     .isInstanceOf(Merged.class);
             assertThat(test.state(Branch.MAIN).keySet())
                     .containsExactlyInAnyOrder("Person[ann]", "Person[dan]", "Person[new]");
@@ -105,7 +110,9 @@ class MergeTest {
             test.commitTo("dev", test.noPerson("cid"), test.noPerson("bob"));
             test.commit(test.person("bob", "age", 9), test.knows("ann", "cid"));
 
-            assertThat(test.graph.merge(TO_MAIN.otherwise(new MergeRequest.Resolution.Ours())))
+            assertThat(
+                            test.graph.merge(
+                                    TRUSTED, TO_MAIN.otherwise(new MergeRequest.Resolution.Ours())))
                     .isInstanceOf(Merged.class);
 
             assertThat(test.state(Branch.MAIN).keySet())
@@ -124,7 +131,7 @@ class MergeTest {
             test.commitTo("dev", test.knows("bob", "cid", "since", 5));
             test.commit(test.knows("bob", "cid", "since", 5));
 
-            var merged = (Merged) test.graph.merge(TO_MAIN);
+            var merged = (Merged) test.graph.merge(TRUSTED, TO_MAIN);
 
             assertThat(merged.counts()).isEqualTo(Counts.NONE);
             assertThat(test.state(Branch.MAIN)).containsEntry("Knows[bob]->[cid]", "{since=5}");
@@ -143,9 +150,14 @@ class MergeTest {
             assertThat(test.graph.previewMerge("dev", Branch.MAIN).conflicts())
                     .singleElement()
                     .satisfies(c -> assertThat(c.id()).isEqualTo("Knows[bob]->[cid]"));
-            assertThat(test.graph.merge(TO_MAIN.otherwise(new MergeRequest.Resolution.Theirs())))
+            assertThat(
+                            test.graph.merge(
+                                    TRUSTED,
+                                    TO_MAIN.otherwise(new MergeRequest.Resolution.Theirs())))
                     .isInstanceOf(MergeOutcome.Rejected.class);
-            assertThat(test.graph.merge(TO_MAIN.otherwise(new MergeRequest.Resolution.Ours())))
+            assertThat(
+                            test.graph.merge(
+                                    TRUSTED, TO_MAIN.otherwise(new MergeRequest.Resolution.Ours())))
                     .isInstanceOf(Merged.class);
             assertThat(test.state(Branch.MAIN).keySet())
                     .containsExactlyInAnyOrder("Person[ann]", "Person[bob]", "Knows[ann]->[bob]");
@@ -156,15 +168,15 @@ class MergeTest {
     void G7_secondMergeBringsOnlyWhatIsNew(StoreKind kind) {
         try (var test = branched(kind)) {
             test.commitTo("dev", test.person("ann", "age", 41, "city", "Ulm"));
-            assertThat(test.graph.merge(TO_MAIN)).isInstanceOf(Merged.class);
+            assertThat(test.graph.merge(TRUSTED, TO_MAIN)).isInstanceOf(Merged.class);
             CommitTimestamp head = test.graph.head(Branch.MAIN);
-            assertThat(test.graph.merge(TO_MAIN)).isEqualTo(new UpToDate(head));
+            assertThat(test.graph.merge(TRUSTED, TO_MAIN)).isEqualTo(new UpToDate(head));
 
             // main continues from the merged value: no conflict, because dev has not changed it
             // since
             test.commit(test.person("ann", "age", 50, "city", "Ulm"));
             test.commitTo("dev", test.person("bob", "age", 7));
-            var second = (Merged) test.graph.merge(TO_MAIN);
+            var second = (Merged) test.graph.merge(TRUSTED, TO_MAIN);
             assertThat(second.counts())
                     .isEqualTo(TestGraph.counts("Person", TestGraph.of(0, 1, 0)));
             assertThat(test.property(Branch.MAIN, "ann", "age")).isEqualTo(50L);
@@ -179,13 +191,13 @@ class MergeTest {
             var settled =
                     TO_MAIN.resolving(
                             Map.of("Person[ann].age", new MergeRequest.Resolution.Value(3)));
-            assertThat(test.graph.merge(settled)).isInstanceOf(Merged.class);
-            assertThat(test.graph.merge(TO_DEV)).isInstanceOf(Merged.class);
+            assertThat(test.graph.merge(TRUSTED, settled)).isInstanceOf(Merged.class);
+            assertThat(test.graph.merge(TRUSTED, TO_DEV)).isInstanceOf(Merged.class);
             assertThat(test.state("dev")).isEqualTo(test.state(Branch.MAIN));
             assertThat(test.property("dev", "ann", "age")).isEqualTo(3L);
 
             test.commitTo("dev", test.person("ann", "age", 4));
-            assertThat(test.graph.merge(TO_MAIN)).isInstanceOf(Merged.class);
+            assertThat(test.graph.merge(TRUSTED, TO_MAIN)).isInstanceOf(Merged.class);
             assertThat(test.state("dev")).isEqualTo(test.state(Branch.MAIN));
         }
     }
@@ -197,7 +209,8 @@ class MergeTest {
             test.commit(test.person("main", "mail", "x"));
 
             assertThat(test.graph.previewMerge("dev", Branch.MAIN).violations()).hasSize(1);
-            assertThat(test.graph.merge(TO_MAIN)).isInstanceOf(MergeOutcome.Rejected.class);
+            assertThat(test.graph.merge(TRUSTED, TO_MAIN))
+                    .isInstanceOf(MergeOutcome.Rejected.class);
             assertThat(test.find("dev")).isEmpty();
         }
     }
@@ -209,7 +222,7 @@ class MergeTest {
             test.store.beforeNextCommit(
                     () -> test.commit(test.person("ann", "age", 42, "city", "Ulm")));
 
-            assertThat(test.graph.merge(TO_MAIN)).isInstanceOf(Conflicts.class);
+            assertThat(test.graph.merge(TRUSTED, TO_MAIN)).isInstanceOf(Conflicts.class);
             assertThat(test.property(Branch.MAIN, "ann", "age")).isEqualTo(42L);
         }
     }
@@ -221,7 +234,7 @@ class MergeTest {
             test.commitTo("dev", test.person("dev"));
             CommitTimestamp now = test.commit(test.person("main")).commit();
 
-            assertThat(test.graph.merge(TO_MAIN.ifHead(head)))
+            assertThat(test.graph.merge(TRUSTED, TO_MAIN.ifHead(head)))
                     .isEqualTo(new MergeOutcome.HeadMoved(Branch.MAIN, now));
         }
     }
@@ -231,9 +244,9 @@ class MergeTest {
         try (var test = branched(kind)) {
             test.commitTo("dev", test.person("dev"));
             MergeRequest request = TestGraph.repeatableMerge("dev");
-            var first = (Merged) test.graph.merge(request);
+            var first = (Merged) test.graph.merge(TRUSTED, request);
 
-            assertThat(test.graph.merge(request))
+            assertThat(test.graph.merge(TRUSTED, request))
                     .isEqualTo(new Merged(first.commit(), first.counts(), true, Optional.empty()));
         }
     }
@@ -246,7 +259,7 @@ class MergeTest {
             test.commitTo("dev", test.person("dev"), test.noPerson("bob"));
             test.commitTo("other", test.person("other"));
 
-            assertThat(test.graph.merge(MergeRequest.of("dev", "other", "ann")))
+            assertThat(test.graph.merge(TRUSTED, MergeRequest.of("dev", "other", "ann")))
                     .isInstanceOf(Merged.class);
 
             assertThat(test.state("other").keySet())
@@ -300,7 +313,7 @@ class MergeTest {
     }
 
     private static void merged(TestGraph test, String from, String into) {
-        assertThat(test.graph.merge(MergeRequest.of(from, into, "ann")))
+        assertThat(test.graph.merge(TRUSTED, MergeRequest.of(from, into, "ann")))
                 .isInstanceOfAny(MergeOutcome.Merged.class, MergeOutcome.UpToDate.class);
     }
 
@@ -320,12 +333,13 @@ class MergeTest {
                             MergeRequest.of("gone", "dev", "bea").otherwise(theirs),
                             MergeRequest.of("gone", Branch.MAIN, "ann").otherwise(ours),
                             MergeRequest.of("dev", Branch.MAIN, "ann").otherwise(ours))) {
-                assertThat(test.graph.merge(merge)).isInstanceOf(MergeOutcome.Merged.class);
+                assertThat(test.graph.merge(TRUSTED, merge))
+                        .isInstanceOf(MergeOutcome.Merged.class);
             }
             assertThat(test.state("dev")).isEmpty();
 
             var again = MergeRequest.of(Branch.MAIN, "dev", "bea");
-            assertThat(test.graph.merge(again)).isInstanceOf(MergeOutcome.Merged.class);
+            assertThat(test.graph.merge(TRUSTED, again)).isInstanceOf(MergeOutcome.Merged.class);
 
             assertThat(test.state("dev")).isEqualTo(test.state(Branch.MAIN)).isNotEmpty();
         }

@@ -1,5 +1,6 @@
 package dev.hedgerow.graph;
 
+import static dev.hedgerow.graph.CommitPolicy.TRUSTED;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.hedgerow.files.Row;
@@ -36,6 +37,7 @@ final class MissingEndpointTest {
                             Optional.empty(),
                             Map.of("since", 1L));
             graph.write(
+                            TRUSTED,
                             WriteRequest.of(
                                     "main",
                                     List.of(
@@ -46,6 +48,7 @@ final class MissingEndpointTest {
                     .orThrow();
             var outcome =
                     graph.write(
+                            TRUSTED,
                             WriteRequest.of(
                                     "main",
                                     List.of(person(RowOperation.DELETE, "a"), edge),

@@ -1,5 +1,6 @@
 package dev.hedgerow.graph;
 
+import static dev.hedgerow.graph.CommitPolicy.TRUSTED;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.hedgerow.graph.EntityKey.NodeKey;
@@ -37,7 +38,7 @@ class NodeHistoryTest {
             for (int i = 0; i <= 1_000; i++) {
                 last = test.commitTo("dev", test.person("ann", "age", i % 2)).commit();
             }
-            var _ = test.graph.merge(MergeRequest.of("dev", Branch.MAIN, "rita"));
+            var _ = test.graph.merge(TRUSTED, MergeRequest.of("dev", Branch.MAIN, "rita"));
 
             var blame = test.graph.blame(ViewAddress.MAIN, ANN);
 
@@ -141,7 +142,7 @@ class NodeHistoryTest {
             test.commitTo("dev", test.person("bob", "age", 2));
             test.commitTo("dev", test.noPerson("ann"));
             test.commitTo("dev", test.person("ann", "age", 3));
-            test.graph.merge(merge("dev", Branch.MAIN));
+            test.graph.merge(TRUSTED, merge("dev", Branch.MAIN));
             List<String> all =
                     List.of(
                             "INSERTED none → 3 by ann on dev",
@@ -162,14 +163,14 @@ class NodeHistoryTest {
             test.commit(test.person("ann", "age", 1));
             test.graph.createBranch(CreateBranch.of("dev", "bea"));
             test.commitTo("dev", test.person("ann", "age", 2));
-            test.graph.merge(merge("dev", Branch.MAIN));
+            test.graph.merge(TRUSTED, merge("dev", Branch.MAIN));
             test.commit(test.person("ann", "age", 3));
-            test.graph.merge(merge(Branch.MAIN, "dev"));
+            test.graph.merge(TRUSTED, merge(Branch.MAIN, "dev"));
             test.graph.createBranch(CreateBranch.of("feature", "bea"));
             test.commitTo("feature", test.person("ann", "age", 4));
-            test.graph.merge(merge("feature", "dev"));
+            test.graph.merge(TRUSTED, merge("feature", "dev"));
             test.commitTo("dev", test.person("ann", "age", 5));
-            test.graph.merge(merge("dev", Branch.MAIN));
+            test.graph.merge(TRUSTED, merge("dev", Branch.MAIN));
             assertThat(merged(test))
                     .containsExactly(
                             "UPDATED 4 → 5 by ann on dev", "UPDATED 3 → 4 by ann on feature");

@@ -1,5 +1,6 @@
 package dev.hedgerow.graph;
 
+import static dev.hedgerow.graph.CommitPolicy.TRUSTED;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.hedgerow.files.Row;
@@ -34,7 +35,9 @@ class OvertakenWriterTest {
                             .mapToObj(i -> test.person("p" + i, "age", "" + i))
                             .toList();
             test.graph
-                    .load(LoadRequest.of(Branch.MAIN, List.of(RowSource.of("all", all)), "ann"))
+                    .load(
+                            TRUSTED,
+                            LoadRequest.of(Branch.MAIN, List.of(RowSource.of("all", all)), "ann"))
                     .orThrow();
             var ended = new AtomicBoolean();
             Task<?> change =

@@ -1,5 +1,6 @@
 package dev.hedgerow.graph;
 
+import static dev.hedgerow.graph.CommitPolicy.TRUSTED;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -39,13 +40,13 @@ class RevertTest {
                     test.commit(test.person("ann", "age", 2), test.noPerson("bob")).commit();
             test.commit(test.person("ann", "age", 2, "city", "Kiel"));
 
-            assertThat(test.graph.merge(request(Source.REVERT, wrong, "main")))
+            assertThat(test.graph.merge(TRUSTED, request(Source.REVERT, wrong, "main")))
                     .isInstanceOf(MergeOutcome.Merged.class);
 
             assertThat(test.state("main"))
                     .containsOnlyKeys("Person[ann]", "Person[bob]", "Knows[ann]->[bob]")
                     .containsEntry("Person[ann]", "{age=1, city=Kiel, name=ann}");
-            assertThat(test.graph.merge(request(Source.REVERT, wrong, "main")))
+            assertThat(test.graph.merge(TRUSTED, request(Source.REVERT, wrong, "main")))
                     .isInstanceOf(MergeOutcome.UpToDate.class);
             assertThat(test.graph.log("main", Optional.empty(), 1).getFirst().mergeParent())
                     .isEmpty();
@@ -62,9 +63,9 @@ class RevertTest {
             test.commit(test.knows("ann", "bob"), test.person("cy", "mail", "a"));
             Map<String, String> before = test.state("main");
 
-            assertThat(test.graph.merge(request(Source.REVERT, insert, "main")))
+            assertThat(test.graph.merge(TRUSTED, request(Source.REVERT, insert, "main")))
                     .isInstanceOf(MergeOutcome.Conflicts.class);
-            assertThat(test.graph.merge(request(Source.REVERT, release, "main")))
+            assertThat(test.graph.merge(TRUSTED, request(Source.REVERT, release, "main")))
                     .isInstanceOf(MergeOutcome.Rejected.class);
             assertThat(test.state("main")).isEqualTo(before);
         }
@@ -77,14 +78,17 @@ class RevertTest {
             test.graph.createBranch(CreateBranch.of("dev", "ann"));
             test.commitTo("dev", test.person("ann"));
             CommitTimestamp picked = test.commitTo("dev", test.person("bob")).commit();
-            assertThatThrownBy(() -> test.graph.merge(request(Source.REVERT, picked, "main")))
+            assertThatThrownBy(
+                            () -> test.graph.merge(TRUSTED, request(Source.REVERT, picked, "main")))
                     .hasMessageContaining("does not contain");
 
-            var _ = test.graph.merge(request(Source.CHERRY_PICK, picked, "main"));
+            var _ = test.graph.merge(TRUSTED, request(Source.CHERRY_PICK, picked, "main"));
             assertThat(test.state("main")).containsOnlyKeys("Person[bob]");
-            var _ = test.graph.merge(MergeRequest.of("dev", "main", "ann"));
+            var _ = test.graph.merge(TRUSTED, MergeRequest.of("dev", "main", "ann"));
             assertThat(test.state("main")).isEqualTo(test.state("dev"));
-            var _ = test.graph.merge(request(Source.REVERT, test.graph.head("main"), "main"));
+            var _ =
+                    test.graph.merge(
+                            TRUSTED, request(Source.REVERT, test.graph.head("main"), "main"));
             assertThat(test.state("main")).containsOnlyKeys("Person[bob]");
         }
     }

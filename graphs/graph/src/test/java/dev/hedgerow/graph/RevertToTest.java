@@ -1,5 +1,6 @@
 package dev.hedgerow.graph;
 
+import static dev.hedgerow.graph.CommitPolicy.TRUSTED;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -56,7 +57,7 @@ class RevertToTest {
     }
 
     private static Committed revertTo(TestGraph test, MergeRequest.RevertTo request) {
-        return test.graph.revertTo(request, _ -> {}).orThrow();
+        return test.graph.revertTo(TRUSTED, request, _ -> {}).orThrow();
     }
 
     @EveryStore
@@ -85,7 +86,7 @@ class RevertToTest {
             if (random.nextInt(3) == 0) {
                 var theirs = new MergeRequest.Resolution.Theirs();
                 var merge = MergeRequest.of(dev, Branch.MAIN, "ann").otherwise(theirs);
-                var _ = test.graph.merge(merge);
+                var _ = test.graph.merge(TRUSTED, merge);
                 commits.add(test.graph.head(Branch.MAIN));
             }
 
@@ -230,8 +231,9 @@ class RevertToTest {
                     TestGraph.PEOPLE.replace("age: I32?", "age: I32?\n  rank: I32 @default(7)")
                             + "node Cat { name: String @key }\nedge Has: Person -> Cat";
             var schema = Schemas.parse("people.pg", wider);
-            test.store.transact(
-                    tx -> test.graph.changeSchema(tx, Branch.MAIN, schema, Optional.empty(), "a"));
+            test.store.transact(tx ->
+                    test.graph.changeSchema(
+                            TRUSTED, tx, Branch.MAIN, schema, Optional.empty(), "a"));
             test.commit(
                     test.person("ann", "age", 4, "rank", 9),
                     test.node(RowOperation.DEFAULT, "Cat", "name", "tom"),
@@ -256,13 +258,13 @@ class RevertToTest {
                 rows.add(test.person("p" + i, "age", i));
             }
             var load = LoadRequest.of(Branch.MAIN, List.of(RowSource.of("ops", rows)), "ann");
-            Committed loaded = test.graph.load(load).orThrow();
+            Committed loaded = test.graph.load(TRUSTED, load).orThrow();
 
             MergeRequest.Progress cancel =
                     _ -> {
                         throw HedgerowException.of(Failure.CANCELLED);
                     };
-            assertThatThrownBy(() -> test.graph.revertTo(to(Branch.MAIN, good), cancel))
+            assertThatThrownBy(() -> test.graph.revertTo(TRUSTED, to(Branch.MAIN, good), cancel))
                     .isInstanceOf(HedgerowException.class);
             assertThat(test.graph.head(Branch.MAIN)).isEqualTo(loaded.commit());
 
@@ -287,7 +289,7 @@ class RevertToTest {
             var key = new IdempotencyKey("r1", Environment.system().clock().instant());
             var address = new ViewAddress.AtCommit(good);
             var moved = request(address, good, key);
-            assertThat(test.graph.revertTo(moved, _ -> {}))
+            assertThat(test.graph.revertTo(TRUSTED, moved, _ -> {}))
                     .isEqualTo(new WriteOutcome.Conflict(head, List.of()));
 
             Committed first = revertTo(test, request(address, head, key));

@@ -1,5 +1,6 @@
 package dev.hedgerow.graph;
 
+import static dev.hedgerow.graph.CommitPolicy.TRUSTED;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -318,7 +319,8 @@ class RowProjectorTest {
                             .replace("@key\n  mail", "@key\n  level: I32? @default(7)\n  mail");
             Schema requested = Schemas.parse("wanted", wider);
             test.store.transact(tx ->
-                    test.graph.changeSchema(tx, Branch.MAIN, requested, Optional.empty(), "ann"));
+                    test.graph.changeSchema(
+                            TRUSTED, tx, Branch.MAIN, requested, Optional.empty(), "ann"));
             test.commit(test.person("bob", "level", null), test.person("cid", "level", 3));
             try (GraphView view = test.graph.view(ViewAddress.MAIN)) {
                 assertThat(compare(view)).isEqualTo(3);

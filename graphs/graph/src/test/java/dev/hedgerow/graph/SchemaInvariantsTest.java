@@ -1,5 +1,6 @@
 package dev.hedgerow.graph;
 
+import static dev.hedgerow.graph.CommitPolicy.TRUSTED;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.hedgerow.files.Row;
@@ -182,6 +183,7 @@ class SchemaInvariantsTest {
             WriteOutcome outcome =
                     large && random.nextBoolean()
                             ? graph.load(
+                                    TRUSTED,
                                     new LoadRequest(
                                             branch,
                                             List.of(RowSource.of("rows", rows)),
@@ -281,7 +283,8 @@ class SchemaInvariantsTest {
             var earlier =
                     new ViewAddress.AtCommit(any(graph.log(branch, Optional.empty(), 8)).id());
             story.add("restore %s to %s".formatted(branch, test.state(earlier)));
-            graph.revertTo(MergeRequest.RevertTo.of(branch, earlier, "ann"), _ -> {}).orThrow();
+            graph.revertTo(TRUSTED, MergeRequest.RevertTo.of(branch, earlier, "ann"), _ -> {})
+                    .orThrow();
             graph.fillIndexes(branch, _ -> {});
             assertThat(unqualified(test.state(branch))).isEqualTo(unqualified(test.state(earlier)));
             done.merge("restored", 1, Integer::sum);
@@ -316,7 +319,7 @@ class SchemaInvariantsTest {
                 assertThat(forwards).isFalse();
                 return;
             }
-            MergeOutcome outcome = graph.merge(request);
+            MergeOutcome outcome = graph.merge(TRUSTED, request);
             story.add("  " + outcome);
             assertThat(outcome instanceof MergeOutcome.Rejected)
                     .isEqualTo(!preview.violations().isEmpty());

@@ -1,5 +1,6 @@
 package dev.hedgerow.graph;
 
+import static dev.hedgerow.graph.CommitPolicy.TRUSTED;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -147,7 +148,7 @@ class SchemaMergeModelTest {
                             Optional.empty(),
                             Optional.empty(),
                             values);
-            graph.write(WriteRequest.of(branch, List.of(row), "ann")).orThrow();
+            graph.write(TRUSTED, WriteRequest.of(branch, List.of(row), "ann")).orThrow();
             heads.put(branch, head.inserted(type, key));
         }
 
@@ -159,9 +160,10 @@ class SchemaMergeModelTest {
             story.add("%s gets %s".formatted(branch, text));
             var schema = Schemas.parse("g.pg", text);
             var change =
-                    store.transact(
-                            tx -> graph.changeSchema(tx, branch, schema, Optional.empty(), "ann"));
-            graph.completeSchema(branch, change.version(), "ann", (_, _) -> {});
+                    store.transact(tx ->
+                            graph.changeSchema(
+                                    TRUSTED, tx, branch, schema, Optional.empty(), "ann"));
+            graph.completeSchema(TRUSTED, branch, change.version(), "ann", (_, _) -> {});
             graph.dropIndexEntries(branch, change.dropped());
             graph.fillIndexes(branch, _ -> {});
             heads.put(branch, next);
@@ -238,18 +240,21 @@ class SchemaMergeModelTest {
             SchemaModel.Merge expected = SchemaModel.merge(head(into), head(from));
             if (expected.isRejected()) {
                 seen.add("rejected");
-                assertThatThrownBy(() -> graph.merge(request)).hasMessageContaining("' both ");
+                assertThatThrownBy(() -> graph.merge(TRUSTED, request))
+                        .hasMessageContaining("' both ");
                 return;
             }
             if (expected.losesOurs() || expected.losesTheirs()) {
                 seen.add("dropped write");
-                assertThat(graph.merge(request)).isInstanceOf(MergeOutcome.Conflicts.class);
+                assertThat(graph.merge(TRUSTED, request))
+                        .isInstanceOf(MergeOutcome.Conflicts.class);
                 if (expected.losesOurs() && expected.losesTheirs()) {
                     return;
                 }
             }
             MergeOutcome outcome =
                     graph.merge(
+                            TRUSTED,
                             request.otherwise(
                                     expected.losesOurs()
                                             ? new MergeRequest.Resolution.Theirs()

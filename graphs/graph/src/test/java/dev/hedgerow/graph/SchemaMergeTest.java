@@ -1,5 +1,6 @@
 package dev.hedgerow.graph;
 
+import static dev.hedgerow.graph.CommitPolicy.TRUSTED;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -53,7 +54,7 @@ class SchemaMergeTest {
     }
 
     private void merge(String from, String into) {
-        assertThat(test.graph.merge(MergeRequest.of(from, into, "ann")))
+        assertThat(test.graph.merge(TRUSTED, MergeRequest.of(from, into, "ann")))
                 .isInstanceOf(MergeOutcome.Merged.class);
         test.graph.fillIndexes(into, _ -> {});
     }
@@ -115,7 +116,7 @@ class SchemaMergeTest {
         fork(MAIN, "dev");
         test.migrate("dev", and("node Item { id: I64 @key  size: I32? @unique  note: String? }"));
         var pick = MergeRequest.of(test.graph.head("dev").toString(), MAIN, "ann");
-        var _ = test.graph.merge(pick.source(MergeRequest.Source.CHERRY_PICK));
+        var _ = test.graph.merge(TRUSTED, pick.source(MergeRequest.Source.CHERRY_PICK));
         test.migrate(MAIN, and("node Item { id: I64 @key  size: I64? }"));
 
         merge("dev", MAIN);
@@ -133,7 +134,9 @@ class SchemaMergeTest {
     }
 
     private void revertMainTo(ViewAddress state) {
-        test.graph.revertTo(MergeRequest.RevertTo.of(MAIN, state, "ann"), _ -> {}).orThrow();
+        test.graph
+                .revertTo(TRUSTED, MergeRequest.RevertTo.of(MAIN, state, "ann"), _ -> {})
+                .orThrow();
     }
 
     @Test
@@ -286,7 +289,7 @@ class SchemaMergeTest {
         fork(MAIN, "dev");
         test.migrate("dev", person("mail: String @index"));
         var pick = MergeRequest.of(test.graph.head("dev").toString(), MAIN, "ann");
-        var _ = test.graph.merge(pick.source(MergeRequest.Source.CHERRY_PICK));
+        var _ = test.graph.merge(TRUSTED, pick.source(MergeRequest.Source.CHERRY_PICK));
         test.graph.fillIndexes(MAIN, _ -> {});
         test.migrate(MAIN, person("mail: String"));
         test.commit(test.person("bob", "mail", "a"));
@@ -310,11 +313,11 @@ class SchemaMergeTest {
                 MergeRequest.of(test.graph.head("dev").toString(), MAIN, "ann")
                         .source(MergeRequest.Source.CHERRY_PICK);
 
-        assertThatThrownBy(() -> test.graph.merge(insert))
+        assertThatThrownBy(() -> test.graph.merge(TRUSTED, insert))
                 .hasMessageContaining("builds on a schema change");
-        var _ = test.graph.merge(drop.source(MergeRequest.Source.CHERRY_PICK));
+        var _ = test.graph.merge(TRUSTED, drop.source(MergeRequest.Source.CHERRY_PICK));
 
-        assertThat(test.graph.merge(insert)).isInstanceOf(MergeOutcome.Merged.class);
+        assertThat(test.graph.merge(TRUSTED, insert)).isInstanceOf(MergeOutcome.Merged.class);
         assertThat(test.property(MAIN, "bob", "post")).isEqualTo("b");
     }
 

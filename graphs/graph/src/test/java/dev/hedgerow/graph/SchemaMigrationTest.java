@@ -1,5 +1,6 @@
 package dev.hedgerow.graph;
 
+import static dev.hedgerow.graph.CommitPolicy.TRUSTED;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -50,7 +51,7 @@ class SchemaMigrationTest {
     }
 
     private MergeOutcome merge(String from, String into) {
-        return test.graph.merge(MergeRequest.of(from, into, "ann"));
+        return test.graph.merge(TRUSTED, MergeRequest.of(from, into, "ann"));
     }
 
     @Test
@@ -71,7 +72,9 @@ class SchemaMigrationTest {
                                 .counts()
                                 .total())
                 .isEqualTo(3);
-        test.graph.revertTo(MergeRequest.RevertTo.of(MAIN, before, "ann"), _ -> {}).orThrow();
+        test.graph
+                .revertTo(TRUSTED, MergeRequest.RevertTo.of(MAIN, before, "ann"), _ -> {})
+                .orThrow();
         assertThat(test.state(MAIN)).isEqualTo(rows);
     }
 
@@ -122,7 +125,7 @@ class SchemaMigrationTest {
                 .containsExactly("abandon the unfinished change to version 2");
         test.migrate(MAIN, SCHEMA);
         test.commit(test.person("cid", "age", "old"));
-        assertThatThrownBy(() -> test.graph.completeSchema(MAIN, 2, "ann", (_, _) -> {}))
+        assertThatThrownBy(() -> test.graph.completeSchema(TRUSTED, MAIN, 2, "ann", (_, _) -> {}))
                 .hasMessageContaining("abandoned");
     }
 
@@ -133,6 +136,7 @@ class SchemaMigrationTest {
 
         test.graph
                 .load(
+                        TRUSTED,
                         LoadRequest.of(
                                 MAIN,
                                 List.of(
@@ -150,7 +154,7 @@ class SchemaMigrationTest {
         test.migrate(MAIN, SCHEMA);
         var head = test.graph.head(MAIN);
 
-        test.graph.completeSchema(MAIN, 2, "ann", (_, _) -> {});
+        test.graph.completeSchema(TRUSTED, MAIN, 2, "ann", (_, _) -> {});
 
         assertThat(test.graph.head(MAIN)).isEqualTo(head);
     }
@@ -191,9 +195,11 @@ class SchemaMigrationTest {
                     .containsExactly("Knows[bob]->[ann]", "Person[ann].mail");
         }
         MergeRequest request = MergeRequest.of("dev", MAIN, "ann");
-        assertThat(test.graph.merge(request.otherwise(new MergeRequest.Resolution.Theirs())))
+        assertThat(
+                        test.graph.merge(
+                                TRUSTED, request.otherwise(new MergeRequest.Resolution.Theirs())))
                 .isInstanceOf(MergeOutcome.Rejected.class);
-        assertThat(test.graph.merge(request.otherwise(new MergeRequest.Resolution.Ours())))
+        assertThat(test.graph.merge(TRUSTED, request.otherwise(new MergeRequest.Resolution.Ours())))
                 .isInstanceOf(MergeOutcome.Merged.class);
         assertThat(test.state(MAIN)).containsEntry("Person[ann]", "{age=31, name=ann}");
     }
@@ -224,12 +230,13 @@ class SchemaMigrationTest {
     }
 
     private MergeOutcome pick(Source source, CommitTimestamp commit) {
-        return test.graph.merge(MergeRequest.of(commit.toString(), MAIN, "ann").source(source));
+        return test.graph.merge(
+                TRUSTED, MergeRequest.of(commit.toString(), MAIN, "ann").source(source));
     }
 
     private void restore(String branch, CommitTimestamp commit) {
         var request = MergeRequest.RevertTo.of(branch, new ViewAddress.AtCommit(commit), "ann");
-        test.graph.revertTo(request, _ -> {}).orThrow();
+        test.graph.revertTo(TRUSTED, request, _ -> {}).orThrow();
     }
 
     @Test
@@ -340,7 +347,7 @@ class SchemaMigrationTest {
     }
 
     private MergeOutcome takeBase(MergeRequest request) {
-        return test.graph.merge(request.otherwise(new MergeRequest.Resolution.Base()));
+        return test.graph.merge(TRUSTED, request.otherwise(new MergeRequest.Resolution.Base()));
     }
 
     @Test
@@ -368,7 +375,7 @@ class SchemaMigrationTest {
         assertThatThrownBy(() -> merge(MAIN, "dev")).hasMessageContaining("values would be lost");
 
         var revert = MergeRequest.of(test.graph.head("dev").toString(), "dev", "ann");
-        var _ = test.graph.merge(revert.source(Source.REVERT));
+        var _ = test.graph.merge(TRUSTED, revert.source(Source.REVERT));
         assertThat(merge("dev", MAIN)).isInstanceOf(MergeOutcome.Merged.class);
         assertThat(test.property(MAIN, "ann", "size")).isEqualTo("1");
     }

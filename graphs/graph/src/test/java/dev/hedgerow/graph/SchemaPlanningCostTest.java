@@ -1,5 +1,6 @@
 package dev.hedgerow.graph;
 
+import static dev.hedgerow.graph.CommitPolicy.TRUSTED;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.hedgerow.graph.storage.GraphKeys;
@@ -31,8 +32,8 @@ class SchemaPlanningCostTest {
     private static Schema apply(TestGraph test, Graph graph, String branch, String text) {
         Schema schema = Schemas.parse("s.pg", text);
         var _ =
-                test.store.transact(
-                        tx -> graph.changeSchema(tx, branch, schema, Optional.empty(), "ann"));
+                test.store.transact(tx ->
+                        graph.changeSchema(TRUSTED, tx, branch, schema, Optional.empty(), "ann"));
         try (var view = graph.view(new ViewAddress.Head(branch))) {
             return view.schema();
         }
@@ -56,7 +57,12 @@ class SchemaPlanningCostTest {
         var _ =
                 test.store.transact(tx ->
                         cold.changeSchema(
-                                reads.counting(tx), branch, schema, Optional.empty(), "ann"));
+                                TRUSTED,
+                                reads.counting(tx),
+                                branch,
+                                schema,
+                                Optional.empty(),
+                                "ann"));
         return (long) reads.take() + test.store.takeReads();
     }
 

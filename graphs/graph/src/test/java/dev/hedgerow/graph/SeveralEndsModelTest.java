@@ -1,5 +1,6 @@
 package dev.hedgerow.graph;
 
+import static dev.hedgerow.graph.CommitPolicy.TRUSTED;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -121,7 +122,7 @@ class SeveralEndsModelTest {
     private static void apply(TestGraph test, String branch, String schema) {
         test.store.transact(tx ->
                 test.graph.changeSchema(
-                        tx, branch, Schemas.parse("s", schema), Optional.empty(), "ann"));
+                        TRUSTED, tx, branch, Schemas.parse("s", schema), Optional.empty(), "ann"));
     }
 
     /** Adds or removes a few facts, as a mutation or as a load. */
@@ -159,8 +160,9 @@ class SeveralEndsModelTest {
         }
         WriteOutcome outcome =
                 random.nextBoolean()
-                        ? test.graph.write(WriteRequest.of(branch, rows, "ann"))
+                        ? test.graph.write(TRUSTED, WriteRequest.of(branch, rows, "ann"))
                         : test.graph.load(
+                                TRUSTED,
                                 LoadRequest.of(branch, List.of(RowSource.of("ops", rows)), "ann"));
         boolean valid = isValid(after);
         assertThat(outcome instanceof WriteOutcome.Committed)
@@ -202,7 +204,8 @@ class SeveralEndsModelTest {
                                         link.from().type().equals("Person")
                                                 && link.to().type().equals("Post")));
         both.removeIf(fact -> base.contains(fact) && differing.contains(fact));
-        MergeOutcome outcome = test.graph.merge(MergeRequest.of(branch, Branch.MAIN, "ann"));
+        MergeOutcome outcome =
+                test.graph.merge(TRUSTED, MergeRequest.of(branch, Branch.MAIN, "ann"));
         boolean merged =
                 outcome instanceof MergeOutcome.Merged || outcome instanceof MergeOutcome.UpToDate;
         assertThat(merged).as("%s", outcome).isEqualTo(isValid(both));
@@ -222,7 +225,7 @@ class SeveralEndsModelTest {
                             new ByteArrayInputStream(bytes.toByteArray()),
                             "export",
                             OptionalLong.empty());
-            copy.graph.load(LoadRequest.of(Branch.MAIN, List.of(rows), "ann")).orThrow();
+            copy.graph.load(TRUSTED, LoadRequest.of(Branch.MAIN, List.of(rows), "ann")).orThrow();
             assertThat(facts(copy, Branch.MAIN)).isEqualTo(facts(test, Branch.MAIN));
         }
     }
@@ -243,6 +246,7 @@ class SeveralEndsModelTest {
                 exportLoadsTheSameFacts(test, folder.resolve("copy" + play));
                 test.graph
                         .revertTo(
+                                TRUSTED,
                                 MergeRequest.RevertTo.of(
                                         Branch.MAIN, new ViewAddress.AtCommit(commit), "ann"),
                                 _ -> {})
@@ -266,7 +270,7 @@ class SeveralEndsModelTest {
     @Test
     void endsThatTwoBranchesAddAreMergedIntoOneDeclaration() {
         try (var test = diverged(SCHEMA + VIDEO, SCHEMA + VIDEO.replace("Video", "Photo"))) {
-            assertThat(test.graph.merge(MergeRequest.of("dev", Branch.MAIN, "ann")))
+            assertThat(test.graph.merge(TRUSTED, MergeRequest.of("dev", Branch.MAIN, "ann")))
                     .isInstanceOf(MergeOutcome.Merged.class);
             assertThat(test.graph.schema(Branch.MAIN).declarations())
                     .singleElement()
@@ -284,11 +288,11 @@ class SeveralEndsModelTest {
     void endThatMissesAChangeOfTheOtherBranchIsNotMerged(String change) {
         try (var test = diverged(SCHEMA + change, SCHEMA + VIDEO)) {
             var request = MergeRequest.of("dev", Branch.MAIN, "ann");
-            assertThatThrownBy(() -> test.graph.merge(request))
+            assertThatThrownBy(() -> test.graph.merge(TRUSTED, request))
                     .hasMessageContaining("apply the same schema to both");
             apply(test, "dev", SCHEMA + change + "\n" + VIDEO);
             apply(test, Branch.MAIN, SCHEMA + change + "\n" + VIDEO);
-            assertThat(test.graph.merge(request)).isInstanceOf(MergeOutcome.Merged.class);
+            assertThat(test.graph.merge(TRUSTED, request)).isInstanceOf(MergeOutcome.Merged.class);
         }
     }
 }

@@ -1,5 +1,6 @@
 package dev.hedgerow.graph;
 
+import static dev.hedgerow.graph.CommitPolicy.TRUSTED;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.hedgerow.files.Row;
@@ -74,11 +75,16 @@ final class SlowConversionTest {
             var schema = Schemas.parse("s.pg", SCHEMA.formatted("@convert(\"777\")"));
             SchemaMigrationResult change =
                     test.store.transact(tx ->
-                            graph.changeSchema(tx, Branch.MAIN, schema, Optional.empty(), "ann"));
+                            graph.changeSchema(
+                                    TRUSTED, tx, Branch.MAIN, schema, Optional.empty(), "ann"));
 
             var committed = new ArrayList<Long>();
             graph.completeSchema(
-                    Branch.MAIN, change.version(), "ann", (rows, _) -> committed.add(rows));
+                    TRUSTED,
+                    Branch.MAIN,
+                    change.version(),
+                    "ann",
+                    (rows, _) -> committed.add(rows));
 
             try (GraphView view = graph.view(new ViewAddress.Head(Branch.MAIN))) {
                 assertThat(TestGraph.state(view).values())

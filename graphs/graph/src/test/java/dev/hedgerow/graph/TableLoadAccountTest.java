@@ -1,5 +1,6 @@
 package dev.hedgerow.graph;
 
+import static dev.hedgerow.graph.CommitPolicy.TRUSTED;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.hedgerow.files.Csv;
@@ -82,7 +83,7 @@ final class TableLoadAccountTest {
         var tables = new LoadRequest.Tables(keys, List.of(source.name()));
         var request = LoadRequest.of("main", List.of(source), "ann").ofTables(Optional.of(tables));
         var account = new Account();
-        var _ = account.bind(() -> test.graph.load(request).orThrow());
+        var _ = account.bind(() -> test.graph.load(TRUSTED, request).orThrow());
         return account;
     }
 
@@ -97,7 +98,9 @@ final class TableLoadAccountTest {
         var _ = loadNodes(NODES + 100);
         var account = new Account();
 
-        var _ = account.bind(() -> test.graph.merge(MergeRequest.of("main", "old", "ann")));
+        var _ =
+                account.bind(
+                        () -> test.graph.merge(TRUSTED, MergeRequest.of("main", "old", "ann")));
 
         assertThat(account.checkpoints).isGreaterThanOrEqualTo(100);
     }

@@ -1,5 +1,6 @@
 package dev.hedgerow.graph;
 
+import static dev.hedgerow.graph.CommitPolicy.TRUSTED;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.hedgerow.files.Row;
@@ -145,7 +146,7 @@ public final class TestGraph implements AutoCloseable {
     }
 
     WriteOutcome writeTo(String branch, Row... rows) {
-        return graph.write(WriteRequest.of(branch, List.of(rows), "ann"));
+        return graph.write(TRUSTED, WriteRequest.of(branch, List.of(rows), "ann"));
     }
 
     public Committed commit(Row... rows) {
@@ -199,14 +200,19 @@ public final class TestGraph implements AutoCloseable {
     SchemaMigrationResult begin(String branch, String schema) {
         return store.transact(tx ->
                 graph.changeSchema(
-                        tx, branch, Schemas.parse("s.pg", schema), Optional.empty(), "ann"));
+                        TRUSTED,
+                        tx,
+                        branch,
+                        Schemas.parse("s.pg", schema),
+                        Optional.empty(),
+                        "ann"));
     }
 
     /** Completes a change as its operation does. */
     void complete(
             String branch, SchemaMigrationResult change, SchemaMigrationResult.Progress progress) {
         try {
-            graph.completeSchema(branch, change.version(), "ann", progress);
+            graph.completeSchema(TRUSTED, branch, change.version(), "ann", progress);
         } catch (HedgerowException e) {
             graph.abandonSchema(branch, change.version());
             throw e;

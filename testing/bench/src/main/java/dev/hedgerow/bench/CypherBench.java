@@ -1,5 +1,7 @@
 package dev.hedgerow.bench;
 
+import static dev.hedgerow.graph.CommitPolicy.TRUSTED;
+
 import dev.hedgerow.columns.GraphVersion;
 import dev.hedgerow.columns.GraphVersions;
 import dev.hedgerow.cypher.Cypher;
@@ -156,7 +158,7 @@ final class CypherBench implements Benchmark {
         }
         try (var input = Files.newInputStream(file)) {
             var source = JsonLines.of(input, "people", OptionalLong.of(Files.size(file)));
-            var _ = graph.load(LoadRequest.of("main", List.of(source), "bench")).orThrow();
+            var _ = graph.load(TRUSTED, LoadRequest.of("main", List.of(source), "bench")).orThrow();
         }
     }
 
@@ -275,7 +277,7 @@ final class CypherBench implements Benchmark {
     }
 
     private long visible(Graph graph, GraphVersions versions, Row row) {
-        var _ = graph.write(WriteRequest.of("main", List.of(row), "bench")).orThrow();
+        var _ = graph.write(TRUSTED, WriteRequest.of("main", List.of(row), "bench")).orThrow();
         long begun = System.nanoTime();
         var _ = versions.get(graph, ViewAddress.MAIN, deadline);
         return System.nanoTime() - begun;

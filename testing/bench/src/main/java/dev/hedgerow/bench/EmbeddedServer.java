@@ -1,5 +1,7 @@
 package dev.hedgerow.bench;
 
+import static dev.hedgerow.graph.CommitPolicy.TRUSTED;
+
 import dev.hedgerow.graph.Graph;
 import dev.hedgerow.graph.Graphs;
 import dev.hedgerow.graph.Graphs.CreateGraph;
@@ -85,7 +87,7 @@ final class EmbeddedServer implements AutoCloseable {
     /** Loads JSON Lines as one commit. */
     void load(Graph graph, String lines) {
         var request = LoadRequest.of("main", List.of(SocialGraph.source(lines)), "bench");
-        var _ = graph.load(request).orThrow();
+        var _ = graph.load(TRUSTED, request).orThrow();
     }
 
     QueryAnswer query(Graph graph, String cypher, Map<String, @Nullable Object> parameters) {
@@ -104,7 +106,8 @@ final class EmbeddedServer implements AutoCloseable {
                 queries.begin(graph, ViewAddress.MAIN, GraphTransaction.Options.of(request))) {
             var _ =
                     transaction.answer(
-                            request, _ -> new WriteAccess.Author("bench", "", Optional.empty()));
+                            request,
+                            _ -> new WriteAccess.Author(TRUSTED, "bench", "", Optional.empty()));
         }
     }
 

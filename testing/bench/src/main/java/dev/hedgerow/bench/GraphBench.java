@@ -1,5 +1,7 @@
 package dev.hedgerow.bench;
 
+import static dev.hedgerow.graph.CommitPolicy.TRUSTED;
+
 import dev.hedgerow.files.Row;
 import dev.hedgerow.graph.CreateBranch;
 import dev.hedgerow.graph.Graph;
@@ -60,7 +62,7 @@ final class GraphBench implements Benchmark {
         long cpu = Memory.processorNanos();
         long begin = System.nanoTime();
         var request = LoadRequest.of("main", List.of(SocialGraph.source(lines)), "bench");
-        long rows = graph.load(request).orThrow().counts().total();
+        long rows = graph.load(TRUSTED, request).orThrow().counts().total();
         double millis = (System.nanoTime() - begin) / 1e6;
         report.line(
                 "load of JSON Lines, %,d nodes and %,d edges in one commit: %.0f ms, %.0f rows/s,"
@@ -80,7 +82,7 @@ final class GraphBench implements Benchmark {
         for (int i = 0; i <= LOADS; i++) {
             Graph graph = graphs.create(flights.graph("flights" + i));
             long begin = System.nanoTime();
-            rows = graph.load(flights.load()).orThrow().counts().total();
+            rows = graph.load(TRUSTED, flights.load()).orThrow().counts().total();
             nanos.add(System.nanoTime() - begin);
         }
         var latencySamples = new LatencySamples(nanos.subList(1, nanos.size()));
@@ -137,7 +139,10 @@ final class GraphBench implements Benchmark {
         Graph graph = graphs.create(SocialGraph.graph("branches"));
         var socialGraph = new SocialGraph(NODES, 1);
         String lines = socialGraph.nodes(0, NODES);
-        var _ = graph.load(LoadRequest.of("main", List.of(SocialGraph.source(lines)), "bench"));
+        var _ =
+                graph.load(
+                        TRUSTED,
+                        LoadRequest.of("main", List.of(SocialGraph.source(lines)), "bench"));
         var creation =
                 LatencySamples.of(
                         BRANCHES, i -> graph.createBranch(CreateBranch.of("b" + i, "bench")));
@@ -148,7 +153,7 @@ final class GraphBench implements Benchmark {
             change(graph, branch, i * CHANGED, 100 + i);
             commit(graph, NODES + i);
             long begin = System.nanoTime();
-            var outcome = graph.merge(MergeRequest.of(branch, "main", "bench"));
+            var outcome = graph.merge(TRUSTED, MergeRequest.of(branch, "main", "bench"));
             nanos.add(System.nanoTime() - begin);
             if (!(outcome instanceof MergeOutcome.Merged)) {
                 throw new IllegalStateException("not merged: " + outcome);
@@ -165,12 +170,15 @@ final class GraphBench implements Benchmark {
         for (int id = from; id < from + CHANGED; id++) {
             rows.add(SocialGraph.person(id, age));
         }
-        var _ = graph.write(WriteRequest.of(branch, rows, "bench")).orThrow();
+        var _ = graph.write(TRUSTED, WriteRequest.of(branch, rows, "bench")).orThrow();
     }
 
     private static void commit(Graph graph, long id) {
         var _ =
-                graph.write(WriteRequest.of("main", List.of(SocialGraph.person(id, 30)), "bench"))
+                graph.write(
+                                TRUSTED,
+                                WriteRequest.of(
+                                        "main", List.of(SocialGraph.person(id, 30)), "bench"))
                         .orThrow();
     }
 }

@@ -1,5 +1,7 @@
 package dev.hedgerow.bench;
 
+import static dev.hedgerow.graph.CommitPolicy.TRUSTED;
+
 import dev.hedgerow.files.JsonLines;
 import dev.hedgerow.files.Row;
 import dev.hedgerow.files.RowOperation;
@@ -58,7 +60,7 @@ final class LargeGraphBench implements Benchmark {
             report.doing("load of %,d relationships", LARGE * DEGREE);
             Graph graph = server.create(SocialGraph.graph("large"));
             var source = new SocialGraph(LARGE, DEGREE).source();
-            var _ = graph.load(LoadRequest.of("main", List.of(source), "bench")).orThrow();
+            var _ = graph.load(TRUSTED, LoadRequest.of("main", List.of(source), "bench")).orThrow();
             queries(server, "in memory", report);
         }
         for (String start : List.of("in a file", "in a file, after a restart")) {
@@ -88,7 +90,7 @@ final class LargeGraphBench implements Benchmark {
         var source =
                 JsonLines.of(
                         new ByteArrayInputStream(bytes), "people", OptionalLong.of(bytes.length));
-        var _ = graph.load(LoadRequest.of("main", List.of(source), "bench")).orThrow();
+        var _ = graph.load(TRUSTED, LoadRequest.of("main", List.of(source), "bench")).orThrow();
         String count = "MATCH (:Person {number: 0})<-[f:Follows]-() RETURN count(f)";
         report.line("followers: %s", server.query(graph, count, Map.of()).rows());
         var kinds = List.of("one property", "a new node", "a deleted node", "a new relationship");
@@ -96,7 +98,9 @@ final class LargeGraphBench implements Benchmark {
             var nanos = new long[COMMITS];
             for (int i = 0; i < COMMITS; i++) {
                 Row row = row(kind, i);
-                var _ = graph.write(WriteRequest.of("main", List.of(row), "bench")).orThrow();
+                var _ =
+                        graph.write(TRUSTED, WriteRequest.of("main", List.of(row), "bench"))
+                                .orThrow();
                 long begun = System.nanoTime();
                 var _ = server.query(graph, "RETURN 1", Map.of());
                 nanos[i] = System.nanoTime() - begun;

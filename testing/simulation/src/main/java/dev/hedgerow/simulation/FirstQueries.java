@@ -1,5 +1,7 @@
 package dev.hedgerow.simulation;
 
+import static dev.hedgerow.graph.CommitPolicy.TRUSTED;
+
 import dev.hedgerow.graph.Graphs;
 import dev.hedgerow.graph.Graphs.CreateGraph;
 import dev.hedgerow.graph.ViewAddress;
@@ -39,7 +41,7 @@ public final class FirstQueries {
                             new Queries.Settings(
                                     BYTES, Optional.empty(), BYTES, 1, Duration.ofDays(1)),
                             environment);
-            var author = new WriteAccess.Author("first", "", Optional.empty());
+            var author = new WriteAccess.Author(TRUSTED, "first", "", Optional.empty());
             for (QueryRequest request : requests) {
                 try (var transaction =
                         queries.begin(

@@ -1,5 +1,6 @@
 package dev.hedgerow.columns.reference;
 
+import static dev.hedgerow.graph.CommitPolicy.TRUSTED;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.hedgerow.columns.GraphVersions;
@@ -86,10 +87,10 @@ class RandomQueriesTest {
                                         "ann"));
         var versions = new GraphVersions(environment.clock(), 64 << 20);
         if (changed) {
-            graph.write(WriteRequest.of("main", random.formerRows(), "ann")).orThrow();
+            graph.write(TRUSTED, WriteRequest.of("main", random.formerRows(), "ann")).orThrow();
             assertThat(data(versions, graph)).isNotNull();
         }
-        graph.write(WriteRequest.of("main", random.rows(changed), "ann")).orThrow();
+        graph.write(TRUSTED, WriteRequest.of("main", random.rows(changed), "ann")).orThrow();
         return data(versions, graph);
     }
 

@@ -1,5 +1,6 @@
 package dev.hedgerow.columns.reference;
 
+import static dev.hedgerow.graph.CommitPolicy.TRUSTED;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.hedgerow.columns.GraphVersions;
@@ -112,7 +113,7 @@ class RewritesTest {
                                         "test.pg",
                                         "ann"));
         for (var part : rows.rows().stream().gather(Gatherers.windowFixed(5_000)).toList()) {
-            graph.write(WriteRequest.of("main", part, "ann")).orThrow();
+            graph.write(TRUSTED, WriteRequest.of("main", part, "ann")).orThrow();
         }
         return new GraphVersions(environment.clock(), 64 << 20)
                 .get(graph, ViewAddress.MAIN, environment.clock().deadline(Duration.ofMinutes(1)))

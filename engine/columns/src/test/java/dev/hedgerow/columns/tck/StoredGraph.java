@@ -1,5 +1,7 @@
 package dev.hedgerow.columns.tck;
 
+import static dev.hedgerow.graph.CommitPolicy.TRUSTED;
+
 import dev.hedgerow.columns.GraphVersion;
 import dev.hedgerow.columns.GraphVersions;
 import dev.hedgerow.columns.WritableVersion;
@@ -130,6 +132,7 @@ final class StoredGraph implements ScenarioGraph {
         int schema = changes.version().schema().version();
         var _ =
                 graph.commit(
+                                TRUSTED,
                                 new Statement.Write(
                                         statement,
                                         "main",

@@ -1,5 +1,7 @@
 package dev.hedgerow.database.host;
 
+import static dev.hedgerow.graph.CommitPolicy.TRUSTED;
+
 import dev.hedgerow.graph.Graph;
 import dev.hedgerow.graph.Graphs;
 import dev.hedgerow.graph.SchemaMigrationResult;
@@ -156,6 +158,7 @@ public final class ApplySchema implements OperationType<ApplySchema.Request> {
                 () -> {
                     SchemaMigrationResult changed =
                             graph.changeSchema(
+                                    TRUSTED,
                                     tx,
                                     request.branch(),
                                     requested,
@@ -205,6 +208,7 @@ public final class ApplySchema implements OperationType<ApplySchema.Request> {
                                 "migrate",
                                 () -> {
                                     graph.completeSchema(
+                                            TRUSTED,
                                             branch,
                                             changed.version(),
                                             steps.origin().actor(),
@@ -266,7 +270,12 @@ public final class ApplySchema implements OperationType<ApplySchema.Request> {
                             request.allowDataLoss()
                                     ? dropHard(tx, graph, request, steps)
                                     : graph.changeSchema(
-                                            tx, request.branch(), requested, ifVersion, actor);
+                                            TRUSTED,
+                                            tx,
+                                            request.branch(),
+                                            requested,
+                                            ifVersion,
+                                            actor);
                     return unfinished
                             .find(tx, this, request.graph(), request.branch(), changed.before())
                             .map(earlier -> together(earlier, changed))
@@ -287,7 +296,12 @@ public final class ApplySchema implements OperationType<ApplySchema.Request> {
         // a merge in between would make it another plan
         int version = request.ifVersion() == 0 ? plan.version() : request.ifVersion();
         return graph.changeSchema(
-                tx, request.branch(), requested, Optional.of(version), steps.origin().actor());
+                TRUSTED,
+                tx,
+                request.branch(),
+                requested,
+                Optional.of(version),
+                steps.origin().actor());
     }
 
     /** The steps that read or hide rows. */

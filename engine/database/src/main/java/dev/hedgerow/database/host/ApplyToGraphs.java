@@ -1,5 +1,6 @@
 package dev.hedgerow.database.host;
 
+import dev.hedgerow.graph.CommitPolicy;
 import dev.hedgerow.graph.Graph;
 import dev.hedgerow.graph.Graph.CatalogEntry;
 import dev.hedgerow.graph.Graphs;
@@ -259,11 +260,17 @@ public final class ApplyToGraphs implements OperationType<ApplyToGraphs.Request>
      * #settleIndexes}.
      */
     public static void changeSchema(
-            Store store, Graph graph, String branch, Schema schema, Steps steps) {
+            CommitPolicy policy,
+            Store store,
+            Graph graph,
+            String branch,
+            Schema schema,
+            Steps steps) {
         String actor = steps.origin().actor();
         int version =
                 store.transact(tx ->
-                                graph.changeSchema(tx, branch, schema, Optional.empty(), actor))
+                                graph.changeSchema(
+                                        policy, tx, branch, schema, Optional.empty(), actor))
                         .version();
         ApplySchema.abandonOnFailure(
                 graph,
@@ -271,7 +278,11 @@ public final class ApplyToGraphs implements OperationType<ApplyToGraphs.Request>
                 version,
                 () ->
                         graph.completeSchema(
-                                branch, version, actor, (_, _) -> steps.progress().check()));
+                                policy,
+                                branch,
+                                version,
+                                actor,
+                                (_, _) -> steps.progress().check()));
     }
 
     /** Does the work that follows the commit of a schema, also for an interrupted run. */

@@ -1,5 +1,6 @@
 package dev.hedgerow.database.host;
 
+import dev.hedgerow.graph.CommitPolicy;
 import dev.hedgerow.graph.Graph;
 import dev.hedgerow.graph.Graphs;
 import dev.hedgerow.graph.SchemaMigrationResult;
@@ -195,6 +196,7 @@ public final class ChangeRule implements OperationType<ChangeRule.Request> {
                                     tx, graph, request.branch(), request.created());
                             Schema current = graph.schema(request.branch());
                             return graph.changeSchema(
+                                    CommitPolicy.TRUSTED,
                                     tx,
                                     request.branch(),
                                     RuleEdit.apply(request.edits(), current).orElse(current),

@@ -2,7 +2,7 @@ package dev.hedgerow.database.host;
 
 import dev.hedgerow.cypher.Cancellation;
 import dev.hedgerow.cypher.SchemaRule.Command;
-import dev.hedgerow.graph.CommitCondition;
+import dev.hedgerow.graph.CommitPolicy;
 import dev.hedgerow.graph.Counts;
 import dev.hedgerow.graph.Graph;
 import dev.hedgerow.graph.IdempotencyKey;
@@ -67,6 +67,7 @@ public final class CheckedTransaction implements AutoCloseable {
             "A database command, or a procedure that changes branches, must be the only statement in"
                     + " its transaction.";
 
+    private final CommitPolicy policy;
     private final Engine engine;
     private final Access access;
     private final Commands commands;
@@ -181,9 +182,21 @@ public final class CheckedTransaction implements AutoCloseable {
      */
     public record Statement(QueryStream stream, Optional<Command> applied) {}
 
+    /**
+     * @param policy for its commits of rows, to which it adds the checks of the branch and the
+     *     access
+     */
     public CheckedTransaction(
-            Engine engine, Access access, Graph graph, ViewAddress at, Settings settings) {
+            CommitPolicy policy,
+            Engine engine,
+            Access access,
+            Graph graph,
+            ViewAddress at,
+            Settings settings) {
         this.dependencies = new Dependencies(engine, access, graph, at);
+        this.policy =
+                policy.and(dependencies::checkBranch)
+                        .and(tx -> access.confirmCommit(tx, graph, at.toString()));
         this.access = access;
         this.engine = engine;
         this.commands = new Commands(engine.changeRule(), engine.queries());
@@ -500,23 +513,14 @@ public final class CheckedTransaction implements AutoCloseable {
         return Optional.ofNullable(endReason).filter(_ -> !hasChangedBranches).map(this::reported);
     }
 
-    /**
-     * Guards the commits of the work, and reports the watchdog's reason in place of its
-     * cancellation.
-     */
+    /** Watches the work, and reports the watchdog's reason in place of its cancellation. */
     private <T> T guarded(Supplier<T> work) {
         // Nobody may ever read the rows of a request, so it is watched only while it runs.
         if (isRequest()) {
             engine.watchdog().add(this);
         }
         try {
-            return new CommitCondition(
-                            graph.id(),
-                            tx -> {
-                                dependencies.checkBranch(tx);
-                                access.confirmCommit(tx, graph, at.toString());
-                            })
-                    .during(work);
+            return work.get();
         } catch (HedgerowException e) {
             throw e.failure() == Failure.CANCELLED
                     ? ended().or(() -> settings.cancellation().reason().map(this::reported))
@@ -563,6 +567,7 @@ public final class CheckedTransaction implements AutoCloseable {
                         .map(text ->
                                 new IdempotencyKey(text, engine.environment().clock().instant()));
         return new WriteAccess.Author(
+                policy,
                 access.origin().actor(),
                 settings.message().or(() -> firstWrite).orElse(""),
                 key,

@@ -4,6 +4,7 @@ import com.google.errorprone.annotations.concurrent.GuardedBy;
 import dev.hedgerow.cells.Cells;
 import dev.hedgerow.columns.CypherExpressions;
 import dev.hedgerow.graph.Branch;
+import dev.hedgerow.graph.CommitPolicy;
 import dev.hedgerow.graph.Graph;
 import dev.hedgerow.graph.GraphView;
 import dev.hedgerow.graph.Graphs;
@@ -267,7 +268,10 @@ public final class Engine {
      * has a deadline.
      */
     public <T> T preview(Origin origin, String account, Graph graph, Supplier<T> work) {
-        return queries.run(new Queries.Task(origin, account, graph.id(), "preview", true), work);
+        return queries.run(
+                new Queries.Task(origin, account, graph.id(), "preview", true),
+                CommitPolicy.READ_ONLY,
+                _ -> work.get());
     }
 
     /**
@@ -293,6 +297,7 @@ public final class Engine {
      * @param progress an exception from it ends a large merge, and nothing is written
      */
     public MergeOutcome merge(
+            CommitPolicy policy,
             Origin origin,
             String account,
             Graph graph,
@@ -313,7 +318,8 @@ public final class Engine {
                                                 graph.id(),
                                                 request.source().verb(),
                                                 false),
-                                        () -> graph.merge(request, run.and(progress))));
+                                        policy,
+                                        listed -> graph.merge(listed, request, run.and(progress))));
         if (outcome instanceof MergeOutcome.Merged merged) {
             queries.merged(graph, request.into(), merged);
         }
@@ -334,7 +340,7 @@ public final class Engine {
 
     /** Merges the duplicates of a branch with their counterparts in another one, as one commit. */
     public WriteOutcome.Committed unify(
-            String account, Graph graph, String into, WriteRequest request) {
-        return charged(account, () -> Unification.commit(graph, into, request));
+            CommitPolicy policy, String account, Graph graph, String into, WriteRequest request) {
+        return charged(account, () -> Unification.commit(policy, graph, into, request));
     }
 }

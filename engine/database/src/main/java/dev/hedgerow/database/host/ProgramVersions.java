@@ -1,5 +1,7 @@
 package dev.hedgerow.database.host;
 
+import static dev.hedgerow.graph.CommitPolicy.TRUSTED;
+
 import dev.hedgerow.cypher.Dbms;
 import dev.hedgerow.graph.Branch;
 import dev.hedgerow.graph.CreateBranch;
@@ -44,7 +46,13 @@ record ProgramVersions(Program program, Graph graph) implements VersionControl {
     public Result merge(MergeRequest request, MergeRequest.Progress progress) {
         return Result.of(
                 program.engine()
-                        .merge(program.origin(), program.account(), graph, request, progress));
+                        .merge(
+                                TRUSTED,
+                                program.origin(),
+                                program.account(),
+                                graph,
+                                request,
+                                progress));
     }
 
     private static HedgerowException onlyInNodes(String feature) {

@@ -3,6 +3,7 @@ package dev.hedgerow.database.host;
 import dev.hedgerow.files.Row;
 import dev.hedgerow.files.RowOperation;
 import dev.hedgerow.files.SourceLocation;
+import dev.hedgerow.graph.CommitPolicy;
 import dev.hedgerow.graph.Counts;
 import dev.hedgerow.graph.Edge;
 import dev.hedgerow.graph.EntityKey;
@@ -81,7 +82,8 @@ final class Unification {
      * @param request of the merged branch; its rows are ignored
      * @return without counts if there are none
      */
-    public static WriteOutcome.Committed commit(Graph graph, String into, WriteRequest request) {
+    public static WriteOutcome.Committed commit(
+            CommitPolicy policy, Graph graph, String into, WriteRequest request) {
         String act = "unify with " + into;
         return request.idempotencyKey()
                 .flatMap(key -> graph.replay(key, request.branch(), act))
@@ -94,6 +96,7 @@ final class Unification {
                     return found.rows.isEmpty()
                             ? new WriteOutcome.Committed(found.head, Counts.NONE, false)
                             : graph.write(
+                                            policy,
                                             new WriteRequest(
                                                             request.branch(),
                                                             found.rows,

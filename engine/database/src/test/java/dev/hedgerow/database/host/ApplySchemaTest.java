@@ -1,5 +1,6 @@
 package dev.hedgerow.database.host;
 
+import static dev.hedgerow.graph.CommitPolicy.TRUSTED;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.hedgerow.files.Row;
@@ -99,7 +100,7 @@ class ApplySchemaTest {
             for (int i = 0; i < people; i++) {
                 rows.add(person(Map.of("name", "p" + i, "age", i)));
             }
-            graph.write(WriteRequest.of(Branch.MAIN, rows, "ann")).orThrow();
+            graph.write(TRUSTED, WriteRequest.of(Branch.MAIN, rows, "ann")).orThrow();
         }
 
         /** Opens the store again. The disks of a replicated one are not ours. */
@@ -112,7 +113,7 @@ class ApplySchemaTest {
         }
 
         WriteOutcome write(Row... rows) {
-            return graph.write(WriteRequest.of(Branch.MAIN, List.of(rows), "bob"));
+            return graph.write(TRUSTED, WriteRequest.of(Branch.MAIN, List.of(rows), "bob"));
         }
 
         OperationId begin(String schema) {
@@ -414,6 +415,7 @@ class ApplySchemaTest {
         String property = version == 1 ? "age" : "years";
         WriteOutcome written =
                 site.graph.write(
+                        TRUSTED,
                         WriteRequest.of(
                                 Branch.MAIN,
                                 List.of(
@@ -490,6 +492,7 @@ class ApplySchemaTest {
             assertThat(ended.fault().orElseThrow().sentence()).contains("Person[p21]");
             assertThat(
                             site.graph.write(
+                                    TRUSTED,
                                     WriteRequest.of(
                                             Branch.MAIN,
                                             List.of(person(Map.of("name", "old", "age", 3_000))),

@@ -1,5 +1,6 @@
 package dev.hedgerow.database.host;
 
+import static dev.hedgerow.graph.CommitPolicy.TRUSTED;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -7,6 +8,7 @@ import dev.hedgerow.files.Row;
 import dev.hedgerow.files.RowOperation;
 import dev.hedgerow.files.SourceLocation;
 import dev.hedgerow.graph.Branch;
+import dev.hedgerow.graph.CommitPolicy;
 import dev.hedgerow.graph.Graph;
 import dev.hedgerow.graph.Graphs;
 import dev.hedgerow.graph.Graphs.CreateGraph;
@@ -34,6 +36,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Consumer;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
@@ -68,12 +71,13 @@ class ApplyToGraphsTest {
             boolean isPending = isPending(id);
             if (isPending) {
                 graph.migrate(
-                        Branch.MAIN,
-                        List.of(),
-                        new Migration(1, "1.pg", "sum"),
+                        TRUSTED,
+                        new CommitPolicy.Step(
+                                Branch.MAIN, List.of(), new Migration(1, "1.pg", "sum")),
                         "ann",
-                        () ->
+                        policy ->
                                 ApplyToGraphs.changeSchema(
+                                        policy,
                                         store,
                                         graph,
                                         Branch.MAIN,
@@ -113,7 +117,7 @@ class ApplyToGraphsTest {
                             Optional.empty(),
                             Map.of("name", "ann", "age", age));
             graphs.create(new CreateGraph("default", name, schema, "people.pg", "ann"))
-                    .write(WriteRequest.of(Branch.MAIN, List.of(row), "ann"))
+                    .write(TRUSTED, WriteRequest.of(Branch.MAIN, List.of(row), "ann"))
                     .orThrow();
         }
 
@@ -197,19 +201,21 @@ class ApplyToGraphsTest {
         try (var site = new Site()) {
             Graph graph =
                     site.graphs.open(site.graphs.list("default", Optional.empty(), 1).getFirst());
-            var migration = new Migration(1, "1.pg", "sum");
-            graph.migrate(Branch.MAIN, List.of(), migration, "ann", () -> {});
-            Runnable work =
-                    () ->
+            var migration =
+                    new CommitPolicy.Step(Branch.MAIN, List.of(), new Migration(1, "1.pg", "sum"));
+            graph.migrate(TRUSTED, migration, "ann", _ -> {});
+            Consumer<CommitPolicy> work =
+                    policy ->
                             site.store.transact(tx ->
                                     graph.changeSchema(
+                                            policy,
                                             tx,
                                             Branch.MAIN,
                                             Schemas.parse("1.pg", WIDE),
                                             Optional.empty(),
                                             "bob"));
 
-            assertThatThrownBy(() -> graph.migrate(Branch.MAIN, List.of(), migration, "bob", work))
+            assertThatThrownBy(() -> graph.migrate(TRUSTED, migration, "bob", work))
                     .hasMessageContaining("changed the applied migrations");
             assertThat(graph.schema(Branch.MAIN).version()).isEqualTo(1);
         }

@@ -1,5 +1,6 @@
 package dev.hedgerow.database.host;
 
+import static dev.hedgerow.graph.CommitPolicy.TRUSTED;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.hedgerow.files.Row;
@@ -101,7 +102,9 @@ final class EraseTest {
                             Optional.empty(),
                             Optional.empty(),
                             new LinkedHashMap<>(person));
-            return graph().write(WriteRequest.of(branch, List.of(row), "bob")).orThrow().commit();
+            return graph().write(TRUSTED, WriteRequest.of(branch, List.of(row), "bob"))
+                    .orThrow()
+                    .commit();
         }
 
         List<OperationType<?>> types(Store seen) {

@@ -6,6 +6,7 @@ import dev.hedgerow.columns.PrivateVersions;
 import dev.hedgerow.columns.WritableVersion;
 import dev.hedgerow.graph.ColumnUpdate;
 import dev.hedgerow.graph.Commit;
+import dev.hedgerow.graph.CommitPolicy;
 import dev.hedgerow.graph.EntityKey;
 import dev.hedgerow.graph.Graph;
 import dev.hedgerow.graph.GraphView;
@@ -514,7 +515,7 @@ public final class Workspace implements AutoCloseable {
                         author.idempotencyKey());
         WriteOutcome outcome;
         try {
-            outcome = graph.commit(write);
+            outcome = graph.commit(author.policy(), write);
         } catch (HedgerowException e) {
             if (e.failure() == Failure.TRANSACTION_CONFLICT) {
                 return Optional.empty();
@@ -524,7 +525,7 @@ public final class Workspace implements AutoCloseable {
                     || author.idempotencyKey().isEmpty()) {
                 throw e;
             }
-            outcome = resolveUnknownOutcome(write, e);
+            outcome = resolveUnknownOutcome(author.policy(), write, e);
         }
         if (outcome instanceof WriteOutcome.Conflict || isRetryableRejection(outcome)) {
             return Optional.empty();
@@ -563,11 +564,12 @@ public final class Workspace implements AutoCloseable {
      * With its idempotency key, a commit is either replayed or made for the first time. A bulk load
      * checks its rows before its key, so it can be refused because of its own first commit.
      */
-    private WriteOutcome resolveUnknownOutcome(Statement.Write write, HedgerowException unknown) {
+    private WriteOutcome resolveUnknownOutcome(
+            CommitPolicy policy, Statement.Write write, HedgerowException unknown) {
         Deadline deadline = shared.clock().deadline(LOOKUP_MAX);
         while (!deadline.passed(shared.clock())) {
             try {
-                WriteOutcome outcome = graph.commit(write);
+                WriteOutcome outcome = graph.commit(policy, write);
                 return outcome instanceof Committed
                         ? outcome
                         : graph.replay(

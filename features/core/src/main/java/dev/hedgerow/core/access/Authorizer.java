@@ -594,7 +594,7 @@ public final class Authorizer {
 
     /** For the commits of a request that {@link #commit} has allowed. */
     public CommitGuard guard(Principal principal, Graph graph, String branch) {
-        return new CommitGuard(this, tokens, principal, graph, branch);
+        return new CommitGuard(this, tokens, principal, graph, branch, true);
     }
 
     /**

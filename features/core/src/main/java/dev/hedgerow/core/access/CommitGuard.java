@@ -3,12 +3,11 @@ package dev.hedgerow.core.access;
 import dev.hedgerow.core.catalog.GraphCreation;
 import dev.hedgerow.core.catalog.GraphSettings;
 import dev.hedgerow.graph.Branch;
-import dev.hedgerow.graph.CommitCondition;
+import dev.hedgerow.graph.CommitPolicy;
 import dev.hedgerow.graph.Graph;
 import dev.hedgerow.store.Transaction;
 import java.util.Optional;
 import java.util.function.Consumer;
-import java.util.function.Supplier;
 
 /**
  * Repeats in the transaction of a commit what can have changed since its request was authorized.
@@ -16,23 +15,23 @@ import java.util.function.Supplier;
  *
  * <p>It reads from the snapshot, so that a commit stays within one Raft group. A new protection
  * still conflicts with the commit, which reads the row of its branch.
+ *
+ * @param proposes whether a commit to a standing branch opens its review
  */
 public record CommitGuard(
         Authorizer authorizer,
         AccessTokens tokens,
         Principal principal,
         Graph graph,
-        String branch) {
-    private static final ScopedValue<Boolean> UNPROPOSED = ScopedValue.newInstance();
-
-    /** Runs writes to a standing branch that ask for no review. */
-    public static <T> T withoutProposal(Supplier<T> writes) {
-        return ScopedValue.where(UNPROPOSED, true).call(writes::get);
+        String branch,
+        boolean proposes) {
+    public CommitGuard proposing(boolean other) {
+        return new CommitGuard(authorizer, tokens, principal, graph, branch, other);
     }
 
-    /** Runs writes on this thread. */
-    public <T> T around(Supplier<T> writes) {
-        return new CommitCondition(graph.id(), this::check).during(writes);
+    /** For a write of rows. */
+    public CommitPolicy ofRows() {
+        return CommitPolicy.of(this::check);
     }
 
     /**
@@ -55,7 +54,7 @@ public record CommitGuard(
                             tx.snapshot(), principal, "write", graph.entry(), branch);
                 });
         if (!branch.equals(Branch.MAIN)
-                && !UNPROPOSED.isBound()
+                && proposes
                 && GraphSettings.standingFor(tx.snapshot(), graph.id(), branch).isPresent()) {
             authorizer.proposer().accept(this, tx);
         }
@@ -79,14 +78,14 @@ public record CommitGuard(
     }
 
     /** For a merge or revert, after its changes. */
-    public Consumer<Transaction> ofMerge() {
-        return ofSchema().andThen(this::check);
+    public CommitPolicy ofMerge() {
+        return ofSchema().and(this::check);
     }
 
     /** The same for the merge of a review, which is how a protected branch gets its commits. */
-    public Consumer<Transaction> ofReview() {
+    public CommitPolicy ofReview() {
         return ofSchema()
-                .andThen(tx -> {
+                .and(tx -> {
                     tokens.requireNotRevoked(tx.snapshot(), principal);
                     graph.findBranch(tx.snapshot(), branch)
                             .ifPresent(Branch::requireSupportedProtection);
@@ -94,13 +93,13 @@ public record CommitGuard(
     }
 
     /** The commit may change the schema only if the caller may. */
-    private Consumer<Transaction> ofSchema() {
+    private CommitPolicy ofSchema() {
         Optional<Branch> before =
                 graph.findBranch(branch)
                         .filter(found ->
                                 !Authorizer.allows(
                                         principal, Privilege.SCHEMA, graph.entry(), found));
-        return tx ->
+        return CommitPolicy.of(tx ->
                 before.ifPresent(found -> {
                     if (graph.findBranch(tx, branch).orElseThrow().schemaVersion()
                             != found.schemaVersion()) {
@@ -111,6 +110,6 @@ public record CommitGuard(
                                 graph.entry(),
                                 branch);
                     }
-                });
+                }));
     }
 }

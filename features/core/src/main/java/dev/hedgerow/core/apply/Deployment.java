@@ -13,7 +13,7 @@ import dev.hedgerow.database.host.ApplyToGraphs;
 import dev.hedgerow.database.host.CheckedTransaction;
 import dev.hedgerow.database.host.Engine;
 import dev.hedgerow.files.CypherScript;
-import dev.hedgerow.graph.CommitCondition;
+import dev.hedgerow.graph.CommitPolicy;
 import dev.hedgerow.graph.Graph;
 import dev.hedgerow.graph.ViewAddress;
 import dev.hedgerow.graph.WriteRequest;
@@ -29,6 +29,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Consumer;
 
 /**
  * Brings the branches of graphs up to date, with the checks that the caller's own requests would
@@ -102,30 +103,27 @@ final class Deployment implements ApplyToGraphs.Change {
         if (Authorizer.mayCommit(caller, graph, branch)) {
             ApplyToGraphs.settleIndexes(graph, branch, steps);
         }
-        return isPending(graph)
-                && new CommitCondition(
-                                id,
-                                tx -> {
-                                    steps.progress().check();
-                                    access.confirmCommit(tx, graph, branch);
-                                })
-                        .during(() -> {
-                            schema.ifPresentOrElse(
-                                    each -> changeSchema(graph, each), () -> deploy(graph));
-                            return true;
-                        });
+        if (!isPending(graph)) {
+            return false;
+        }
+        CommitPolicy policy =
+                CommitPolicy.of(_ -> steps.progress().check())
+                        .and(tx -> access.confirmCommit(tx, graph, branch));
+        schema.ifPresentOrElse(
+                each -> changeSchema(policy, graph, each), () -> deploy(policy, graph));
+        return true;
     }
 
-    private void deploy(Graph graph) {
+    private void deploy(CommitPolicy policy, Graph graph) {
         var applied = new ArrayList<>(graph.migrations(branch));
         for (SourceTree.Step step : tree.pending(applied, graph.schema(branch))) {
-            Runnable work =
+            Consumer<CommitPolicy> work =
                     step.isSchema()
-                            ? () -> changeSchema(graph, step.schema())
-                            : () -> execute(graph, step);
+                            ? recording -> changeSchema(recording, graph, step.schema())
+                            : recording -> execute(recording, graph, step);
+            var migration = new CommitPolicy.Step(branch, applied, step.migration());
             SourceTree.at(
-                    step.file(),
-                    () -> graph.migrate(branch, applied, step.migration(), caller.actor(), work));
+                    step.file(), () -> graph.migrate(policy, migration, caller.actor(), work));
             applied.add(step.migration());
         }
         List<SavedQuery> changed = tree.changedQueries(graph, branch);
@@ -141,6 +139,7 @@ final class Deployment implements ApplyToGraphs.Change {
             var rows = changed.stream().map(GraphQueries::upsert).toList();
             var _ =
                     graph.write(
+                                    policy,
                                     new WriteRequest(
                                             branch,
                                             rows,
@@ -152,14 +151,14 @@ final class Deployment implements ApplyToGraphs.Change {
         }
     }
 
-    private void changeSchema(Graph graph, Schema requested) {
+    private void changeSchema(CommitPolicy policy, Graph graph, Schema requested) {
         access.checkSchemaChange(graph.id(), branch, true);
-        ApplyToGraphs.changeSchema(engine.store(), graph, branch, requested, steps);
+        ApplyToGraphs.changeSchema(policy, engine.store(), graph, branch, requested, steps);
         ApplyToGraphs.settleIndexes(graph, branch, steps);
     }
 
     /** Runs a Cypher migration as one serializable transaction. */
-    private void execute(Graph graph, SourceTree.Step step) {
+    private void execute(CommitPolicy policy, Graph graph, SourceTree.Step step) {
         access.checkCommit(graph.id(), branch);
         List<CypherScript.Statement> statements = CypherScript.read(step.text());
         for (int attempt = 1; ; attempt++) {
@@ -178,7 +177,12 @@ final class Deployment implements ApplyToGraphs.Change {
                                             Optional.empty(), false, true, Optional.empty())));
             try (var transaction =
                     new CheckedTransaction(
-                            engine, access, graph, new ViewAddress.Head(branch), settings)) {
+                            policy,
+                            engine,
+                            access,
+                            graph,
+                            new ViewAddress.Head(branch),
+                            settings)) {
                 for (CypherScript.Statement statement : statements) {
                     var _ =
                             transaction.read(

@@ -23,6 +23,7 @@ import dev.hedgerow.core.stored.GraphQueries;
 import dev.hedgerow.database.host.Engine;
 import dev.hedgerow.database.host.RequestOperation;
 import dev.hedgerow.graph.Commit;
+import dev.hedgerow.graph.CommitPolicy;
 import dev.hedgerow.graph.Counts;
 import dev.hedgerow.graph.Graph;
 import dev.hedgerow.graph.GraphView;
@@ -164,8 +165,7 @@ public final class CommitResource {
             MergeRequest.Progress progress) {
         Graph open = authorizer.commit(principal, REVERT, graph, revert.branch());
         CommitGuard guard = authorizer.guard(principal, open, revert.branch());
-        var inCommit = guard.ofMerge().andThen(guard.unreviewed(REVERT, "to " + to));
-        var request = revert.inCommit(inCommit);
+        CommitPolicy policy = guard.ofMerge().and(guard.unreviewed(REVERT, "to " + to));
         CommitTimestamp head = open.head(revert.branch());
         var reverted =
                 RequestOperation.runIfLarge(
@@ -177,7 +177,9 @@ public final class CommitResource {
                         run ->
                                 engine.charged(
                                                 principal.account(),
-                                                () -> open.revertTo(request, run.and(progress)))
+                                                () ->
+                                                        open.revertTo(
+                                                                policy, revert, run.and(progress)))
                                         .orThrow());
         // Without anything to undo, the outcome names the head, which is not a commit of this
         // revert.

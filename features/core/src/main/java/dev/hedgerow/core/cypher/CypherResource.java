@@ -26,6 +26,7 @@ import dev.hedgerow.database.host.CheckedTransaction.Statement;
 import dev.hedgerow.database.host.Dependencies;
 import dev.hedgerow.database.host.Engine;
 import dev.hedgerow.graph.ClonedGraphs;
+import dev.hedgerow.graph.CommitPolicy;
 import dev.hedgerow.graph.Graph;
 import dev.hedgerow.graph.ViewAddress;
 import dev.hedgerow.kernel.Clock;
@@ -197,6 +198,7 @@ public final class CypherResource {
         QueryAnswer answer;
         try (var transaction =
                 new CheckedTransaction(
+                        CommitPolicy.TRUSTED,
                         engine,
                         databases.access(runner),
                         graph,
@@ -220,8 +222,14 @@ public final class CypherResource {
      * The commit of a statement that another resource has derived from a request.
      *
      * @param act the request, to which the client's idempotency key is bound
+     * @param proposes whether a commit to a standing branch opens its review
      */
-    public record Derived(String message, Optional<String> key, String act) {}
+    public record Derived(
+            String message,
+            Optional<String> key,
+            String act,
+            boolean proposes,
+            CommitPolicy policy) {}
 
     /**
      * Runs a statement that another resource has written, with the rights of the caller.
@@ -245,8 +253,9 @@ public final class CypherResource {
                         commit.map(Derived::message));
         try (var transaction =
                 new CheckedTransaction(
+                        commit.map(Derived::policy).orElse(CommitPolicy.READ_ONLY),
                         engine,
-                        databases.access(principal),
+                        databases.access(principal, commit.filter(Derived::proposes).isPresent()),
                         graph,
                         engine.past(graph, at),
                         settings)) {

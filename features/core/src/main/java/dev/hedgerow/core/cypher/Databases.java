@@ -21,6 +21,7 @@ import dev.hedgerow.database.host.Commands;
 import dev.hedgerow.database.host.Engine;
 import dev.hedgerow.database.host.VersionControl;
 import dev.hedgerow.graph.Branch;
+import dev.hedgerow.graph.CommitPolicy;
 import dev.hedgerow.graph.Graph;
 import dev.hedgerow.graph.ViewAddress;
 import dev.hedgerow.kernel.Failure;
@@ -149,8 +150,9 @@ public final class Databases {
             Database database,
             CheckedTransaction.Settings settings) {
         return new CheckedTransaction(
+                CommitPolicy.TRUSTED,
                 engine,
-                new TokenAccess(principal, Optional.of(user)),
+                new TokenAccess(principal, Optional.of(user), true),
                 database.graph(),
                 database.at(),
                 settings);
@@ -321,16 +323,23 @@ public final class Databases {
 
     /** The rights of a token, as the database asks for them. */
     public Access access(Principal principal) {
-        return new TokenAccess(principal, Optional.empty());
+        return access(principal, true);
+    }
+
+    /** See {@code CommitGuard.proposes}. */
+    Access access(Principal principal, boolean proposes) {
+        return new TokenAccess(principal, Optional.empty(), proposes);
     }
 
     private final class TokenAccess implements Access, Dbms.Catalog {
+        private final boolean proposes;
         private final Principal principal;
 
         /** The user of a connection has a home database. */
         private final Optional<String> user;
 
-        TokenAccess(Principal principal, Optional<String> user) {
+        TokenAccess(Principal principal, Optional<String> user, boolean proposes) {
+            this.proposes = proposes;
             this.user = user;
             this.principal = principal;
         }
@@ -373,7 +382,7 @@ public final class Databases {
 
         @Override
         public void confirmCommit(Transaction tx, Graph graph, String branch) {
-            authorizer.guard(principal, graph, branch).check(tx);
+            authorizer.guard(principal, graph, branch).proposing(proposes).check(tx);
         }
 
         @Override

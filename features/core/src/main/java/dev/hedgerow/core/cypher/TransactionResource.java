@@ -16,6 +16,7 @@ import dev.hedgerow.core.route.Reply;
 import dev.hedgerow.core.route.Route;
 import dev.hedgerow.database.host.CheckedTransaction;
 import dev.hedgerow.database.host.LeasedTransactions;
+import dev.hedgerow.graph.CommitPolicy;
 import dev.hedgerow.graph.Graph;
 import dev.hedgerow.graph.IdempotencyKey;
 import dev.hedgerow.graph.ViewAddress;
@@ -109,6 +110,7 @@ public final class TransactionResource {
                 Duration.ofMillis(lease),
                 cancellation ->
                         new CheckedTransaction(
+                                CommitPolicy.TRUSTED,
                                 core.engine(),
                                 core.databases().access(call.principal()),
                                 graph,

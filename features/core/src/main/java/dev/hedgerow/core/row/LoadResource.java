@@ -4,7 +4,6 @@ import dev.hedgerow.api.RowEndpoints;
 import dev.hedgerow.api.RowEndpoints.LoadInGraph;
 import dev.hedgerow.api.WriteResult;
 import dev.hedgerow.core.access.Authorizer;
-import dev.hedgerow.core.access.CommitGuard;
 import dev.hedgerow.core.access.Principal;
 import dev.hedgerow.core.access.Privilege;
 import dev.hedgerow.core.access.RestrictedTokens;
@@ -25,6 +24,7 @@ import dev.hedgerow.files.JsonLines;
 import dev.hedgerow.files.Parquet;
 import dev.hedgerow.files.RowSource;
 import dev.hedgerow.files.Times;
+import dev.hedgerow.graph.CommitPolicy;
 import dev.hedgerow.graph.Graph;
 import dev.hedgerow.graph.LoadRequest;
 import dev.hedgerow.graph.WriteOutcome;
@@ -44,7 +44,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
-import java.util.function.Function;
+import java.util.function.BiFunction;
 import java.util.function.LongConsumer;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -197,7 +197,11 @@ public final class LoadResource {
     public WriteResult load(Principal principal, String graph, Load load) {
         Graph open = authorizer.commit(principal, LOAD_ROWS, graph, load.branch());
         WriteOutcome.Committed committed =
-                write(principal, open, load, request -> open.load(request).orThrow());
+                write(
+                        principal,
+                        open,
+                        load,
+                        (policy, request) -> open.load(policy, request).orThrow());
         engine.queries()
                 .warmAfterLoad(open, load.branch(), committed, load.progress()::buildsColumns);
         return RowViews.written(open, load.branch(), committed);
@@ -207,21 +211,19 @@ public final class LoadResource {
      * Runs a write of any size as a load operation, for a caller that {@link Authorizer#commit} has
      * allowed.
      */
-    public <T> T write(Principal principal, Graph graph, Load load, Function<LoadRequest, T> work) {
-        CommitGuard guard = authorizer.guard(principal, graph, load.branch());
+    public <T> T write(
+            Principal principal,
+            Graph graph,
+            Load load,
+            BiFunction<CommitPolicy, LoadRequest, T> work) {
+        CommitPolicy policy = authorizer.guard(principal, graph, load.branch()).ofRows();
         return RequestOperation.run(
                 engine.operations(),
                 principal.origin(),
                 "load",
                 graph,
                 load.branch(),
-                run ->
-                        charged(
-                                principal,
-                                graph,
-                                load,
-                                Optional.of(run::progress),
-                                request -> guard.around(() -> work.apply(request))));
+                run -> charged(policy, principal, graph, load, Optional.of(run::progress), work));
     }
 
     /** Previews a load. Writes nothing. Fails if the load would be refused. */
@@ -230,7 +232,16 @@ public final class LoadResource {
         return RowViews.previewed(
                 open,
                 load.branch(),
-                charged(principal, open, load, Optional.empty(), open::previewLoad));
+                preview(principal, open, load, (_, request) -> open.previewLoad(request)));
+    }
+
+    /** Runs the preview of a write of any size, like {@link #write}. */
+    public <T> T preview(
+            Principal principal,
+            Graph graph,
+            Load load,
+            BiFunction<CommitPolicy, LoadRequest, T> work) {
+        return charged(CommitPolicy.READ_ONLY, principal, graph, load, Optional.empty(), work);
     }
 
     /**
@@ -239,12 +250,13 @@ public final class LoadResource {
      *
      * @param read receives the progress of the load's operation; empty for a preview
      */
-    public <T> T charged(
+    private <T> T charged(
+            CommitPolicy policy,
             Principal principal,
             Graph graph,
             Load load,
             Optional<LongConsumer> read,
-            Function<LoadRequest, T> work) {
+            BiFunction<CommitPolicy, LoadRequest, T> work) {
         Queries queries = engine.queries();
         long max = Math.min(LOAD_BYTES_MAX, queries.load().share() / LARGE_LOADS);
         return queries.run(
@@ -254,7 +266,8 @@ public final class LoadResource {
                         graph.id(),
                         read.isEmpty() ? "preview" : "load",
                         read.isEmpty()),
-                () -> {
+                policy,
+                listed -> {
                     var progress =
                             new Charge(
                                     ResourceAccount.current(),
@@ -270,7 +283,7 @@ public final class LoadResource {
                         progress.reserve(max);
                     }
                     try {
-                        return work.apply(request(principal, graph, load, progress));
+                        return work.apply(listed, request(principal, graph, load, progress));
                     } finally {
                         // A source can hold memory of the account.
                         load.sources().forEach(RowSource::close);

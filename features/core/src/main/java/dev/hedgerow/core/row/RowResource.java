@@ -32,6 +32,7 @@ import dev.hedgerow.files.SourceLocation;
 import dev.hedgerow.graph.Change;
 import dev.hedgerow.graph.Commit;
 import dev.hedgerow.graph.Commit.Difference;
+import dev.hedgerow.graph.CommitPolicy;
 import dev.hedgerow.graph.EntityKey;
 import dev.hedgerow.graph.Graph;
 import dev.hedgerow.graph.GraphView;
@@ -128,8 +129,6 @@ public final class RowResource {
                                     key)
                             .mappingIds(RestrictedTokens.includes(principal));
                 };
-        Supplier<WriteOutcome> write =
-                () -> write(principal, graph, branch, changes, body.ops(), key, requests);
         try (var listed =
                 engine.queries()
                         .running()
@@ -140,10 +139,10 @@ public final class RowResource {
                                 principal.account(),
                                 principal.actor(),
                                 "// a write of rows")) {
+            CommitPolicy policy =
+                    authorizer.guard(principal, graph, branch).ofRows().and(listed.notCancelled());
             WriteOutcome outcome =
-                    authorizer
-                            .guard(principal, graph, branch)
-                            .around(() -> listed.unlessCancelled(write));
+                    write(policy, principal, graph, branch, changes, body.ops(), key, requests);
             return written(graph, branch, body, outcome.orThrow());
         }
     }
@@ -170,6 +169,7 @@ public final class RowResource {
     }
 
     private WriteOutcome write(
+            CommitPolicy policy,
             Principal principal,
             Graph graph,
             String branch,
@@ -196,6 +196,7 @@ public final class RowResource {
                                             principal.account(),
                                             () -> MatchingRowSearch.find(view, changes));
                             return attempt(
+                                    policy,
                                     graph,
                                     requests.apply(found.rows())
                                             .computedBy(new Statement(text, found.reads())));
@@ -204,14 +205,15 @@ public final class RowResource {
         } else {
             List<Row> rows =
                     changes.stream().map(change -> ((RowChange.OneRow) change).row()).toList();
-            attempts = () -> attempt(graph, requests.apply(rows));
+            attempts = () -> attempt(policy, graph, requests.apply(rows));
         }
         return engine.charged(
                 principal.account(),
                 () -> engine.queries().write(graph, branch, WAIT_MAX, attempts));
     }
 
-    private static WriteAttempt<WriteOutcome> attempt(Graph graph, WriteRequest request) {
+    private static WriteAttempt<WriteOutcome> attempt(
+            CommitPolicy policy, Graph graph, WriteRequest request) {
         Set<String> written = new HashSet<>();
         for (Row row : request.rows()) {
             switch (row) {
@@ -224,7 +226,7 @@ public final class RowResource {
                 () -> request.statement().orElseThrow().reads().touchedTypes(),
                 written,
                 () -> {
-                    WriteOutcome outcome = graph.write(request);
+                    WriteOutcome outcome = graph.write(policy, request);
                     boolean stale =
                             outcome instanceof WriteOutcome.Conflict conflict && conflict.stale();
                     return stale ? Optional.empty() : Optional.of(outcome);

@@ -356,6 +356,6 @@ public final class StoredQueryResource {
                         message,
                         principal.actor(),
                         core.once().commitKey(principal, call.key()));
-        return authorizer.guard(principal, graph, branch).around(() -> graph.write(request));
+        return graph.write(authorizer.guard(principal, graph, branch).ofRows(), request);
     }
 }

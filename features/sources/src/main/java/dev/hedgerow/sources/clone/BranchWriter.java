@@ -4,6 +4,7 @@ import dev.hedgerow.core.Core;
 import dev.hedgerow.core.route.Progress;
 import dev.hedgerow.exports.ExportReader;
 import dev.hedgerow.files.RowSource;
+import dev.hedgerow.graph.CommitPolicy;
 import dev.hedgerow.graph.Counts;
 import dev.hedgerow.graph.Graph;
 import dev.hedgerow.graph.GraphView;
@@ -23,7 +24,7 @@ import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /** Writes the schemas, rows and snapshots of an origin to a branch. */
-record BranchWriter(Core core, Graph graph, String branch, Progress progress) {
+record BranchWriter(CommitPolicy policy, Core core, Graph graph, String branch, Progress progress) {
     /** A smaller load reports no progress. */
     private static final int REPORTED_ROWS_MIN = 10_000;
 
@@ -64,6 +65,7 @@ record BranchWriter(Core core, Graph graph, String branch, Progress progress) {
                                                     }
                                                 };
                                         return graph.load(
+                                                        policy,
                                                         new LoadRequest(
                                                                         branch,
                                                                         sources,
@@ -84,10 +86,12 @@ record BranchWriter(Core core, Graph graph, String branch, Progress progress) {
         int version =
                 core.store()
                         .transact(tx ->
-                                graph.changeSchema(tx, branch, schema, Optional.empty(), actor))
+                                graph.changeSchema(
+                                        policy, tx, branch, schema, Optional.empty(), actor))
                         .version();
         try {
             graph.completeSchema(
+                    policy,
                     branch,
                     version,
                     actor,

@@ -10,6 +10,7 @@ import dev.hedgerow.files.Row;
 import dev.hedgerow.files.RowSource;
 import dev.hedgerow.graph.Branch;
 import dev.hedgerow.graph.ClonedGraphs;
+import dev.hedgerow.graph.CommitPolicy;
 import dev.hedgerow.graph.Counts;
 import dev.hedgerow.graph.CreateBranch;
 import dev.hedgerow.graph.Graph;
@@ -34,7 +35,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
-import java.util.function.Supplier;
+import java.util.function.Function;
 
 /** Brings the main of one clone to the head of its origin. One thread uses it, once. */
 final class Pull {
@@ -133,8 +134,8 @@ final class Pull {
         repairing(() -> {
             commit(
                     at,
-                    () ->
-                            writer(Branch.MAIN)
+                    policy ->
+                            writer(policy, Branch.MAIN)
                                     .load(
                                             snapshot.sources(),
                                             LoadRequest.Mode.INSERT,
@@ -149,7 +150,7 @@ final class Pull {
     void follow() {
         repairing(this::replay);
         if (!checkpoint().publication().equals(remote.state().publication())) {
-            commit(checkpoint().commit(), () -> Counts.NONE);
+            commit(checkpoint().commit(), _ -> Counts.NONE);
         }
     }
 
@@ -189,8 +190,8 @@ final class Pull {
         return new Untrusted(snapshot.manifest().commit()).commit();
     }
 
-    private BranchWriter writer(String branch) {
-        return new BranchWriter(core, graph, branch, progress);
+    private BranchWriter writer(CommitPolicy policy, String branch) {
+        return new BranchWriter(policy, core, graph, branch, progress);
     }
 
     private void replay() {
@@ -208,7 +209,7 @@ final class Pull {
             if (next.schema().isPresent()) {
                 staged(next.commit(), next.actor(), next.message(), branch -> apply(branch, next));
             } else {
-                commit(next.commit(), () -> apply(writer(Branch.MAIN), next));
+                commit(next.commit(), policy -> apply(writer(policy, Branch.MAIN), next));
             }
         }
     }
@@ -308,8 +309,10 @@ final class Pull {
 
     /**
      * Runs writes that make at most one commit on main, with which it has a commit of the origin.
+     *
+     * @param writes receives the policy for main
      */
-    private void commit(CommitTimestamp origin, Supplier<Counts> writes) {
+    private void commit(CommitTimestamp origin, Function<CommitPolicy, Counts> writes) {
         Remote.State state = remote.state();
         boolean hasErasedData =
                 checkpoint
@@ -334,7 +337,7 @@ final class Pull {
                     ClonedGraphs.reached(tx, graph.id(), origin);
                     isRecorded.set(true);
                 };
-        counts = counts.plus(ClonedGraphs.replay(origin, record, writes));
+        counts = counts.plus(writes.apply(CommitPolicy.ofPull(origin).and(record)));
         if (!isRecorded.get()) {
             // Nothing has changed, so there was no commit to join.
             core.store()
@@ -355,9 +358,10 @@ final class Pull {
         try {
             commit(
                     origin,
-                    () -> {
-                        writes.accept(writer(branch));
+                    policy -> {
+                        writes.accept(writer(CommitPolicy.ofPull(origin), branch));
                         return switch (graph.merge(
+                                policy,
                                 MergeRequest.of(branch, Branch.MAIN, actor).message(message),
                                 rows -> progress.report(rows, 0, "rows", "merged"))) {
                             case MergeOutcome.Merged merged -> merged.counts();

@@ -14,6 +14,7 @@ import dev.hedgerow.exports.ExportReader;
 import dev.hedgerow.exports.Manifest;
 import dev.hedgerow.graph.Branch;
 import dev.hedgerow.graph.ClonedGraphs;
+import dev.hedgerow.graph.CommitPolicy;
 import dev.hedgerow.graph.CreateBranch;
 import dev.hedgerow.graph.DeletedGraphs;
 import dev.hedgerow.graph.Graph;
@@ -35,7 +36,6 @@ import java.util.Locale;
 import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.Function;
-import java.util.function.Supplier;
 import java.util.regex.Pattern;
 
 /** Creates and updates clones, for requests and for replicas. Thread-safe. */
@@ -134,20 +134,20 @@ final class Puller {
     /** Builds an unlisted clone. */
     Pull build(Principal caller, String name, Remote remote, int depth, Progress progress) {
         ExportReader snapshot = remote.snapshot(depth);
-        Supplier<Graph> create =
-                () ->
-                        core.graphs()
-                                .createUnlisted(
-                                        caller.tenant(),
-                                        name,
-                                        caller.actor(),
-                                        snapshot.schema(),
-                                        remote.state().seed());
         // An empty snapshot makes no commit, but a push needs one that names the origin's.
-        Graph graph =
+        CommitPolicy policy =
                 snapshot.manifest().rows() == 0
-                        ? ClonedGraphs.replay(Pull.commit(snapshot), _ -> {}, create)
-                        : create.get();
+                        ? CommitPolicy.ofPull(Pull.commit(snapshot))
+                        : CommitPolicy.TRUSTED;
+        Graph graph =
+                core.graphs()
+                        .createUnlisted(
+                                policy,
+                                caller.tenant(),
+                                name,
+                                caller.actor(),
+                                snapshot.schema(),
+                                remote.state().seed());
         var pull =
                 new Pull(
                         core,

@@ -13,6 +13,7 @@ import dev.hedgerow.graph.storage.BranchRecord;
 import dev.hedgerow.graph.storage.BranchSnapshot;
 import dev.hedgerow.graph.storage.CommitCodec;
 import dev.hedgerow.graph.storage.CommitCodec.ChangedKey;
+import dev.hedgerow.graph.storage.CommitWriter;
 import dev.hedgerow.graph.storage.GraphContext;
 import dev.hedgerow.graph.storage.GraphKeys;
 import dev.hedgerow.graph.storage.Ref;
@@ -131,12 +132,8 @@ public final class StagedFork extends StagedGraph {
             inserted.put(
                     rows.schema().find(type).orElseThrow().name(), new Counts.OfType(count, 0, 0));
         });
-        CommitCodec.writeLoaded(
-                tx,
-                space,
-                new CommitCodec.Head(actor, message, Optional.empty(), rows.schema().version()),
-                new Counts(inserted),
-                load.begun());
+        var head = new CommitCodec.Head(actor, message, Optional.empty(), rows.schema().version());
+        new CommitWriter(context, tx, space).writeLoaded(head, new Counts(inserted), load.begun());
         return Optional.empty();
     }
 }

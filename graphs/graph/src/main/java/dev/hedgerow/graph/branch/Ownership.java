@@ -1,6 +1,7 @@
 package dev.hedgerow.graph.branch;
 
 import dev.hedgerow.graph.Branch;
+import dev.hedgerow.graph.CommitPolicy;
 import dev.hedgerow.graph.storage.BranchKeys;
 import dev.hedgerow.graph.storage.BranchRecord;
 import dev.hedgerow.graph.storage.GraphKeys;
@@ -20,8 +21,6 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
-import java.util.function.Consumer;
-import java.util.function.Supplier;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -31,8 +30,7 @@ import org.jspecify.annotations.Nullable;
  * property…)…)}.
  *
  * <p>The source writes through the same paths as everyone: mutations, loads and merges. It is known
- * by a scoped value, which also carries the write of its checkpoint into whichever transaction
- * makes the commit.
+ * by its {@link CommitPolicy}.
  */
 public final class Ownership {
     /** Stands for all types and the schema, in a clone. No type has an empty name. */
@@ -42,7 +40,7 @@ public final class Ownership {
     private static final String CLONE_ADVICE = "create a branch, or write to the origin";
 
     private static final Ownership NONE = new Ownership(Map.of());
-    private static final ScopedValue<Consumer<Transaction>> OWNER = ScopedValue.newInstance();
+
     private static final String ADVICE =
             "change it in the source, or detach the source with 'hedgerow source remove'";
 
@@ -52,9 +50,9 @@ public final class Ownership {
         this.types = types;
     }
 
-    /** What the current writer must not change. */
-    public static Ownership of(Reader reader, BranchKeys space) {
-        return space.branch() != BranchRecord.MAIN || OWNER.isBound()
+    /** What a writer with this policy must not change. */
+    public static Ownership of(CommitPolicy policy, Reader reader, BranchKeys space) {
+        return space.branch() != BranchRecord.MAIN || policy.isSource()
                 ? NONE
                 : reader.get(space.ownership()).map(entry -> decode(entry.tuple())).orElse(NONE);
     }
@@ -89,16 +87,6 @@ public final class Ownership {
                                 .map(each ->
                                         Tuple.of(each.getKey()).with(each.getValue().toArray()))
                                 .toList()));
-    }
-
-    public static <T> T asOwner(Consumer<Transaction> inCommit, Supplier<T> writes) {
-        return ScopedValue.where(OWNER, inCommit).call(writes::get);
-    }
-
-    public static void joinCommit(Transaction tx, long branch) {
-        if (branch == BranchRecord.MAIN && OWNER.isBound()) {
-            OWNER.get().accept(tx);
-        }
     }
 
     public boolean covers(EntityType type) {

@@ -3,7 +3,6 @@ package dev.hedgerow.graph.dataset;
 import dev.hedgerow.disk.KeyedBytes;
 import dev.hedgerow.files.RowBatch;
 import dev.hedgerow.files.RowSource;
-import dev.hedgerow.graph.CommitCondition;
 import dev.hedgerow.graph.Counts;
 import dev.hedgerow.graph.Dataset;
 import dev.hedgerow.graph.ImportRequest;
@@ -74,9 +73,8 @@ public final class Importer {
     /** See {@code Graph.importFiles}. */
     public ImportRequest.Outcome run(LoadRequest load, ImportRequest request) {
         try (var plan = new ImportPlan(load, request)) {
-            LoadRequest.Preview written =
-                    new CommitCondition(context.id(), plan::markFirstImport)
-                            .during(() -> loader.load(load, plan, request.isPreview()));
+            var marking = context.with(context.policy().and(plan::markFirstImport));
+            LoadRequest.Preview written = new Loader(marking).load(load, plan, request.isPreview());
             if (plan.isInitial && !request.isPreview()) {
                 // A transaction cannot protect its own commit. The next import makes up for a crash
                 // here.

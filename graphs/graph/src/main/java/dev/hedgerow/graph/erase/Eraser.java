@@ -8,6 +8,7 @@ import dev.hedgerow.graph.storage.BranchKeys;
 import dev.hedgerow.graph.storage.BranchOverlay;
 import dev.hedgerow.graph.storage.BranchRecord;
 import dev.hedgerow.graph.storage.CommitCodec;
+import dev.hedgerow.graph.storage.CommitWriter;
 import dev.hedgerow.graph.storage.ErasedRows;
 import dev.hedgerow.graph.storage.GraphContext;
 import dev.hedgerow.graph.storage.GraphKeys;
@@ -302,7 +303,7 @@ public final class Eraser {
         if (edges.size() <= EDGES_MAX) {
             present.forEach(node -> changes.set(reader.take(node, name), null));
         }
-        var commit = new ChangeSetCommit(tx, branch, layers, rows, changes);
+        var commit = new ChangeSetCommit(graph, tx, branch, layers, rows, changes);
         var violations = new Violations(WriteOutcome.VIOLATIONS_MAX);
         commit.check(reader, violations);
         if (!violations.isEmpty()) {
@@ -346,8 +347,8 @@ public final class Eraser {
                         "erased " + subject.description() + " from all history",
                         Optional.empty(),
                         main.schemaVersion());
-        CommitCodec.write(
-                tx, new BranchKeys(graph.id(), main.number()), head, Counts.NONE, List.of());
+        new CommitWriter(graph, tx, new BranchKeys(graph.id(), main.number()))
+                .write(head, Counts.NONE, List.of());
         ErasedRows.nextEpoch(tx, graph.id());
         return removed;
     }

@@ -1,6 +1,7 @@
 package dev.hedgerow.graph.load;
 
 import dev.hedgerow.graph.Change;
+import dev.hedgerow.graph.CommitPolicy;
 import dev.hedgerow.graph.branch.Ownership;
 import dev.hedgerow.graph.migration.PendingChange;
 import dev.hedgerow.graph.migration.TypeChange;
@@ -26,6 +27,7 @@ final class IndexedRowWriter {
     private final Consumer<Violation> violations;
 
     public IndexedRowWriter(
+            CommitPolicy policy,
             BulkLoadSink target,
             BranchOverlay branchOverlay,
             BulkUniqueCheck uniques,
@@ -33,7 +35,7 @@ final class IndexedRowWriter {
             PendingChange pending,
             Consumer<Violation> violations) {
         this.pending = pending;
-        this.owned = Ownership.of(branchOverlay.top().reader(), branchOverlay.space());
+        this.owned = Ownership.of(policy, branchOverlay.top().reader(), branchOverlay.space());
         this.violations = violations;
         this.target = target;
         this.branchOverlay = branchOverlay;

@@ -96,7 +96,7 @@ public final class KeyCopy {
                                 sink,
                                 stored,
                                 target,
-                                limits,
+                                context,
                                 new LoadWriter.Input(
                                         new SourceLocations(),
                                         Optional.empty(),

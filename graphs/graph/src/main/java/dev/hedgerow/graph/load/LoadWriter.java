@@ -8,6 +8,7 @@ import dev.hedgerow.graph.LoadRequest;
 import dev.hedgerow.graph.load.LoadedRows.Match;
 import dev.hedgerow.graph.migration.DegreeLimit;
 import dev.hedgerow.graph.storage.BranchOverlay;
+import dev.hedgerow.graph.storage.GraphContext;
 import dev.hedgerow.graph.storage.Ref;
 import dev.hedgerow.graph.storage.Ref.EdgeRef;
 import dev.hedgerow.graph.storage.RowMapper;
@@ -63,6 +64,7 @@ public final class LoadWriter implements AutoCloseable {
     private final BranchOverlay branchOverlay;
     private final RowMapper rowMapper;
     private final LoadRequest.Limits limits;
+    private final boolean retiresIds;
     private final Input input;
     private final Violations violations;
     private final LoadedNodes nodes;
@@ -117,13 +119,14 @@ public final class LoadWriter implements AutoCloseable {
             BulkLoadSink target,
             BranchOverlay branchOverlay,
             RowMapper rowMapper,
-            LoadRequest.Limits limits,
+            GraphContext context,
             Input input,
             Violations violations) {
         this.target = target;
         this.branchOverlay = branchOverlay;
         this.rowMapper = rowMapper;
-        this.limits = limits;
+        limits = context.loads();
+        retiresIds = context.policy().origin().isEmpty();
         this.input = input;
         this.violations = violations;
         nodes = new LoadedNodes(limits.folder());
@@ -133,6 +136,7 @@ public final class LoadWriter implements AutoCloseable {
                         branchOverlay, rowMapper, limits, violations::add, input.locations());
         rowWriter =
                 new IndexedRowWriter(
+                        context.policy(),
                         target,
                         branchOverlay,
                         uniques,
@@ -317,7 +321,7 @@ public final class LoadWriter implements AutoCloseable {
             LoadedRow row,
             @Nullable Map<Integer, Object> before,
             @Nullable Map<Integer, Object> after) {
-        if (before != null && row.type().rows().isOpen()) {
+        if (retiresIds && before != null && row.type().rows().isOpen()) {
             rowMapper
                     .retiredBy(row.ref(), before, after)
                     .ifPresent(id ->

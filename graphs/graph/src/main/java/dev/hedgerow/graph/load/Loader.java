@@ -22,6 +22,7 @@ import dev.hedgerow.graph.storage.BranchOverlay;
 import dev.hedgerow.graph.storage.BranchRecord;
 import dev.hedgerow.graph.storage.BranchSnapshot;
 import dev.hedgerow.graph.storage.CommitCodec;
+import dev.hedgerow.graph.storage.CommitWriter;
 import dev.hedgerow.graph.storage.GraphContext;
 import dev.hedgerow.graph.storage.IdempotencyRecord;
 import dev.hedgerow.graph.storage.Ref;
@@ -643,7 +644,7 @@ public final class Loader {
                 input.migration()
                         .map(RowMapper::new)
                         .orElseGet(() -> graphContext.rows(open.branch())),
-                graphContext.loads(),
+                graphContext,
                 new LoadWriter.Input(
                         input.plan.map(LoadPlan::locations).orElse(input.locations),
                         input.sync(),
@@ -779,7 +780,7 @@ public final class Loader {
                                         new SchemaMigration(graphContext).adopt(tx, now, schema))
                                 .orElse(branch.schemaVersion()));
         var space = new BranchKeys(graphContext.id(), branch.number());
-        CommitCodec.writeLoaded(tx, space, head, writer.counts(), load.begun());
+        new CommitWriter(graphContext, tx, space).writeLoaded(head, writer.counts(), load.begun());
         return Optional.empty();
     }
 }

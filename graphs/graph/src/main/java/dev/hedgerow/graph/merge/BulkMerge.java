@@ -15,7 +15,7 @@ import dev.hedgerow.graph.migration.MergeSchemas;
 import dev.hedgerow.graph.storage.BranchKeys;
 import dev.hedgerow.graph.storage.BranchOverlay;
 import dev.hedgerow.graph.storage.BranchRecord;
-import dev.hedgerow.graph.storage.CommitCodec;
+import dev.hedgerow.graph.storage.CommitWriter;
 import dev.hedgerow.graph.storage.GraphContext;
 import dev.hedgerow.kernel.CommitTimestamp;
 import dev.hedgerow.kernel.Failure;
@@ -155,7 +155,7 @@ final class BulkMerge {
                             sink,
                             attempt.target.ours(),
                             schemas.rows(),
-                            limits,
+                            graphContext,
                             input,
                             attempt.ofResult())) {
                 writer.write(rows.sorted());
@@ -181,15 +181,15 @@ final class BulkMerge {
             throw new ConcurrentChange();
         }
         MergeCommit.checkHeads(BranchOverlay.of(graphContext, into, tx), source.theirs(), request);
-        BranchKeys space = attempt.target.ours().space();
+        var commit = new CommitWriter(graphContext, tx, attempt.target.ours().space());
         var head = source.record(tx, into, true);
         // a new unique rule has entries although no row changes
         if (load.rows() == 0) {
-            CommitCodec.write(tx, space, head, Counts.NONE, List.of());
+            commit.write(head, Counts.NONE, List.of());
         } else {
             tx.publish(load);
             result.deltas().forEach(tx::add);
-            CommitCodec.writeLoaded(tx, space, head, result.counts(), load.begun());
+            commit.writeLoaded(head, result.counts(), load.begun());
         }
         return new MergeCommit.Result(result.counts(), Optional.empty());
     }

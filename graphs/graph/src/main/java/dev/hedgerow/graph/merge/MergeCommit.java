@@ -65,7 +65,6 @@ final class MergeCommit {
         Function<Transaction, Result> withReceipt =
                 tx -> {
                     Result result = transaction.apply(tx);
-                    request.inCommit().accept(tx);
                     tx.setIdempotentResult(
                             new IdempotencyRecord(digest, result.counts(), Optional.empty())
                                     .encode());

@@ -179,7 +179,6 @@ public final class Merger {
                                 request.message().isEmpty() ? "revert to " + to : request.message(),
                                 request.actor(),
                                 request.idempotencyKey())
-                        .inCommit(request.inCommit())
                         .provenance(
                                 new Commit.Provenance(
                                         Optional.empty(),

@@ -44,6 +44,7 @@ final class StagedMerge implements MergeResolver.Rows, AutoCloseable {
     /** The maximum number of other examined rows: the target's log can be much longer. */
     private static final int EXAMINED_MAX = 100_000;
 
+    private final GraphContext context;
     private final Transaction tx;
     private final MergeAttempt attempt;
     private final MergeSides sides;
@@ -71,6 +72,7 @@ final class StagedMerge implements MergeResolver.Rows, AutoCloseable {
     }
 
     StagedMerge(GraphContext context, Transaction tx, MergeAttempt attempt) {
+        this.context = context;
         this.tx = tx;
         this.attempt = attempt;
         sides = attempt.sides;
@@ -162,7 +164,7 @@ final class StagedMerge implements MergeResolver.Rows, AutoCloseable {
         attempt.resolve(changed::forEach, this);
         var commit =
                 new ChangeSetCommit(
-                        tx, attempt.target.into(), sides.ours(), sides.rows(), changeSet);
+                        context, tx, attempt.target.into(), sides.ours(), sides.rows(), changeSet);
         if (!attempt.hasConflicts() || sides.rows().schema().isOpen()) {
             commit.check(ours, attempt.ofResult());
         }

@@ -12,6 +12,7 @@ import dev.hedgerow.graph.storage.BranchKeys;
 import dev.hedgerow.graph.storage.BranchRecord;
 import dev.hedgerow.graph.storage.BranchSnapshot;
 import dev.hedgerow.graph.storage.CommitCodec;
+import dev.hedgerow.graph.storage.CommitWriter;
 import dev.hedgerow.graph.storage.GraphContext;
 import dev.hedgerow.graph.storage.GraphKeys;
 import dev.hedgerow.graph.storage.RowMapper;
@@ -74,7 +75,7 @@ public final class SchemaMigration {
         Schema current = context.rows(version).schema();
         Schemas.Plan plan =
                 Schemas.evolve(current, requested, context.schemaLineage(reader, version));
-        Ownership.of(reader, space(branch)).check(current, plan.result());
+        Ownership.of(context.policy(), reader, space(branch)).check(current, plan.result());
         return plan;
     }
 
@@ -145,12 +146,8 @@ public final class SchemaMigration {
                     branch.withPending(plan.result().version()).value(false));
             RowBackfill.begin(tx, space(branch));
         } else if (!steps.isEmpty()) {
-            CommitCodec.write(
-                    tx,
-                    space(branch),
-                    follow(tx, branch, plan.result(), actor),
-                    Counts.NONE,
-                    List.of());
+            new CommitWriter(context, tx, space(branch))
+                    .write(follow(tx, branch, plan.result(), actor), Counts.NONE, List.of());
         }
         return new SchemaMigrationResult(version, plan.result().version(), steps, dropped);
     }
@@ -206,7 +203,7 @@ public final class SchemaMigration {
                 branch.withSchema(rows.schema().version()).value(false));
         var history = context.history();
         Schema before = context.rows(branch.schemaVersion()).schema();
-        Ownership.of(tx, new BranchKeys(context.id(), branch.number()))
+        Ownership.of(context.policy(), tx, new BranchKeys(context.id(), branch.number()))
                 .check(before, rows.schema());
         for (TypeRowCodec type : rows.all()) {
             int number = type.type().number();
@@ -250,7 +247,8 @@ public final class SchemaMigration {
                     branch,
                     actor,
                     (tx, head) ->
-                            CommitCodec.write(tx, space(branch), head, Counts.NONE, List.of()));
+                            new CommitWriter(context, tx, space(branch))
+                                    .write(head, Counts.NONE, List.of()));
             return;
         }
         try (BulkLoad load = context.store().bulkLoad(space(branch).loaded());
@@ -269,8 +267,8 @@ public final class SchemaMigration {
                     (tx, head) -> {
                         tx.publish(load);
                         copied.deltas().forEach(tx::add);
-                        CommitCodec.writeLoaded(
-                                tx, space(branch), head, copied.counts(), load.begun());
+                        new CommitWriter(context, tx, space(branch))
+                                .writeLoaded(head, copied.counts(), load.begun());
                     });
         }
     }

@@ -25,10 +25,6 @@ public final class BranchKeys {
         this.prefix = key(root);
     }
 
-    boolean isOf(GraphId graph) {
-        return root.string(0).equals(graph.value());
-    }
-
     public long branch() {
         return branch;
     }

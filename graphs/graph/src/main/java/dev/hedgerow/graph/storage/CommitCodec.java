@@ -3,25 +3,20 @@ package dev.hedgerow.graph.storage;
 import dev.hedgerow.graph.Change;
 import dev.hedgerow.graph.Commit;
 import dev.hedgerow.graph.Commit.Provenance;
-import dev.hedgerow.graph.CommitCondition;
 import dev.hedgerow.graph.Counts;
-import dev.hedgerow.graph.branch.Ownership;
 import dev.hedgerow.graph.storage.Ref.EdgeRef;
 import dev.hedgerow.graph.storage.Ref.NodeRef;
 import dev.hedgerow.kernel.CommitTimestamp;
 import dev.hedgerow.kernel.HedgerowException;
 import dev.hedgerow.schema.EntityType;
 import dev.hedgerow.schema.NodeType;
-import dev.hedgerow.schema.Schema;
 import dev.hedgerow.store.Key;
 import dev.hedgerow.store.KeyRange;
 import dev.hedgerow.store.Reader;
 import dev.hedgerow.store.Reader.Entry;
-import dev.hedgerow.store.Transaction;
 import dev.hedgerow.store.Tuple;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.Function;
@@ -51,28 +46,7 @@ public final class CommitCodec {
 
     private static final int PROVENANCE = 8;
 
-    /** Follows all chunks of a bulk load, and fits into a position of the change feed. */
-    private static final int MIGRATION_CHUNK = 999_999_999;
-
-    private static final Counts ONE_MIGRATION =
-            new Counts(Map.of(Schema.MIGRATION.name(), new Counts.OfType(1, 0, 0)));
-
-    /** Bound while the thread runs a migration. */
-    static final ScopedValue<MigrationWriter> MIGRATION = ScopedValue.newInstance();
-
     private CommitCodec() {}
-
-    /** Adds the record of a migration to a commit with these counts. */
-    interface MigrationWriter {
-        ChangedKey write(Transaction tx, BranchKeys space, Counts counts);
-    }
-
-    private static Optional<ChangedKey> recordMigration(
-            Transaction tx, BranchKeys space, Counts counts) {
-        return MIGRATION.isBound()
-                ? Optional.of(MIGRATION.get().write(tx, space, counts))
-                : Optional.empty();
-    }
 
     /** A changed key. */
     public record ChangedKey(Change.Kind kind, Ref ref) {}
@@ -106,52 +80,7 @@ public final class CommitCodec {
         }
     }
 
-    /**
-     * Writes the log entry of the transaction's own commit. Only a migration reads anything here.
-     */
-    public static void write(
-            Transaction tx, BranchKeys space, Head head, Counts counts, List<ChangedKey> changed) {
-        Optional<ChangedKey> migration = recordMigration(tx, space, counts);
-        var chunks =
-                chunks(
-                        migration.isEmpty()
-                                ? changed
-                                : Stream.concat(migration.stream(), changed.stream()).toList());
-        boolean inline = chunks.size() == 1 && chunks.getFirst().length <= INLINE_MAX;
-        write(
-                tx,
-                space,
-                head,
-                migration.isEmpty() ? counts : counts.plus(ONE_MIGRATION),
-                inline ? chunks.getFirst() : null);
-        for (int i = 0; !inline && i < chunks.size(); i++) {
-            tx.putVersionstamped(
-                    GraphKeys.GRAPH, space.chunkTuple(i), Tuple.of((Object) chunks.get(i)));
-        }
-    }
-
-    /**
-     * Writes the log entry of the commit that publishes a bulk load. The load contains the changed
-     * keys.
-     */
-    public static void writeLoaded(
-            Transaction tx, BranchKeys space, Head head, Counts counts, CommitTimestamp load) {
-        Optional<ChangedKey> migration = recordMigration(tx, space, counts);
-        migration.ifPresent(key ->
-                tx.put(
-                        space.chunk(load, MIGRATION_CHUNK),
-                        Tuple.of((Object) encode(List.of(key)))));
-        write(tx, space, head, migration.isEmpty() ? counts : counts.plus(ONE_MIGRATION), load);
-    }
-
-    private static void write(
-            Transaction tx, BranchKeys space, Head head, Counts counts, @Nullable Object changes) {
-        CommitCondition.require(tx, space::isOf);
-        Ownership.joinCommit(tx, space.branch());
-        Provenance provenance =
-                Replay.current()
-                        .map(each -> Provenance.ofOrigin(each.commit()))
-                        .orElse(head.provenance());
+    static Tuple entry(Head head, Counts counts, @Nullable Object changes) {
         Tuple entry =
                 Tuple.of(
                         head.actor(),
@@ -162,15 +91,7 @@ public final class CommitCodec {
                         changes,
                         head.settled(),
                         Tuple.ofAll(head.authors()));
-        tx.putVersionstamped(
-                GraphKeys.GRAPH,
-                space.commitTuple(),
-                provenance.equals(Provenance.NONE) ? entry : with(entry, provenance));
-        tx.putVersionstamped(GraphKeys.GRAPH, space.headTuple(), Tuple.of(Tuple.COMMIT_STAMP));
-        if (space.branch() != BranchRecord.MAIN) {
-            tx.putVersionstamped(
-                    GraphKeys.GRAPH, space.commitBranchTuple(), Tuple.of(space.branch()));
-        }
+        return head.provenance().equals(Provenance.NONE) ? entry : with(entry, head.provenance());
     }
 
     public static Commit decode(String branch, Entry entry) {

@@ -1,6 +1,7 @@
 package dev.hedgerow.graph.storage;
 
 import dev.hedgerow.graph.Branch;
+import dev.hedgerow.graph.CommitPolicy;
 import dev.hedgerow.graph.Counts;
 import dev.hedgerow.graph.IdempotencyKey;
 import dev.hedgerow.graph.ImportRequest;
@@ -32,6 +33,7 @@ import java.util.stream.IntStream;
 /**
  * The shared dependencies of all components of one graph.
  *
+ * @param policy of the commits that are made with this context
  * @param writes is told the branch and the changed rows after each write
  * @param backfills is told a branch in the transaction that leaves one of its indexes incomplete
  */
@@ -43,6 +45,7 @@ public record GraphContext(
         Ancestry ancestry,
         KeySummaries summaries,
         LoadRequest.Limits loads,
+        CommitPolicy policy,
         BiConsumer<String, Counts> writes,
         Branch.Backfills backfills)
         implements BranchOverlay.Lineages {
@@ -59,6 +62,20 @@ public record GraphContext(
         return outcome;
     }
 
+    public GraphContext with(CommitPolicy other) {
+        return new GraphContext(
+                id,
+                store,
+                environment,
+                schemas,
+                ancestry,
+                summaries,
+                loads,
+                other,
+                writes,
+                backfills);
+    }
+
     /** The same without listeners, which could not open an unlisted graph. */
     public GraphContext quiet() {
         return new GraphContext(
@@ -69,6 +86,7 @@ public record GraphContext(
                 ancestry,
                 summaries,
                 loads,
+                policy,
                 (_, _) -> {},
                 (_, _, _) -> {});
     }

@@ -1,10 +1,8 @@
 package dev.hedgerow.graph.storage;
 
-import dev.hedgerow.graph.Change;
+import dev.hedgerow.graph.CommitPolicy;
 import dev.hedgerow.graph.Counts;
 import dev.hedgerow.graph.Migration;
-import dev.hedgerow.graph.ViewAddress;
-import dev.hedgerow.graph.storage.CommitCodec.ChangedKey;
 import dev.hedgerow.kernel.Failure;
 import dev.hedgerow.kernel.HedgerowException;
 import dev.hedgerow.kernel.Ids;
@@ -16,16 +14,12 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 
 /**
- * The migrations that a branch has had, as rows of a hidden type (decision 0162).
- *
- * <p>Statements and schema changes commit on several paths, small and bulk, which all end in {@link
- * CommitCodec}. So the running migration is a scoped value, and the codec adds its row to the
- * commit.
+ * The migrations that a branch has had, as rows of a hidden type (decision 0162). {@link
+ * CommitWriter} adds the row to the commit of the migration, whichever path that takes.
  */
-public record MigrationRecords(GraphContext context, String branch) {
+public final class MigrationRecords {
 
     private static final TypeRowCodec CODEC = new TypeRowCodec(Schema.MIGRATION);
 
@@ -34,14 +28,10 @@ public record MigrationRecords(GraphContext context, String branch) {
     private static final int CHECKSUM = 3;
     private static final int EXECUTION = 4;
 
-    /** The migrations at the head of the branch, ordered by number. */
-    public List<Migration> list() {
-        try (var head = BranchSnapshot.open(context, new ViewAddress.Head(branch))) {
-            return list(head.layers());
-        }
-    }
+    private MigrationRecords() {}
 
-    private static List<Migration> list(BranchOverlay state) {
+    /** The migrations of a state, ordered by number. */
+    public static List<Migration> list(BranchOverlay state) {
         var all = new ArrayList<Migration>();
         for (Reader.Entry row : state.scan(space -> space.rows(Schema.MIGRATION))) {
             all.add(decode(GraphKeys.node(row.key()), CODEC.decode(row.value())));
@@ -56,48 +46,23 @@ public record MigrationRecords(GraphContext context, String branch) {
                 String.valueOf(values.get(CHECKSUM)));
     }
 
-    /** See {@code Graph.migrate}. */
-    public void run(List<Migration> earlier, Migration next, String actor, Runnable work) {
-
-        var _ =
-                ScopedValue.where(
-                                CommitCodec.MIGRATION,
-                                (tx, space, counts) -> put(tx, space, counts, earlier, next))
-                        .call(() -> {
-                            work.run();
-                            return context.store().transact(tx -> commitIfMissing(tx, next, actor));
-                        });
-    }
-
-    private boolean commitIfMissing(Transaction tx, Migration next, String actor) {
-        BranchRecord now = BranchRecord.read(tx, context.id(), branch);
-        BranchOverlay state = BranchOverlay.of(context, now, tx);
-        boolean isMissing = !list(state).contains(next);
-        if (isMissing) {
-            var head =
-                    new CommitCodec.Head(
-                            actor, "apply " + next.file(), Optional.empty(), now.schemaVersion());
-            CommitCodec.write(tx, state.space(), head, Counts.NONE, List.of());
-        }
-        return isMissing;
-    }
-
-    private ChangedKey put(
+    /** Writes the row of a migration whose commit has these counts. */
+    static Ref put(
             Transaction tx,
+            GraphContext context,
             BranchKeys space,
-            Counts counts,
-            List<Migration> earlier,
-            Migration next) {
-        BranchRecord now = BranchRecord.read(tx, context.id(), branch);
-        assert space.isOf(context.id()) && space.branch() == now.number()
-                : "a migration commits only to its branch";
+            CommitPolicy.Step migration,
+            Counts counts) {
+        Migration next = migration.next();
+        BranchRecord now = BranchRecord.read(tx, context.id(), migration.branch());
+        assert space.branch() == now.number() : "a migration commits only to its branch";
 
         // This read also fences a worker that has lost its lease.
-        if (!list(BranchOverlay.of(context, now, tx)).equals(earlier)) {
+        if (!list(BranchOverlay.of(context, now, tx)).equals(migration.earlier())) {
             throw HedgerowException.of(
                     Failure.WRONG_STATE,
                     "Another commit has changed the applied migrations of '%s' concurrently: apply the directory again"
-                            .formatted(branch));
+                            .formatted(now.name()));
         }
         var values =
                 new HashMap<Integer, Object>(Map.of(FILE, next.file(), CHECKSUM, next.checksum()));
@@ -109,6 +74,6 @@ public record MigrationRecords(GraphContext context, String branch) {
         var ref = new Ref.NodeRef(Schema.MIGRATION.number(), Tuple.of(next.number()));
         tx.put(space.row(ref), CODEC.encode(values));
         tx.add(space.count(ref.type()), 1);
-        return new ChangedKey(Change.Kind.INSERTED, ref);
+        return ref;
     }
 }

@@ -200,10 +200,7 @@ public final class RowMapper {
     /** The id that a change of a row retires, if any; see {@link OpenRow}. */
     public Optional<UUID> retiredBy(
             Ref ref, @Nullable Map<Integer, Object> before, @Nullable Map<Integer, Object> after) {
-        if (before == null
-                || !before.containsKey(OpenRow.IDENTITY)
-                || !of(ref).isOpen()
-                || Replay.current().isPresent()) {
+        if (before == null || !before.containsKey(OpenRow.IDENTITY) || !of(ref).isOpen()) {
             return Optional.empty();
         }
         OpenRow old = OpenRow.of(before);

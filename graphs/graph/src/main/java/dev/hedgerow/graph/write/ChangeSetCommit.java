@@ -5,6 +5,8 @@ import dev.hedgerow.graph.branch.Ownership;
 import dev.hedgerow.graph.storage.BranchOverlay;
 import dev.hedgerow.graph.storage.BranchRecord;
 import dev.hedgerow.graph.storage.CommitCodec;
+import dev.hedgerow.graph.storage.CommitWriter;
+import dev.hedgerow.graph.storage.GraphContext;
 import dev.hedgerow.graph.storage.RowMapper;
 import dev.hedgerow.graph.storage.TypeRowCodec;
 import dev.hedgerow.graph.storage.Violations;
@@ -12,6 +14,7 @@ import dev.hedgerow.store.Transaction;
 
 /** Validates a change set and commits it to the branch. */
 public final class ChangeSetCommit {
+    private final GraphContext context;
     private final Transaction tx;
     private final boolean hasSource;
     private final BranchOverlay branchOverlay;
@@ -23,11 +26,13 @@ public final class ChangeSetCommit {
      * @param changeSet complete; nothing is added afterwards
      */
     public ChangeSetCommit(
+            GraphContext context,
             Transaction tx,
             BranchRecord branch,
             BranchOverlay branchOverlay,
             RowMapper rowMapper,
             ChangeSet changeSet) {
+        this.context = context;
         this.tx = tx;
         this.hasSource = branch.hasSource();
         this.branchOverlay = branchOverlay;
@@ -41,7 +46,8 @@ public final class ChangeSetCommit {
         if (!hasSource) {
             return;
         }
-        Ownership owned = Ownership.of(branchOverlay.top().reader(), branchOverlay.space());
+        Ownership owned =
+                Ownership.of(context.policy(), branchOverlay.top().reader(), branchOverlay.space());
         for (ChangeSet.StagedEntity entry : changeSet.all()) {
             owned.check(
                             rowMapper.of(entry.ref()).type(),
@@ -68,7 +74,8 @@ public final class ChangeSetCommit {
                             LabelConflicts.write(tx, branchOverlay.space(), type, changeSet));
         }
         if (always || !writer.changed().isEmpty()) {
-            CommitCodec.write(tx, branchOverlay.space(), head, writer.counts(), writer.changed());
+            new CommitWriter(context, tx, branchOverlay.space())
+                    .write(head, writer.counts(), writer.changed());
         }
         return writer.counts();
     }

@@ -125,7 +125,11 @@ public final class Committer {
                             || !batch.isCurrent(tx, branch, now, reads.at(), COARSE_ROWS)) {
                         throw new WriteRejected(new Conflict(now.head(), List.of(), true));
                     }
-                    return result(tx, branch, request, batch.write(tx, head(request, branch)));
+                    return result(
+                            tx,
+                            branch,
+                            request,
+                            batch.write(graphContext, tx, head(request, branch)));
                 });
     }
 
@@ -240,11 +244,14 @@ public final class Committer {
         Violations violations = typed.violations().fresh();
         var rowApplier = new RowApplier(changeSet, reader, rowMapper, violations);
         typed.list().forEach(rowApplier::apply);
-        rowApplier.retireIds();
+        if (graphContext.policy().origin().isEmpty()) {
+            rowApplier.retireIds();
+        }
         if (!rowApplier.outdated().isEmpty()) {
             throw new WriteRejected(new Conflict(branchOverlay.head(), rowApplier.outdated()));
         }
-        var changeSetCommit = new ChangeSetCommit(tx, branch, branchOverlay, rowMapper, changeSet);
+        var changeSetCommit =
+                new ChangeSetCommit(graphContext, tx, branch, branchOverlay, rowMapper, changeSet);
         changeSetCommit.check(reader, violations);
         if (!violations.isEmpty()) {
             throw new WriteRejected(violations.rejected());

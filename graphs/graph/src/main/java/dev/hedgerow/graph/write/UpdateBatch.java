@@ -8,6 +8,7 @@ import dev.hedgerow.graph.storage.BranchKeys;
 import dev.hedgerow.graph.storage.BranchOverlay;
 import dev.hedgerow.graph.storage.BranchRecord;
 import dev.hedgerow.graph.storage.CommitCodec;
+import dev.hedgerow.graph.storage.CommitWriter;
 import dev.hedgerow.graph.storage.GraphContext;
 import dev.hedgerow.graph.storage.Ref;
 import dev.hedgerow.graph.storage.TypeRowCodec;
@@ -213,7 +214,7 @@ public final class UpdateBatch implements ColumnUpdate.Encoded {
     }
 
     /** Writes rows, log entry and head, unless no row changes. */
-    Counts write(Transaction tx, CommitCodec.Head head) {
+    Counts write(GraphContext context, Transaction tx, CommitCodec.Head head) {
         if (changed.isEmpty()) {
             return Counts.NONE;
         }
@@ -222,7 +223,7 @@ public final class UpdateBatch implements ColumnUpdate.Encoded {
         var counts =
                 new Counts(
                         new TreeMap<>(Map.of(typeName(), new Counts.OfType(0, changed.size(), 0))));
-        CommitCodec.write(tx, space, head, counts, changed);
+        new CommitWriter(context, tx, space).write(head, counts, changed);
         return counts;
     }
 }

@@ -1,21 +1,29 @@
 package dev.hedgerow.graph.write;
 
+import dev.hedgerow.graph.CommitPolicy;
+import dev.hedgerow.graph.Counts;
 import dev.hedgerow.graph.LoadRequest;
 import dev.hedgerow.graph.Statement;
 import dev.hedgerow.graph.ViewAddress;
 import dev.hedgerow.graph.WriteOutcome;
 import dev.hedgerow.graph.WriteRequest;
 import dev.hedgerow.graph.open.RowIdentities;
+import dev.hedgerow.graph.storage.BranchOverlay;
 import dev.hedgerow.graph.storage.BranchRecord;
 import dev.hedgerow.graph.storage.BranchSnapshot;
+import dev.hedgerow.graph.storage.CommitCodec;
+import dev.hedgerow.graph.storage.CommitWriter;
 import dev.hedgerow.graph.storage.GraphContext;
 import dev.hedgerow.graph.storage.IdempotencyRecord;
+import dev.hedgerow.graph.storage.MigrationRecords;
 import dev.hedgerow.graph.storage.RowMapper;
 import dev.hedgerow.kernel.CommitTimestamp;
 import dev.hedgerow.kernel.Failure;
 import dev.hedgerow.kernel.HedgerowException;
 import dev.hedgerow.kernel.Ids;
+import dev.hedgerow.store.Transaction;
 import java.time.Duration;
+import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
 
@@ -60,6 +68,20 @@ public final class Writer {
         throw HedgerowException.of(
                 Failure.TRANSACTION_CONFLICT,
                 "The schema changed repeatedly during the write; try again");
+    }
+
+    /** Commits the record of the policy's migration alone, unless the branch has it. */
+    public boolean recordIfMissing(Transaction tx, String actor) {
+        CommitPolicy.Step migration = graphContext.policy().migration().orElseThrow();
+        BranchRecord now = BranchRecord.read(tx, graphContext.id(), migration.branch());
+        BranchOverlay state = BranchOverlay.of(graphContext, now, tx);
+        boolean isMissing = !MigrationRecords.list(state).contains(migration.next());
+        if (isMissing) {
+            String message = "apply " + migration.next().file();
+            var head = new CommitCodec.Head(actor, message, Optional.empty(), now.schemaVersion());
+            new CommitWriter(graphContext, tx, state.space()).write(head, Counts.NONE, List.of());
+        }
+        return isMissing;
     }
 
     private static byte[] digest(WriteRequest request) {

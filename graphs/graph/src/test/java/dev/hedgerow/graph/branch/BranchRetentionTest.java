@@ -1,5 +1,6 @@
 package dev.hedgerow.graph.branch;
 
+import static dev.hedgerow.graph.CommitPolicy.TRUSTED;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -74,7 +75,9 @@ final class BranchRetentionTest {
                         Optional.empty(),
                         Optional.empty(),
                         Map.of("name", name, "age", age));
-        return graph.write(WriteRequest.of(branch, List.of(row), "ann")).orThrow().commit();
+        return graph.write(TRUSTED, WriteRequest.of(branch, List.of(row), "ann"))
+                .orThrow()
+                .commit();
     }
 
     private Object ageAt(ViewAddress at, String name) {
@@ -119,12 +122,12 @@ final class BranchRetentionTest {
         graph.createBranch(CreateBranch.of("dev", "ann"));
         age("dev", "ann", 2);
         var toMain = MergeRequest.of("dev", Branch.MAIN, "ann");
-        assertThat(graph.merge(toMain)).isInstanceOf(MergeOutcome.Merged.class);
+        assertThat(graph.merge(TRUSTED, toMain)).isInstanceOf(MergeOutcome.Merged.class);
         age("dev", "ann", 3);
         age(Branch.MAIN, "bob", 2);
         store.collect();
 
-        assertThat(graph.merge(toMain)).isInstanceOf(MergeOutcome.Merged.class);
+        assertThat(graph.merge(TRUSTED, toMain)).isInstanceOf(MergeOutcome.Merged.class);
         assertThat(ageAt(new ViewAddress.Head(Branch.MAIN), "ann")).isEqualTo("3");
         assertThat(ageAt(new ViewAddress.Head(Branch.MAIN), "bob")).isEqualTo("2");
     }
@@ -133,18 +136,18 @@ final class BranchRetentionTest {
     void forkKeepsTheMergeBaseThatItSharedWithMain() {
         graph.createBranch(CreateBranch.of("dev", "ann"));
         CommitTimestamp base = age("dev", "ann", 1);
-        assertThat(graph.merge(MergeRequest.of("dev", Branch.MAIN, "ann")))
+        assertThat(graph.merge(TRUSTED, MergeRequest.of("dev", Branch.MAIN, "ann")))
                 .isInstanceOf(MergeOutcome.Merged.class);
         graph.createBranch(CreateBranch.of("older", "ann"));
         graph.createBranch(CreateBranch.of("fork", "ann"));
         age("dev", "ann", 2);
-        assertThat(graph.merge(MergeRequest.of("dev", Branch.MAIN, "ann")))
+        assertThat(graph.merge(TRUSTED, MergeRequest.of("dev", Branch.MAIN, "ann")))
                 .isInstanceOf(MergeOutcome.Merged.class);
         // it has held the base for both
         graph.deleteBranch("older");
         store.collect();
 
-        assertThat(graph.merge(MergeRequest.of("dev", "fork", "ann")))
+        assertThat(graph.merge(TRUSTED, MergeRequest.of("dev", "fork", "ann")))
                 .isInstanceOf(MergeOutcome.Merged.class);
 
         assertThat(ageAt(new ViewAddress.Head("fork"), "ann")).isEqualTo("2");
@@ -163,7 +166,7 @@ final class BranchRetentionTest {
             for (String name : List.of("kept" + i, "deleted")) {
                 graph.createBranch(CreateBranch.of(name, "ann"), new Branch.Quota(1_000, 1_000));
                 age(name, "ann", name.equals("deleted") ? -i : i + 1);
-                assertThat(graph.merge(MergeRequest.of(name, Branch.MAIN, "ann")))
+                assertThat(graph.merge(TRUSTED, MergeRequest.of(name, Branch.MAIN, "ann")))
                         .isInstanceOf(MergeOutcome.Merged.class);
             }
             graph.deleteBranch("deleted");

@@ -1,5 +1,6 @@
 package dev.hedgerow.graph.branch;
 
+import static dev.hedgerow.graph.CommitPolicy.TRUSTED;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -121,6 +122,7 @@ class HistoryTest {
             CommitTimestamp own =
                     test.graph
                             .write(
+                                    TRUSTED,
                                     WriteRequest.of("dev", List.of(test.person("bob")), "bea")
                                             .message("hello"))
                             .orThrow()

@@ -1,5 +1,6 @@
 package dev.hedgerow.graph.index;
 
+import static dev.hedgerow.graph.CommitPolicy.TRUSTED;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -49,7 +50,8 @@ class SchemaChangeTest {
         Schema requested = Schemas.parse("wanted", text);
         SchemaMigrationResult changed =
                 test.store.transact(tx ->
-                        test.graph.changeSchema(tx, branch, requested, Optional.empty(), "ann"));
+                        test.graph.changeSchema(
+                                TRUSTED, tx, branch, requested, Optional.empty(), "ann"));
         test.graph.fillIndexes(branch, _ -> {});
         test.graph.dropIndexEntries(branch, changed.dropped());
         return changed;
@@ -131,7 +133,8 @@ class SchemaChangeTest {
             test.commit(test.person("ann", "age", 1), test.person("bob", "age", 1));
             Schema requested = Schemas.parse("wanted", WIDER);
             test.store.transact(tx ->
-                    test.graph.changeSchema(tx, Branch.MAIN, requested, Optional.empty(), "ann"));
+                    test.graph.changeSchema(
+                            TRUSTED, tx, Branch.MAIN, requested, Optional.empty(), "ann"));
             test.store.beforeNextCommit(
                     () -> test.commit(test.person("ann", "years", 2), test.noPerson("bob")));
 
@@ -150,10 +153,11 @@ class SchemaChangeTest {
             for (int i = 0; i < 2_500; i++) {
                 rows.add(test.person("p%04d".formatted(i), "age", i));
             }
-            test.graph.write(WriteRequest.of(Branch.MAIN, rows, "ann")).orThrow();
+            test.graph.write(TRUSTED, WriteRequest.of(Branch.MAIN, rows, "ann")).orThrow();
             Schema requested = Schemas.parse("wanted", WIDER);
             test.store.transact(tx ->
-                    test.graph.changeSchema(tx, Branch.MAIN, requested, Optional.empty(), "ann"));
+                    test.graph.changeSchema(
+                            TRUSTED, tx, Branch.MAIN, requested, Optional.empty(), "ann"));
 
             assertThatThrownBy(() ->
                             test.graph.fillIndexes(
@@ -199,12 +203,12 @@ class SchemaChangeTest {
             test.graph.createBranch(CreateBranch.of("dev", "ann"));
             test.commitTo("dev", test.person("bob", "age", 2));
             change(test, Branch.MAIN, WIDER);
-            assertThat(test.graph.merge(MergeRequest.of("dev", Branch.MAIN, "ann")))
+            assertThat(test.graph.merge(TRUSTED, MergeRequest.of("dev", Branch.MAIN, "ann")))
                     .isInstanceOf(MergeOutcome.Merged.class);
             assertThat(people(test, Branch.MAIN, "years", 2)).hasSize(1);
 
             test.commit(test.person("eve", "years", 3));
-            assertThat(test.graph.merge(MergeRequest.of(Branch.MAIN, "dev", "ann")))
+            assertThat(test.graph.merge(TRUSTED, MergeRequest.of(Branch.MAIN, "dev", "ann")))
                     .isInstanceOf(MergeOutcome.Merged.class);
             assertThat(test.graph.schema("dev").version()).isEqualTo(2);
             assertThat(people(test, "dev", "years", 1)).hasSize(1);
@@ -235,7 +239,7 @@ class SchemaChangeTest {
                     .contains("add Person.b: I32?")
                     .anyMatch(step -> step.contains("Cat"))
                     .noneMatch(step -> step.contains("Person.a"));
-            assertThat(test.graph.merge(MergeRequest.of("dev", Branch.MAIN, "ann")))
+            assertThat(test.graph.merge(TRUSTED, MergeRequest.of("dev", Branch.MAIN, "ann")))
                     .isInstanceOf(MergeOutcome.Merged.class);
             test.graph.fillIndexes(Branch.MAIN, _ -> {});
 
@@ -244,7 +248,7 @@ class SchemaChangeTest {
                     .containsKey("Cat[tom]");
             assertThat(people(test, Branch.MAIN, "b", 6)).hasSize(1);
             test.commit(test.person("bob", "a", 1, "b", 2));
-            assertThat(test.graph.merge(MergeRequest.of(Branch.MAIN, "dev", "ann")))
+            assertThat(test.graph.merge(TRUSTED, MergeRequest.of(Branch.MAIN, "dev", "ann")))
                     .isInstanceOf(MergeOutcome.Merged.class);
             assertThat(test.state("dev")).isEqualTo(test.state(Branch.MAIN));
         }
@@ -264,7 +268,7 @@ class SchemaChangeTest {
             test.commitTo("one", test.node(RowOperation.DEFAULT, "X", "name", "x", "a", 1));
             test.commitTo("two", test.node(RowOperation.DEFAULT, "X", "name", "x", "b", 2));
 
-            assertThat(test.graph.merge(MergeRequest.of("two", "one", "ann")))
+            assertThat(test.graph.merge(TRUSTED, MergeRequest.of("two", "one", "ann")))
                     .isInstanceOf(MergeOutcome.Merged.class);
 
             assertThat(test.state("one")).containsEntry("X[x]", "{a=1, b=2, name=x}");
@@ -280,7 +284,7 @@ class SchemaChangeTest {
             change(test, "dev", nick.replace("name: String @key", "name: String @key @index"));
             change(test, Branch.MAIN, TestGraph.PEOPLE.replace("age: I32?", "age: I32? @index"));
             test.commit(test.person("ann", "mail", "m"));
-            assertThat(test.graph.merge(MergeRequest.of("dev", Branch.MAIN, "ann")))
+            assertThat(test.graph.merge(TRUSTED, MergeRequest.of("dev", Branch.MAIN, "ann")))
                     .isInstanceOfAny(MergeOutcome.Merged.class);
 
             Schema merged = test.graph.schema(Branch.MAIN);
@@ -304,7 +308,7 @@ class SchemaChangeTest {
             test.graph.createBranch(CreateBranch.of("copy", "ann"));
             test.commitTo("dev", test.person("bob", "age", 1));
 
-            assertThat(test.graph.merge(MergeRequest.of("dev", Branch.MAIN, "ann")))
+            assertThat(test.graph.merge(TRUSTED, MergeRequest.of("dev", Branch.MAIN, "ann")))
                     .isInstanceOf(MergeOutcome.Merged.class);
 
             assertThat(Schemas.print(test.graph.schema(Branch.MAIN)))
@@ -314,7 +318,7 @@ class SchemaChangeTest {
 
             // merges in any direction keep the same index: the entries of the other one are no
             // longer maintained
-            assertThat(test.graph.merge(MergeRequest.of("copy", "dev", "ann")))
+            assertThat(test.graph.merge(TRUSTED, MergeRequest.of("copy", "dev", "ann")))
                     .isInstanceOf(MergeOutcome.Merged.class);
             assertThat(test.graph.schema("dev").node("Person").orElseThrow().constraints())
                     .containsExactlyInAnyOrderElementsOf(
@@ -335,7 +339,8 @@ class SchemaChangeTest {
             change(test, "dev", ranged.replace("0..5", "0..7"));
             test.commitTo("dev", test.person("bob", "age", 7));
 
-            assertThatThrownBy(() -> test.graph.merge(MergeRequest.of("dev", Branch.MAIN, "ann")))
+            assertThatThrownBy(() ->
+                            test.graph.merge(TRUSTED, MergeRequest.of("dev", Branch.MAIN, "ann")))
                     .hasMessageContaining("both changed Person.age");
         }
     }
@@ -348,7 +353,8 @@ class SchemaChangeTest {
             change(test, "dev", TestGraph.PEOPLE.replace("age:", "a: String?  age:"));
             test.commitTo("dev", test.person("bob", "a", "x"));
 
-            assertThatThrownBy(() -> test.graph.merge(MergeRequest.of("dev", Branch.MAIN, "ann")))
+            assertThatThrownBy(() ->
+                            test.graph.merge(TRUSTED, MergeRequest.of("dev", Branch.MAIN, "ann")))
                     .hasMessageContaining("both have their own Person.a in the schema");
         }
     }

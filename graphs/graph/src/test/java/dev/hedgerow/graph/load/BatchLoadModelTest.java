@@ -1,5 +1,6 @@
 package dev.hedgerow.graph.load;
 
+import static dev.hedgerow.graph.CommitPolicy.TRUSTED;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -184,6 +185,7 @@ class BatchLoadModelTest {
             var rejected =
                     (WriteOutcome.Rejected)
                             test.graph.load(
+                                    TRUSTED,
                                     request(Map.of("N=n.csv", text.toString()), Mode.MERGE));
 
             assertThat(rejected.violations())
@@ -266,7 +268,9 @@ class BatchLoadModelTest {
                     .contains("'x'");
             var _ =
                     test.graph
-                            .load(request(Map.of("N=n.csv", nodes, "E=e.csv", edges), Mode.MERGE))
+                            .load(
+                                    TRUSTED,
+                                    request(Map.of("N=n.csv", nodes, "E=e.csv", edges), Mode.MERGE))
                             .orThrow();
             assertThat(problems(test, "k,size,tag\n1,x,b\n2,2,a\n", edges))
                     .singleElement(STRING)
@@ -277,7 +281,7 @@ class BatchLoadModelTest {
     /** The problems of a load, which its preview must have too. */
     private static List<String> problems(TestGraph test, String nodes, String edges) {
         var files = Map.of("N=n.csv", nodes, "E=e.csv", edges);
-        var rejected = (WriteOutcome.Rejected) test.graph.load(request(files, Mode.MERGE));
+        var rejected = (WriteOutcome.Rejected) test.graph.load(TRUSTED, request(files, Mode.MERGE));
         assertThatThrownBy(() -> test.graph.previewLoad(request(files, Mode.MERGE)))
                 .isInstanceOfSatisfying(
                         HedgerowException.class,
@@ -290,6 +294,7 @@ class BatchLoadModelTest {
         try (var test = graph("node N { k: I64 @key  a: I64?  b: I64?  c: I64?  d: I64? }", -1)) {
             var outcome =
                     test.graph.load(
+                            TRUSTED,
                             request(Map.of("N=n.csv:k=x,a=x,b=x,c=x,d=x", "x\n1\n"), Mode.MERGE));
 
             assertThatThrownBy(outcome::orThrow)
@@ -308,6 +313,7 @@ class BatchLoadModelTest {
             Function<String, WriteOutcome> load =
                     text ->
                             test.graph.load(
+                                    TRUSTED,
                                     new LoadRequest(
                                             Branch.MAIN,
                                             sources(Map.of("N=n.csv", text)),
@@ -340,11 +346,12 @@ class BatchLoadModelTest {
                     .takeWhile(Optional::isPresent)
                     .forEach(row -> single.add(row.orElseThrow()));
         }
-        WriteOutcome found = batches.graph.load(request(files, mode));
+        WriteOutcome found = batches.graph.load(TRUSTED, request(files, mode));
         WriteOutcome expected =
                 mode == Mode.MERGE
                         ? rows.write(single.toArray(Row[]::new))
                         : rows.graph.load(
+                                TRUSTED,
                                 LoadRequest.of(
                                                 Branch.MAIN,
                                                 List.of(RowSource.of("rows", single)),

@@ -1,5 +1,6 @@
 package dev.hedgerow.graph.merge;
 
+import static dev.hedgerow.graph.CommitPolicy.TRUSTED;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -75,7 +76,7 @@ class LargeMergeTest {
 
     private static void load(TestGraph test, String branch, List<Row> rows) {
         var sources = List.of(RowSource.of("ops", rows));
-        test.graph.load(LoadRequest.of(branch, sources, "ann")).orThrow();
+        test.graph.load(TRUSTED, LoadRequest.of(branch, sources, "ann")).orThrow();
     }
 
     @Test
@@ -91,7 +92,7 @@ class LargeMergeTest {
             test.commit(test.person("p8", "age", 8), test.person("main"));
 
             MergePreview preview = test.graph.previewMerge("dev", Branch.MAIN);
-            var merged = (Merged) test.graph.merge(TO_MAIN);
+            var merged = (Merged) test.graph.merge(TRUSTED, TO_MAIN);
 
             assertThat(merged.counts())
                     .isEqualTo(preview.counts())
@@ -123,7 +124,7 @@ class LargeMergeTest {
             assertThat(test.property(Branch.MAIN, "p7", "city")).isEqualTo("Ulm");
             assertThat(test.find("p299999")).isPresent();
             assertThat(test.find("old")).isEmpty();
-            assertThat(test.graph.merge(TO_MAIN)).isInstanceOf(UpToDate.class);
+            assertThat(test.graph.merge(TRUSTED, TO_MAIN)).isInstanceOf(UpToDate.class);
         }
     }
 
@@ -143,7 +144,8 @@ class LargeMergeTest {
             // so many rows that some steps of the merge report their progress several times
             load(test, "dev", people(test, limits.progressRows() * 21 / 10));
             int cancelled =
-                    test.cancelEverywhere(report -> test.graph.merge(TO_MAIN, _ -> report.run()));
+                    test.cancelEverywhere(
+                            report -> test.graph.merge(TRUSTED, TO_MAIN, _ -> report.run()));
             assertThat(cancelled).isGreaterThanOrEqualTo(6);
             assertThat(test.find("p1")).isPresent();
         }
@@ -165,12 +167,12 @@ class LargeMergeTest {
                 test.commitTo("dev", test.person("later"));
             });
 
-            assertThat(test.graph.merge(TO_MAIN)).isInstanceOf(Merged.class);
+            assertThat(test.graph.merge(TRUSTED, TO_MAIN)).isInstanceOf(Merged.class);
 
             assertThat(failure.get()).isEqualTo(Failure.LOCKED);
             assertThat(test.find("p1")).isPresent();
             assertThat(test.find("later")).isEmpty();
-            var second = (Merged) test.graph.merge(TO_MAIN);
+            var second = (Merged) test.graph.merge(TRUSTED, TO_MAIN);
             assertThat(second.counts())
                     .isEqualTo(TestGraph.counts("Person", TestGraph.of(1, 0, 0)));
         }
@@ -182,16 +184,16 @@ class LargeMergeTest {
             test.commit(test.person("main"), test.person("bob", "age", 1));
             load(test, "dev", people(test, 20));
             test.store.beforeNextCommit(
-                    () -> assertThat(test.graph.merge(TO_DEV)).isInstanceOf(Merged.class));
+                    () -> assertThat(test.graph.merge(TRUSTED, TO_DEV)).isInstanceOf(Merged.class));
 
-            assertThat(test.graph.merge(TO_MAIN)).isInstanceOf(Merged.class);
+            assertThat(test.graph.merge(TRUSTED, TO_MAIN)).isInstanceOf(Merged.class);
 
             assertThat(test.state(Branch.MAIN)).isEqualTo(test.state("dev"));
             // changes that came from this branch are not changes of the other one, and cannot
             // undo anything here
             test.commit(test.person("bob", "age", null));
             test.commitTo("dev", test.person("p1", "age", 100), test.noPerson("p2"));
-            assertThat(test.graph.merge(TO_MAIN)).isInstanceOf(Merged.class);
+            assertThat(test.graph.merge(TRUSTED, TO_MAIN)).isInstanceOf(Merged.class);
             assertThat(test.property(Branch.MAIN, "bob", "age")).isNull();
             assertThat(test.property(Branch.MAIN, "p1", "age")).isEqualTo(100L);
             assertThat(test.find("p2")).isEmpty();
@@ -207,6 +209,7 @@ class LargeMergeTest {
             test.store.beforeNextCommit(() ->
                     test.store.transact(tx ->
                             test.graph.changeSchema(
+                                    TRUSTED,
                                     tx,
                                     Branch.MAIN,
                                     Schemas.parse("s", wider),
@@ -214,7 +217,7 @@ class LargeMergeTest {
                                     "ann")));
 
             var begunAnew = new AtomicInteger();
-            assertThat(test.graph.merge(TO_MAIN, _ -> begunAnew.incrementAndGet()))
+            assertThat(test.graph.merge(TRUSTED, TO_MAIN, _ -> begunAnew.incrementAndGet()))
                     .isInstanceOf(Merged.class);
 
             assertThat(begunAnew).hasValue(1);
@@ -230,7 +233,7 @@ class LargeMergeTest {
             load(test, "dev", people(test, 5));
             test.store.beforeNextCommit(() -> test.graph.deleteBranch("dev"));
 
-            assertThatThrownBy(() -> test.graph.merge(TO_MAIN))
+            assertThatThrownBy(() -> test.graph.merge(TRUSTED, TO_MAIN))
                     .isInstanceOfSatisfying(
                             HedgerowException.class,
                             e -> assertThat(e.failure()).isEqualTo(Failure.BRANCH_NOT_FOUND));
@@ -246,10 +249,10 @@ class LargeMergeTest {
             load(test, "dev", people(test, 30));
             MergeRequest request = TestGraph.repeatableMerge("dev");
             test.store.loseNextReply();
-            assertThatThrownBy(() -> test.graph.merge(request))
+            assertThatThrownBy(() -> test.graph.merge(TRUSTED, request))
                     .isInstanceOf(HedgerowException.class);
 
-            var repeated = (Merged) test.graph.merge(request);
+            var repeated = (Merged) test.graph.merge(TRUSTED, request);
 
             assertThat(repeated.replayed()).isTrue();
             assertThat(repeated.counts().total()).isEqualTo(30);
@@ -270,7 +273,7 @@ class LargeMergeTest {
             CommitTimestamp head = test.graph.head(Branch.MAIN);
 
             MergePreview preview = test.graph.previewMerge("dev", Branch.MAIN);
-            var conflicts = (Conflicts) test.graph.merge(TO_MAIN);
+            var conflicts = (Conflicts) test.graph.merge(TRUSTED, TO_MAIN);
 
             assertThat(preview.conflicts())
                     .hasSize(MergeConflict.LISTED_MAX)
@@ -278,11 +281,11 @@ class LargeMergeTest {
             assertThat(conflicts.total()).isEqualTo(preview.inConflict()).isEqualTo(count);
             assertThat(preview.isTruncated()).isTrue();
             assertThat(test.graph.head(Branch.MAIN)).isEqualTo(head);
-            assertThat(test.graph.merge(TO_MAIN.ifHead(preview.from())))
+            assertThat(test.graph.merge(TRUSTED, TO_MAIN.ifHead(preview.from())))
                     .isEqualTo(new MergeOutcome.HeadMoved(Branch.MAIN, head));
             var theirs =
                     TO_MAIN.otherwise(new MergeRequest.Resolution.Theirs()).ifHead(preview.into());
-            assertThat(test.graph.merge(theirs)).isInstanceOf(Merged.class);
+            assertThat(test.graph.merge(TRUSTED, theirs)).isInstanceOf(Merged.class);
             assertThat(test.property(Branch.MAIN, "p9", "age")).isEqualTo(9L);
         }
     }

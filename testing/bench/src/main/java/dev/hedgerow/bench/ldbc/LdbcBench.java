@@ -1,5 +1,7 @@
 package dev.hedgerow.bench.ldbc;
 
+import static dev.hedgerow.graph.CommitPolicy.TRUSTED;
+
 import dev.hedgerow.bench.Benchmark;
 import dev.hedgerow.bench.LatencySamples;
 import dev.hedgerow.bench.Report;
@@ -85,7 +87,7 @@ public final class LdbcBench implements Benchmark {
         var _ = SocialNetwork.writeTenth(file, SEED);
         try (var input = Files.newInputStream(file)) {
             var source = JsonLines.of(input, "network", OptionalLong.of(Files.size(file)));
-            var _ = graph.load(LoadRequest.of("main", List.of(source), "bench")).orThrow();
+            var _ = graph.load(TRUSTED, LoadRequest.of("main", List.of(source), "bench")).orThrow();
         }
     }
 

@@ -1,5 +1,6 @@
 package dev.hedgerow.bench.ldbc;
 
+import static dev.hedgerow.graph.CommitPolicy.TRUSTED;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.hedgerow.bench.ldbc.SocialNetwork.Size;
@@ -60,7 +61,7 @@ class LdbcQueriesTest {
         new SocialNetwork(Size.TINY, SEED, lines).write();
         var input = new ByteArrayInputStream(lines.toString().getBytes(StandardCharsets.UTF_8));
         var source = JsonLines.of(input, "network", OptionalLong.empty());
-        var _ = graph.load(LoadRequest.of("main", List.of(source), "ann")).orThrow();
+        var _ = graph.load(TRUSTED, LoadRequest.of("main", List.of(source), "ann")).orThrow();
         data =
                 new GraphVersions(environment.clock(), 64 << 20)
                         .get(

@@ -1,5 +1,7 @@
 package dev.hedgerow.simulation.erasure;
 
+import static dev.hedgerow.graph.CommitPolicy.TRUSTED;
+
 import dev.hedgerow.files.Row;
 import dev.hedgerow.files.RowOperation;
 import dev.hedgerow.files.SourceLocation;
@@ -105,7 +107,9 @@ final class ErasureClients {
                             person(Map.of("name", SECRET, "note", SECRET + i, "text", LARGE)),
                             knows);
             written.put(
-                    graph.write(WriteRequest.of(Branch.MAIN, rows, "ann")).orThrow().commit(),
+                    graph.write(TRUSTED, WriteRequest.of(Branch.MAIN, rows, "ann"))
+                            .orThrow()
+                            .commit(),
                     next++);
         }
         id = Optional.of(graph.id());
@@ -130,7 +134,9 @@ final class ErasureClients {
                                 Branch.MAIN,
                                 List.of(person(Map.of("name", "counter", "n", value))),
                                 "bob");
-                written.put(graphs.open(id.orElseThrow()).write(request).orThrow().commit(), value);
+                written.put(
+                        graphs.open(id.orElseThrow()).write(TRUSTED, request).orThrow().commit(),
+                        value);
                 counts.acknowledge();
             });
         }
@@ -206,7 +212,7 @@ final class ErasureClients {
                         .map(SchemaMigrationResult.Assessment::step)
                         .toList();
         var _ = erasure.plan(tx, Branch.MAIN, steps);
-        var _ = graph.changeSchema(tx, Branch.MAIN, without, Optional.empty(), "ann");
+        var _ = graph.changeSchema(TRUSTED, tx, Branch.MAIN, without, Optional.empty(), "ann");
     }
 
     /** No version has the secret, and every commit still has the rest, however old it is. */

@@ -1,5 +1,7 @@
 package dev.hedgerow.simulation.graph;
 
+import static dev.hedgerow.graph.CommitPolicy.TRUSTED;
+
 import dev.hedgerow.files.Row;
 import dev.hedgerow.files.RowSource;
 import dev.hedgerow.graph.Branch;
@@ -153,8 +155,8 @@ final class WriterClient {
                         write.branch(), rows, write.ifHead(), "", request.actor(), request.key());
         WriteOutcome outcome =
                 write.loaded()
-                        ? session.graph().load(loading(asked))
-                        : session.graph().write(asked);
+                        ? session.graph().load(TRUSTED, loading(asked))
+                        : session.graph().write(TRUSTED, asked);
         switch (outcome) {
             case WriteOutcome.Committed(CommitTimestamp commit, var counts, _) ->
                     clientHistory.done(request, write.branch(), commit, counts.total() > 0);
@@ -184,6 +186,7 @@ final class WriterClient {
                                 tx ->
                                         session.graph()
                                                 .changeSchema(
+                                                        TRUSTED,
                                                         tx,
                                                         apply.branch(),
                                                         requested,
@@ -219,7 +222,7 @@ final class WriterClient {
                         "",
                         request.actor(),
                         request.key());
-        switch (session.graph().merge(asked)) {
+        switch (session.graph().merge(TRUSTED, asked)) {
             case MergeOutcome.Merged(CommitTimestamp commit, _, _, _) ->
                     clientHistory.done(request, merge.into(), commit, true);
             case MergeOutcome.UpToDate _ ->

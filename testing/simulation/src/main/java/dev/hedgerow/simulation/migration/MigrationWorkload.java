@@ -1,5 +1,7 @@
 package dev.hedgerow.simulation.migration;
 
+import static dev.hedgerow.graph.CommitPolicy.TRUSTED;
+
 import dev.hedgerow.files.Row;
 import dev.hedgerow.files.RowOperation;
 import dev.hedgerow.files.RowSource;
@@ -115,7 +117,7 @@ final class MigrationWorkload implements Workload {
                                 Optional.empty(),
                                 Map.of()));
             }
-            var _ = created.write(WriteRequest.of(MAIN, rows, "founder")).orThrow();
+            var _ = created.write(TRUSTED, WriteRequest.of(MAIN, rows, "founder")).orThrow();
             graph = Optional.of(created.id());
         }
     }
@@ -183,8 +185,9 @@ final class MigrationWorkload implements Workload {
         List<Row> rows = List.of(item(item, number));
         WriteOutcome outcome =
                 random.nextBoolean()
-                        ? ring.write(WriteRequest.of(MAIN, rows, "writer"))
+                        ? ring.write(TRUSTED, WriteRequest.of(MAIN, rows, "writer"))
                         : ring.load(
+                                TRUSTED,
                                 LoadRequest.of(
                                         MAIN, List.of(RowSource.of("play", rows)), "writer"));
         var _ = outcome.orThrow();
@@ -204,9 +207,9 @@ final class MigrationWorkload implements Workload {
         }
         Schema schema = Schemas.parse("ring.pg", wanted.text());
         SchemaMigrationResult change =
-                store.transact(
-                        tx -> ring.changeSchema(tx, MAIN, schema, Optional.empty(), "migrator"));
-        ring.completeSchema(MAIN, change.version(), "migrator", (_, _) -> {});
+                store.transact(tx ->
+                        ring.changeSchema(TRUSTED, tx, MAIN, schema, Optional.empty(), "migrator"));
+        ring.completeSchema(TRUSTED, MAIN, change.version(), "migrator", (_, _) -> {});
         ring.dropIndexEntries(MAIN, change.dropped());
         var _ = ring.fillIndexes(MAIN, _ -> {});
         isChanging = false;
@@ -325,7 +328,7 @@ final class MigrationWorkload implements Workload {
                                         Long.parseLong(
                                                 String.valueOf(node.properties().get("n")))));
                 InvariantViolation.unless(
-                        ring.write(WriteRequest.of(MAIN, thief, "thief"))
+                        ring.write(TRUSTED, WriteRequest.of(MAIN, thief, "thief"))
                                 instanceof WriteOutcome.Rejected,
                         "the number of %s is not unique",
                         node.entity());

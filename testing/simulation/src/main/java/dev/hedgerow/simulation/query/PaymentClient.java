@@ -1,5 +1,7 @@
 package dev.hedgerow.simulation.query;
 
+import static dev.hedgerow.graph.CommitPolicy.TRUSTED;
+
 import dev.hedgerow.files.Row;
 import dev.hedgerow.graph.ViewAddress;
 import dev.hedgerow.graph.WriteOutcome;
@@ -73,7 +75,7 @@ final class PaymentClient {
     }
 
     private void write(Session session, List<Row> rows) {
-        if (session.graph().write(WriteRequest.of("main", rows, "payer"))
+        if (session.graph().write(TRUSTED, WriteRequest.of("main", rows, "payer"))
                 instanceof WriteOutcome.Committed committed) {
             history.committed(committed.commit());
         }

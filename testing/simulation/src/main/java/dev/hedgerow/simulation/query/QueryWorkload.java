@@ -1,5 +1,7 @@
 package dev.hedgerow.simulation.query;
 
+import static dev.hedgerow.graph.CommitPolicy.TRUSTED;
+
 import dev.hedgerow.files.Row;
 import dev.hedgerow.graph.Branch;
 import dev.hedgerow.graph.Graph;
@@ -95,7 +97,9 @@ final class QueryWorkload implements Workload {
                 rows.add(Accounts.account(number, Accounts.EACH));
             }
             history.committed(
-                    graph.write(WriteRequest.of("main", rows, "founder")).orThrow().commit());
+                    graph.write(TRUSTED, WriteRequest.of("main", rows, "founder"))
+                            .orThrow()
+                            .commit());
             id = Optional.of(graph.id());
         }
     }

@@ -1,5 +1,7 @@
 package dev.hedgerow.simulation.update;
 
+import static dev.hedgerow.graph.CommitPolicy.TRUSTED;
+
 import dev.hedgerow.cypher.Cancellation;
 import dev.hedgerow.cypher.Dbms;
 import dev.hedgerow.graph.ViewAddress;
@@ -107,7 +109,7 @@ final class TransactionClient {
     }
 
     private void play(GraphTransaction transaction, Run run, int number) {
-        WriteAccess access = _ -> new WriteAccess.Author(run.author, "", Optional.empty());
+        WriteAccess access = _ -> new WriteAccess.Author(TRUSTED, run.author, "", Optional.empty());
         int statements = random.nextInt(STATEMENTS_MAX) + 1;
         for (int i = 0; i < statements; i++) {
             pause();

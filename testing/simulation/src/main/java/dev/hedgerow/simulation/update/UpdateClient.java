@@ -1,5 +1,7 @@
 package dev.hedgerow.simulation.update;
 
+import static dev.hedgerow.graph.CommitPolicy.TRUSTED;
+
 import dev.hedgerow.graph.Graph;
 import dev.hedgerow.graph.IdempotencyKey;
 import dev.hedgerow.graph.ViewAddress;
@@ -84,7 +86,8 @@ final class UpdateClient {
 
     private boolean send(Open request, Session session) {
         Statement statement = request.statement();
-        var author = new WriteAccess.Author(author(statement), "", Optional.of(request.key()));
+        var author =
+                new WriteAccess.Author(TRUSTED, author(statement), "", Optional.of(request.key()));
         QueryAnswer answer;
         QueryRequest query = statement.request();
         try (var transaction =
