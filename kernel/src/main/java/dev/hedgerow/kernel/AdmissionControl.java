@@ -1,17 +1,12 @@
 package dev.hedgerow.kernel;
 
 import java.time.Duration;
-import java.util.Map;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.locks.Condition;
 import java.util.concurrent.locks.ReentrantLock;
 
 /** Bounds the in-flight requests of a server, and drains them at shutdown. */
 public final class AdmissionControl {
-    /**
-     * In the context of a refusal before a request has begun. Another server can take that request.
-     */
-    public static final String NOT_BEGUN = "notBegun";
 
     private static final Duration PAUSE = Duration.ofSeconds(1);
 
@@ -72,7 +67,7 @@ public final class AdmissionControl {
             throw HedgerowException.of(
                     Failure.SHUTTING_DOWN,
                     "The server is shutting down and takes no more requests: try again",
-                    Map.of(NOT_BEGUN, true));
+                    Reason.NOT_BEGUN.with(true));
         }
     }
 

@@ -41,7 +41,7 @@ public enum Failure {
     NO_CAPACITY(Kind.UNAVAILABLE, "No volume has free capacity"),
     DEADLINE_EXCEEDED(Kind.UNAVAILABLE, "The deadline has passed"),
     BEHIND(Kind.UNAVAILABLE, "Readers do not see the requested commit yet"),
-    /** Nothing was written. The context has {@code cell} if the destination is known. */
+    /** Nothing was written. It has {@link Reason#MOVED_TO} if the destination is known. */
     MOVED(Kind.UNAVAILABLE, "The graph is moving, or has moved to another cell"),
     UNAVAILABLE(Kind.UNAVAILABLE, "The service is temporarily unavailable"),
     OUTCOME_UNKNOWN(Kind.UNAVAILABLE, "The outcome of the write is unknown"),

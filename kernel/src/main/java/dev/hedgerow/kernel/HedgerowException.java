@@ -85,6 +85,10 @@ public final class HedgerowException extends RuntimeException {
         return failure;
     }
 
+    public boolean has(Reason reason) {
+        return reason.in(context).isPresent();
+    }
+
     /** The variables of the failure, in a stable order. */
     public Map<String, Object> context() {
         return context;

@@ -2,11 +2,11 @@ package dev.hedgerow.cells;
 
 import dev.hedgerow.kernel.Failure;
 import dev.hedgerow.kernel.HedgerowException;
+import dev.hedgerow.kernel.Reason;
 import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
@@ -33,9 +33,6 @@ public final class CellLink {
     /** The only method that needs no ticket. */
     public static final String JOIN = "cell.join";
 
-    /** In the context of a failure: the cell of which no member has taken the request. */
-    public static final String UNREACHABLE = "unreachable";
-
     /**
      * The heartbeat, which is also taken from a cell that a restore has made the registry forget.
      */
@@ -44,7 +41,7 @@ public final class CellLink {
     static final Duration SHORT = Duration.ofSeconds(10);
     static final Method<Known, Update> TOPOLOGY =
             new Method<>("cell.topology", Known.class, Update.class);
-    private static final String REMOVED = "removed";
+
     private static final Duration LONG = Duration.ofSeconds(60);
     private static final System.Logger LOG = System.getLogger(CellLink.class.getName());
     private final int self;
@@ -166,7 +163,7 @@ public final class CellLink {
                                 Failure.UNAVAILABLE,
                                 "The address of cell %d is unknown to this server; see 'hedgerow fleet cell list'"
                                         .formatted(cell),
-                                Map.of(UNREACHABLE, cell)));
+                                Reason.UNREACHABLE.with(cell)));
     }
 
     public void serve(String method, UnaryOperator<byte[]> handler) {
@@ -233,7 +230,7 @@ public final class CellLink {
                         Failure.UNAVAILABLE,
                         "The cell %s does not answer (%s). Try again, or see 'hedgerow fleet cell list'"
                                 .formatted(peer.name(), String.join("; ", failures.values())),
-                        Map.of(UNREACHABLE, cell)));
+                        Reason.UNREACHABLE.with(cell)));
     }
 
     private <T> Optional<T> tryEach(
@@ -246,7 +243,7 @@ public final class CellLink {
                     return Optional.of(attempt.apply(stamped(peer), member));
                 }
             } catch (HedgerowException e) {
-                if (e.failure() != Failure.UNAVAILABLE || e.context().containsKey(UNREACHABLE)) {
+                if (e.failure() != Failure.UNAVAILABLE || e.has(Reason.UNREACHABLE)) {
                     throw e;
                 }
                 failures.put(member.url(), String.valueOf(e.getMessage()));
@@ -327,7 +324,7 @@ public final class CellLink {
         try {
             return Envelope.open(answer);
         } catch (HedgerowException e) {
-            if (!isControl() && Objects.equals(e.context().get(REMOVED), self)) {
+            if (!isControl() && Reason.CELL_REMOVED.in(e.context()).equals(Optional.of(self))) {
                 isRemoved = true;
             }
             throw e;
@@ -351,6 +348,6 @@ public final class CellLink {
                 Failure.UNAUTHENTICATED,
                 "Cell %d was removed from its fleet, or restored elsewhere: stop its servers, and send requests to another cell"
                         .formatted(cell),
-                Map.of(REMOVED, cell));
+                Reason.CELL_REMOVED.with(cell));
     }
 }

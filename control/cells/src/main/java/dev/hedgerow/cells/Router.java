@@ -6,8 +6,8 @@ import dev.hedgerow.kernel.Deadline;
 import dev.hedgerow.kernel.Failure;
 import dev.hedgerow.kernel.GraphId;
 import dev.hedgerow.kernel.HedgerowException;
+import dev.hedgerow.kernel.Reason;
 import java.time.Duration;
-import java.util.Map;
 import java.util.Optional;
 import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
@@ -28,7 +28,6 @@ public final class Router {
 
     private static final CellLink.Method<Question, Hop> NEXT =
             new CellLink.Method<>("route.next", Question.class, Hop.class);
-    private static final String LOST = "hops";
     private final CellLink link;
     private final Directory directory;
     private final Catalog catalog;
@@ -153,9 +152,7 @@ public final class Router {
             try {
                 return request.get();
             } catch (HedgerowException e) {
-                boolean isUnsent =
-                        e.context().containsKey(CellLink.UNREACHABLE)
-                                || e.context().containsKey(LOST);
+                boolean isUnsent = e.has(Reason.UNREACHABLE) || e.has(Reason.TOO_MANY_HOPS);
                 // a request with an unknown outcome is not repeated, but the next one should not
                 // follow it
                 boolean isStale =
@@ -175,7 +172,9 @@ public final class Router {
     /** The failure of a request after {@link #HOPS_MAX}. */
     public static HedgerowException lost(String graph) {
         return HedgerowException.of(
-                Failure.MOVED, String.valueOf(between(graph).getMessage()), Map.of(LOST, HOPS_MAX));
+                Failure.MOVED,
+                String.valueOf(between(graph).getMessage()),
+                Reason.TOO_MANY_HOPS.with(HOPS_MAX));
     }
 
     /** The cell that serves a graph now, as it confirms itself. */

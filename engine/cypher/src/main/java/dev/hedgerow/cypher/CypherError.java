@@ -101,6 +101,11 @@ public enum CypherError {
         this.title = words.toString();
     }
 
+    /** Whether a failure is this error. */
+    public boolean is(HedgerowException failure) {
+        return title.equals(failure.context().get("detail"));
+    }
+
     /** An error at a place in the text; its message begins with the place. */
     public HedgerowException at(Position position, String sentence) {
         return at(position, type, sentence);
@@ -156,7 +161,7 @@ public enum CypherError {
         boolean misplaced =
                 error instanceof HedgerowException failure
                         && failure.failure() == Failure.CYPHER_INVALID
-                        && !failure.context().containsKey("line");
+                        && failure.violations().isEmpty();
         if (!misplaced) {
             return error;
         }

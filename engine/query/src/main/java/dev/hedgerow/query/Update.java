@@ -9,6 +9,7 @@ import dev.hedgerow.graph.WriteOutcome;
 import dev.hedgerow.kernel.Clock;
 import dev.hedgerow.kernel.Failure;
 import dev.hedgerow.kernel.HedgerowException;
+import dev.hedgerow.kernel.Reason;
 import dev.hedgerow.query.GraphTransaction.Behavior;
 import dev.hedgerow.query.admission.ResultRows;
 import dev.hedgerow.query.transaction.Draft;
@@ -71,7 +72,7 @@ final class Update {
                     Failure.INVALID_REQUEST,
                     "The query changes the graph, but '%s' is not a branch. Run it on a branch."
                             .formatted(call.at()),
-                    Map.of("readOnly", true));
+                    Reason.READ_ONLY.with(true));
         }
         if (call.request().merged().isPresent()) {
             throw HedgerowException.of(

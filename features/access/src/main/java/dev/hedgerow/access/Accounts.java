@@ -13,6 +13,7 @@ import dev.hedgerow.core.route.Call;
 import dev.hedgerow.kernel.Failure;
 import dev.hedgerow.kernel.HedgerowException;
 import dev.hedgerow.kernel.Ids;
+import dev.hedgerow.kernel.Reason;
 import dev.hedgerow.store.Key;
 import dev.hedgerow.store.Reader;
 import dev.hedgerow.store.Subspace;
@@ -23,7 +24,6 @@ import java.time.Instant;
 import java.util.Arrays;
 import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Pattern;
@@ -181,13 +181,13 @@ final class Accounts {
                 HedgerowException.of(
                         Failure.UNAUTHENTICATED,
                         "The user name or the password is wrong",
-                        Map.of("reason", "mismatch")));
+                        Reason.WRONG_PASSWORD.with("mismatch")));
     }
 
     /** Marks a failed password check, so that clients can tell it from an expired session. */
     private static HedgerowException withCredential(HedgerowException failure) {
         var context = new LinkedHashMap<>(failure.context());
-        context.put("credential", "password");
+        context.put(Reason.CREDENTIAL.key(), "password");
         return HedgerowException.of(
                 failure.failure(), String.valueOf(failure.getMessage()), context);
     }

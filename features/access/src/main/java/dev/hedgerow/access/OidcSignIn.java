@@ -45,6 +45,7 @@ import dev.hedgerow.core.access.Users.User;
 import dev.hedgerow.kernel.Digests;
 import dev.hedgerow.kernel.Failure;
 import dev.hedgerow.kernel.HedgerowException;
+import dev.hedgerow.kernel.Reason;
 import dev.hedgerow.store.Key;
 import dev.hedgerow.store.Transaction;
 import dev.hedgerow.store.Tuple;
@@ -185,7 +186,7 @@ record OidcSignIn(Core core, Providers providers, Accounts accounts) {
             throw HedgerowException.of(
                     Failure.UNAUTHENTICATED,
                     "The JWT has expired; get another one from the identity provider",
-                    Map.of("detail", "TokenExpired", "credential", "jwt"));
+                    Map.of("detail", "TokenExpired", Reason.CREDENTIAL.key(), "jwt"));
         }
         if ("ID".equals(claims.getClaim("typ"))
                 || claims.getSubject() == null

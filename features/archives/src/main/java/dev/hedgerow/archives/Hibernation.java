@@ -14,6 +14,7 @@ import dev.hedgerow.kernel.Deadline;
 import dev.hedgerow.kernel.Failure;
 import dev.hedgerow.kernel.GraphId;
 import dev.hedgerow.kernel.HedgerowException;
+import dev.hedgerow.kernel.Reason;
 import dev.hedgerow.operations.Target;
 import dev.hedgerow.store.Reader;
 import dev.hedgerow.store.Store;
@@ -39,8 +40,6 @@ import java.util.function.Predicate;
  * together, and continue after a crash.
  */
 public final class Hibernation {
-    /** In the context of NOT_READY: the graph that is still waking. */
-    public static final String WAKING = "waking";
 
     static final JsonRecords<Sleeper> SLEEPERS =
             new JsonRecords<>(Archives.SPACE, "hibernated", Sleeper.class);
@@ -149,7 +148,7 @@ public final class Hibernation {
                     throw HedgerowException.of(
                             Failure.NOT_READY,
                             "The graph %s is waking from hibernation; try again".formatted(graph),
-                            Map.of(WAKING, graph.value()));
+                            Reason.WAKING.with(graph.value()));
                 }
                 var _ = clock.await(lock, ended, deadline.left(clock));
             }

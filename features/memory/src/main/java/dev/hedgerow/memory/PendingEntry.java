@@ -181,12 +181,7 @@ final class PendingEntry {
 
     /** Notes the labels and properties of a row that the entry does not show otherwise. */
     private void noteOthers(ChangedRow row, String label, Set<String> shown) {
-        row.effectsOnRow()
-                .forEach(effect ->
-                        notes.add(
-                                "It is %s."
-                                        .formatted(
-                                                effect.replace("labels changed", "relabelled"))));
+        row.effectsOnRow("relabelled").forEach(effect -> notes.add("It is %s.".formatted(effect)));
         if (!row.after().or(row::before).orElseThrow().labels().equals(List.of(label))) {
             notes.add("Its labels are %s.".formatted(row.label()));
         }

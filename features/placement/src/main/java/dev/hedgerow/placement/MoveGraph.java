@@ -10,6 +10,7 @@ import dev.hedgerow.core.route.JsonRecords;
 import dev.hedgerow.kernel.Failure;
 import dev.hedgerow.kernel.GraphId;
 import dev.hedgerow.kernel.HedgerowException;
+import dev.hedgerow.kernel.Reason;
 import dev.hedgerow.moves.MoveStatus;
 import dev.hedgerow.moves.Moves;
 import dev.hedgerow.operations.OperationType;
@@ -177,7 +178,7 @@ final class MoveGraph implements OperationType<MoveGraph.Request> {
             try {
                 return measure(request, true);
             } catch (HedgerowException e) {
-                if (!e.context().containsKey(Hibernation.WAKING)) {
+                if (!e.has(Reason.WAKING)) {
                     throw e;
                 }
                 steps.progress().at(0, "bytes, waiting for the graph to wake");

@@ -14,6 +14,7 @@ import dev.hedgerow.graph.Graph;
 import dev.hedgerow.graph.MergePreview;
 import dev.hedgerow.kernel.Failure;
 import dev.hedgerow.kernel.HedgerowException;
+import dev.hedgerow.kernel.Reason;
 import dev.hedgerow.query.Comparison;
 import dev.hedgerow.query.Queries;
 import dev.hedgerow.schema.EntityType;
@@ -136,8 +137,7 @@ public final class Checks {
                 }
             } catch (HedgerowException e) {
                 if (e.failure() == Failure.CANCELLED
-                        || (e.failure() == Failure.OVERLOADED
-                                && !e.context().containsKey("memoryMax"))) {
+                        || (e.failure() == Failure.OVERLOADED && !e.has(Reason.MEMORY_MAX))) {
                     throw e;
                 }
                 // The result of the merge holds memory too, so a retry need not help.

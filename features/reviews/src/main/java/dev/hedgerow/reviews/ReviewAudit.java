@@ -7,6 +7,7 @@ import dev.hedgerow.kernel.CommitTimestamp;
 import dev.hedgerow.kernel.Failure;
 import dev.hedgerow.kernel.GraphId;
 import dev.hedgerow.kernel.HedgerowException;
+import dev.hedgerow.kernel.Reason;
 import dev.hedgerow.store.Transaction;
 import java.util.List;
 import java.util.Set;
@@ -73,7 +74,7 @@ record ReviewAudit(Core core) {
             return work.get();
         } catch (HedgerowException e) {
             // the refusals that name an actor are those of Authorizer, which has counted them
-            if (REFUSALS.contains(e.failure()) && !e.context().containsKey("actor")) {
+            if (REFUSALS.contains(e.failure()) && !e.has(Reason.ACTOR)) {
                 String name =
                         GraphId.matches(graph)
                                 ? core.authorizer().name(new GraphId(graph)).orElse(graph)

@@ -30,6 +30,7 @@ import dev.hedgerow.kernel.GraphId;
 import dev.hedgerow.kernel.HeapBudget;
 import dev.hedgerow.kernel.HedgerowException;
 import dev.hedgerow.kernel.Ids;
+import dev.hedgerow.kernel.Reason;
 import dev.hedgerow.schema.Schema;
 import dev.hedgerow.schema.Schemas;
 import dev.hedgerow.schema.Vector;
@@ -373,7 +374,7 @@ public final class Graphs {
             throw HedgerowException.of(
                     Failure.MOVED,
                     "The graph %s has moved to another cell; try again".formatted(id),
-                    Map.of("cell", found.get().integer(CELL)));
+                    Reason.MOVED_TO.with(found.get().integer(CELL)));
         }
         return found.filter(row -> !row.has(REMOVED))
                 .map(row -> decode(id, row))

@@ -39,6 +39,11 @@ public final class Values {
         return ValueParser.of(property).read(raw, place);
     }
 
+    /** The same for the parameter of a query, which only the place of a violation names. */
+    public static Outcome parameter(Property parameter, @Nullable Object raw) {
+        return new ValueParser(parameter, "").read(raw, "$" + parameter.name());
+    }
+
     /**
      * A typed value as a tree of Strings, Booleans, Numbers, Lists and Maps, for a JSON writer.
      *

@@ -2,6 +2,7 @@ package dev.hedgerow.http;
 
 import dev.hedgerow.kernel.Failure;
 import dev.hedgerow.kernel.HedgerowException;
+import dev.hedgerow.kernel.Reason;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.concurrent.locks.ReentrantLock;
@@ -72,14 +73,14 @@ public final class Quota {
                         Failure.REQUEST_TOO_LARGE,
                         "The request needs more than the %,d MiB of memory available to %s: send or request less data at a time"
                                 .formatted(bytesMax >> 20, named(owner)),
-                        Map.of("memoryMax", bytesMax));
+                        Reason.MEMORY_MAX.with(bytesMax));
             }
             if (usage.bytes() + more > bytesMax) {
                 throw HedgerowException.of(
                         Failure.OVERLOADED,
                         "Other requests are using the %,d MiB of memory available to %s: try again"
                                 .formatted(bytesMax >> 20, named(owner)),
-                        Map.of("memoryMax", bytesMax));
+                        Reason.MEMORY_MAX.with(bytesMax));
             }
             usages.put(owner, new Usage(usage.calls(), usage.bytes() + more));
         } finally {

@@ -8,6 +8,7 @@ import dev.hedgerow.cli.session.UsageErrors;
 import dev.hedgerow.cli.terminal.Table;
 import dev.hedgerow.cli.terminal.TextFormat;
 import dev.hedgerow.client.ClientException;
+import dev.hedgerow.kernel.Reason;
 import java.io.IOException;
 import java.util.List;
 import java.util.Optional;
@@ -99,7 +100,7 @@ public final class UserCommands implements PlainCommand.Group {
             return change(name, Optional.of(password), Optional.empty());
         } catch (ClientException e) {
             // a refusal names its caller
-            throw name.equals(e.context().get("actor"))
+            throw Reason.ACTOR.in(e.context()).equals(Optional.of(name))
                     ? UsageErrors.of(
                             "Cannot reset your own password: omit the user name to change it")
                     : e;

@@ -11,6 +11,7 @@ import dev.hedgerow.kernel.Environment;
 import dev.hedgerow.kernel.Failure;
 import dev.hedgerow.kernel.HedgerowException;
 import dev.hedgerow.kernel.Platform;
+import dev.hedgerow.kernel.Reason;
 import dev.hedgerow.kernel.ShellWords;
 import java.io.File;
 import java.nio.file.Path;
@@ -102,7 +103,7 @@ public final class Session {
         return signedIn.isPresent()
                         && failure instanceof ClientException e
                         && e.code().equals(Failure.UNAUTHENTICATED.code())
-                        && !"password".equals(e.context().get("credential"))
+                        && !Reason.CREDENTIAL.in(e.context()).equals(Optional.of("password"))
                 ? SavedLogin.ended(signedIn.get())
                 : failure;
     }

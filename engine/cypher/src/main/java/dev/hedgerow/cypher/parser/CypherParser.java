@@ -60,7 +60,7 @@ public final class CypherParser {
         } catch (HedgerowException e) {
             if (e.failure() != Failure.CYPHER_INVALID
                     || withoutPassword(text).equals(text)
-                    || "UnsupportedCommand".equals(e.context().get("detail"))) {
+                    || CypherError.UNSUPPORTED_COMMAND.is(e)) {
                 throw e;
             }
             throw CypherError.UNEXPECTED_SYNTAX.at(

@@ -95,7 +95,7 @@ final class NameCheck {
         if (!names.contains(use.name())) {
             String fix = SpellingSuggester.fix(use.name(), names);
             String message = Warnings.absence(use) + (fix.isEmpty() ? "" : "; " + fix);
-            boolean looksMisspelt = fix.endsWith("?");
+            boolean looksMisspelt = SpellingSuggester.word(use.name(), names).isPresent();
             Supplier<String> command = commands.get(List.<Object>of(use.name(), use.isProperty()));
             if (command == null && looksMisspelt) {
                 throw CypherError.UNKNOWN_NAME.at(use.position(), message);

@@ -7,6 +7,7 @@ import dev.hedgerow.graph.Graphs;
 import dev.hedgerow.kernel.Failure;
 import dev.hedgerow.kernel.GraphId;
 import dev.hedgerow.kernel.HedgerowException;
+import dev.hedgerow.kernel.Reason;
 import dev.hedgerow.kernel.Violation;
 import dev.hedgerow.operations.OperationType;
 import dev.hedgerow.operations.RetryPolicy;
@@ -297,8 +298,7 @@ public final class ApplyToGraphs implements OperationType<ApplyToGraphs.Request>
     private static void throwIfOfTheOperation(HedgerowException e, Steps steps) {
         steps.progress().check();
         // One graph can be too large for the time or the memory of a statement.
-        boolean isTooLarge =
-                e.failure() == Failure.DEADLINE_EXCEEDED || e.context().containsKey("memoryMax");
+        boolean isTooLarge = e.failure() == Failure.DEADLINE_EXCEEDED || e.has(Reason.MEMORY_MAX);
         if ((e.failure().kind() == Failure.Kind.UNAVAILABLE && !isTooLarge)
                 || e.failure() == Failure.CANCELLED
                 || e.failure() == Failure.STALE_EPOCH) {
@@ -309,7 +309,7 @@ public final class ApplyToGraphs implements OperationType<ApplyToGraphs.Request>
     /** Describes a failure in one line. */
     public static String reason(HedgerowException e) {
         // a report has a limited size, and rows differ from graph to graph
-        if (e.context().containsKey("rows")) {
+        if (e.has(Reason.EXISTING_ROWS)) {
             return "Existing rows prevent the change: run 'schema plan' on one graph to list them";
         }
         return e.violations().isEmpty()

@@ -10,6 +10,7 @@ import dev.hedgerow.kernel.Failure;
 import dev.hedgerow.kernel.GraphId;
 import dev.hedgerow.kernel.HedgerowException;
 import dev.hedgerow.kernel.OperationId;
+import dev.hedgerow.kernel.Reason;
 import dev.hedgerow.operations.Operation;
 import dev.hedgerow.operations.OperationType;
 import dev.hedgerow.operations.Operations;
@@ -23,7 +24,6 @@ import dev.hedgerow.store.Transaction;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 
 /**
@@ -67,7 +67,7 @@ public final class ChangeRule implements OperationType<ChangeRule.Request> {
                     mayWrite
                             ? "Cannot change the schema: '%s' is not a branch".formatted(at)
                             : "Cannot change the schema in a read-only request",
-                    Map.of("readOnly", true));
+                    Reason.READ_ONLY.with(true));
         }
         access.checkSchemaChange(
                 graph.id(), branch, edits.stream().anyMatch(edit -> edit.added() != null));

@@ -8,6 +8,7 @@ import dev.hedgerow.graph.ViewAddress;
 import dev.hedgerow.kernel.CommitTimestamp;
 import dev.hedgerow.kernel.Failure;
 import dev.hedgerow.kernel.HedgerowException;
+import dev.hedgerow.kernel.Reason;
 import dev.hedgerow.query.Queries;
 import dev.hedgerow.schema.Schema;
 import dev.hedgerow.schema.Schema.EmbeddedProperty;
@@ -140,7 +141,7 @@ public final class Commands {
         return HedgerowException.of(
                 Failure.INVALID_REQUEST,
                 "Cannot change the graph in a read-only request",
-                Map.of("readOnly", true));
+                Reason.READ_ONLY.with(true));
     }
 
     /**

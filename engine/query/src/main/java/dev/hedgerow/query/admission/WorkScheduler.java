@@ -5,7 +5,6 @@ import dev.hedgerow.columns.GraphVersions;
 import dev.hedgerow.cypher.Cancellation;
 import dev.hedgerow.cypher.SpillSpace;
 import dev.hedgerow.graph.UsageCounters;
-import dev.hedgerow.kernel.AdmissionControl;
 import dev.hedgerow.kernel.Clock;
 import dev.hedgerow.kernel.Deadline;
 import dev.hedgerow.kernel.Environment;
@@ -13,12 +12,12 @@ import dev.hedgerow.kernel.Failure;
 import dev.hedgerow.kernel.FairShare;
 import dev.hedgerow.kernel.GraphId;
 import dev.hedgerow.kernel.HedgerowException;
+import dev.hedgerow.kernel.Reason;
 import dev.hedgerow.kernel.ResourceAccount;
 import dev.hedgerow.kernel.Threads;
 import dev.hedgerow.kernel.Tracer;
 import dev.hedgerow.query.QueryLoad;
 import java.time.Duration;
-import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.atomic.LongAdder;
@@ -251,7 +250,7 @@ public final class WorkScheduler {
                             Failure.OVERLOADED,
                             "Other queries, transactions, imports and projections hold the %,d MiB of working memory of %s: try again when they have finished, or cancel them"
                                     .formatted(refusal.limit() >> 20, refusal.whose()),
-                            Map.of("memoryMax", refusal.limit()));
+                            Reason.MEMORY_MAX.with(refusal.limit()));
                 });
     }
 
@@ -337,7 +336,7 @@ public final class WorkScheduler {
                         Failure.OVERLOADED,
                         "Timed out after %d s waiting for a CPU: try again later"
                                 .formatted(ADMISSION_MAX.toSeconds()),
-                        Map.of(AdmissionControl.NOT_BEGUN, true));
+                        Reason.NOT_BEGUN.with(true));
             }
         }
 

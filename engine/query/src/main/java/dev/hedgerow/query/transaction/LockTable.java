@@ -6,6 +6,7 @@ import dev.hedgerow.kernel.CommitTimestamp;
 import dev.hedgerow.kernel.Deadline;
 import dev.hedgerow.kernel.Failure;
 import dev.hedgerow.kernel.HedgerowException;
+import dev.hedgerow.kernel.Reason;
 import dev.hedgerow.query.Queries;
 import dev.hedgerow.query.admission.WorkScheduler;
 import dev.hedgerow.query.admission.WriteTurns.Branch;
@@ -369,7 +370,7 @@ public final class LockTable {
                         Failure.TRANSACTION_CONFLICT,
                         "Deadlock: the transaction waits for %s, which is locked by a transaction that waits for this one. Nothing was written. Run it again."
                                 .formatted(request.subject()),
-                        Map.of("deadlock", true));
+                        Reason.DEADLOCK.with(true));
             }
             return verdict == Verdict.GRANTED;
         }

@@ -10,6 +10,7 @@ import dev.hedgerow.kernel.FairShare;
 import dev.hedgerow.kernel.GraphId;
 import dev.hedgerow.kernel.HedgerowException;
 import dev.hedgerow.kernel.Ids;
+import dev.hedgerow.kernel.Reason;
 import dev.hedgerow.store.Key;
 import dev.hedgerow.store.KeyRange;
 import dev.hedgerow.store.NamedFields;
@@ -252,7 +253,8 @@ public final class AccessTokens {
 
     /** The context tells clients that the message explains why the JWT was rejected. */
     public static HedgerowException rejectedJwt(String sentence) {
-        return HedgerowException.of(Failure.UNAUTHENTICATED, sentence, Map.of("credential", "jwt"));
+        return HedgerowException.of(
+                Failure.UNAUTHENTICATED, sentence, Reason.CREDENTIAL.with("jwt"));
     }
 
     static HedgerowException unauthenticated(String sentence) {

@@ -12,6 +12,7 @@ import dev.hedgerow.graph.UsageCounters;
 import dev.hedgerow.kernel.Failure;
 import dev.hedgerow.kernel.GraphId;
 import dev.hedgerow.kernel.HedgerowException;
+import dev.hedgerow.kernel.Reason;
 import dev.hedgerow.kernel.SpellingSuggester;
 import dev.hedgerow.operations.Origin;
 import dev.hedgerow.store.Reader;
@@ -240,7 +241,7 @@ public final class Authorizer {
                             "The token of %s may not %s: only the tenant '%s', which operates the fleet, may do that"
                                     .formatted(principal.actor(), what, AccessTokens.TENANT),
                             Map.of(
-                                    "actor",
+                                    Reason.ACTOR.key(),
                                     principal.actor(),
                                     "needs",
                                     "a token of the operator")));
@@ -467,7 +468,7 @@ public final class Authorizer {
                         Failure.FORBIDDEN,
                         "The token of %s may not %s: the branch '%s' %s"
                                 .formatted(principal.actor(), what, branch, reason),
-                        Map.of("actor", principal.actor(), "branch", branch)));
+                        Map.of(Reason.ACTOR.key(), principal.actor(), "branch", branch)));
     }
 
     /** A branch that a restricted token was given by its name is still not its own. */
@@ -588,7 +589,7 @@ public final class Authorizer {
                             Failure.FORBIDDEN,
                             "The branch %s of %s is protected: %s on another branch, and open a review of it"
                                     .formatted(name, graph.entry().name(), what),
-                            Map.of("actor", principal.actor(), "branch", name)));
+                            Map.of(Reason.ACTOR.key(), principal.actor(), "branch", name)));
         }
     }
 

@@ -4,6 +4,7 @@ import dev.hedgerow.core.route.ResponseFormats;
 import dev.hedgerow.graph.Graph.CatalogEntry;
 import dev.hedgerow.kernel.Failure;
 import dev.hedgerow.kernel.HedgerowException;
+import dev.hedgerow.kernel.Reason;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
@@ -111,7 +112,7 @@ public final class Permissions {
                     "The token of %s can only run its stored queries, over REST or MCP; 'hedgerow token self' names them"
                             .formatted(principal.actor()),
                     Map.of(
-                            "actor",
+                            Reason.ACTOR.key(),
                             principal.actor(),
                             "needs",
                             "a token that is not limited to queries"));

@@ -4,6 +4,7 @@ import dev.hedgerow.core.route.ResponseFormats;
 import dev.hedgerow.graph.MergeRequest;
 import dev.hedgerow.kernel.Failure;
 import dev.hedgerow.kernel.HedgerowException;
+import dev.hedgerow.kernel.Reason;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
@@ -133,6 +134,8 @@ record Refusal(Privilege needed, String what, String graph, String branch) {
     private static HedgerowException of(
             Principal principal, String sentence, String key, String value) {
         return HedgerowException.of(
-                Failure.FORBIDDEN, sentence, Map.of("actor", principal.actor(), key, value));
+                Failure.FORBIDDEN,
+                sentence,
+                Map.of(Reason.ACTOR.key(), principal.actor(), key, value));
     }
 }

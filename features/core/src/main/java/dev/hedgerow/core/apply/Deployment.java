@@ -20,6 +20,7 @@ import dev.hedgerow.graph.WriteRequest;
 import dev.hedgerow.kernel.Failure;
 import dev.hedgerow.kernel.GraphId;
 import dev.hedgerow.kernel.HedgerowException;
+import dev.hedgerow.kernel.Reason;
 import dev.hedgerow.operations.Operation;
 import dev.hedgerow.operations.Steps;
 import dev.hedgerow.schema.Schema;
@@ -75,7 +76,7 @@ final class Deployment implements ApplyToGraphs.Change {
                 return authorizer.graph(caller, Privilege.SCHEMA, WHAT, id.value());
             } catch (HedgerowException e) {
                 // A large graph takes longer to wake from hibernation than a request waits.
-                if (!e.context().containsKey("waking")) {
+                if (!e.has(Reason.WAKING)) {
                     throw e;
                 }
                 steps.progress().check();

@@ -16,6 +16,7 @@ import dev.hedgerow.kernel.CommitTimestamp;
 import dev.hedgerow.kernel.Digests;
 import dev.hedgerow.kernel.Failure;
 import dev.hedgerow.kernel.HedgerowException;
+import dev.hedgerow.kernel.Reason;
 import dev.hedgerow.kernel.ResourceAccount;
 import dev.hedgerow.query.Queries;
 import dev.hedgerow.schema.Schema;
@@ -111,7 +112,7 @@ final class SourceTree {
         } catch (HedgerowException e) {
             // The reason has replaced the rows.
             var context = new TreeMap<>(e.context());
-            context.remove("rows");
+            context.remove(Reason.EXISTING_ROWS.key());
             throw HedgerowException.of(
                     e.failure(), "%.300s: %s".formatted(place, ApplyToGraphs.reason(e)), context);
         }

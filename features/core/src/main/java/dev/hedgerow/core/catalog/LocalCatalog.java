@@ -6,6 +6,7 @@ import dev.hedgerow.graph.Graphs;
 import dev.hedgerow.kernel.Failure;
 import dev.hedgerow.kernel.GraphId;
 import dev.hedgerow.kernel.HedgerowException;
+import dev.hedgerow.kernel.Reason;
 import dev.hedgerow.store.Store;
 import java.util.Optional;
 
@@ -32,9 +33,7 @@ record LocalCatalog(Store store, Graphs graphs) implements Router.Catalog {
             if (e.failure() != Failure.MOVED && e.failure() != Failure.GRAPH_NOT_FOUND) {
                 throw e;
             }
-            return e.context().get("cell") instanceof Number cell
-                    ? Optional.of(cell.intValue())
-                    : Optional.empty();
+            return Reason.MOVED_TO.in(e.context()).map(cell -> ((Number) cell).intValue());
         }
     }
 }

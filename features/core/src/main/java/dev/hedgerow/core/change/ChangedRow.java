@@ -272,6 +272,11 @@ public record ChangedRow(Change change, Optional<State> before, Optional<State> 
 
     /** What an update does besides changing properties. */
     public List<String> effectsOnRow() {
+        return effectsOnRow("labels changed");
+    }
+
+    /** The same with other words for a change of labels. */
+    public List<String> effectsOnRow(String relabelled) {
         if (change.kind() != Change.Kind.UPDATED) {
             return List.of();
         }
@@ -283,7 +288,7 @@ public record ChangedRow(Change change, Optional<State> before, Optional<State> 
             effects.add("deleted and created again");
         }
         if (!before.map(State::labels).equals(after.map(State::labels))) {
-            effects.add("labels changed from " + before.map(State::label).orElse(""));
+            effects.add(relabelled + " from " + before.map(State::label).orElse(""));
         }
         return effects.isEmpty() && differing().isEmpty() ? List.of("identity changed") : effects;
     }

@@ -116,20 +116,10 @@ public final class ParameterBinder {
                 typed && hasTag(json)
                         ? SchemaValues.raw(type, QueryParameters.withoutRows(json))
                         : json;
-        switch (Values.typed(property, raw, "$" + name)) {
+        switch (Values.parameter(property, raw)) {
             case Values.Typed(Object value) ->
                     bound.put(name, value == null ? null : SchemaValues.visible(type, value));
-            case Values.Refused(Violation violation) -> {
-                String prefix = name + ": ";
-                String problem = violation.problem();
-                violations.add(
-                        new Violation(
-                                violation.place(),
-                                problem.startsWith(prefix)
-                                        ? problem.substring(prefix.length())
-                                        : problem,
-                                violation.fix()));
-            }
+            case Values.Refused(Violation violation) -> violations.add(violation);
         }
     }
 

@@ -36,6 +36,7 @@ import dev.hedgerow.graph.WriteRequest;
 import dev.hedgerow.kernel.CommitTimestamp;
 import dev.hedgerow.kernel.Failure;
 import dev.hedgerow.kernel.HedgerowException;
+import dev.hedgerow.kernel.Reason;
 import dev.hedgerow.query.QueryRequest;
 import java.util.List;
 import java.util.Locale;
@@ -121,7 +122,7 @@ public final class StoredQueryResource {
                     Failure.FORBIDDEN,
                     "The token of %s may use only the stored queries of main, not those of '%s'"
                             .formatted(principal.actor(), definitions),
-                    Map.of("actor", principal.actor()));
+                    Reason.ACTOR.with(principal.actor()));
         }
         return definitions;
     }
@@ -165,7 +166,7 @@ public final class StoredQueryResource {
                     Failure.FORBIDDEN,
                     "The token of %s may not run the query '%s'; 'hedgerow token self' lists the allowed queries"
                             .formatted(principal.actor(), name),
-                    Map.of("actor", principal.actor()));
+                    Reason.ACTOR.with(principal.actor()));
         }
         ViewAddress definitions =
                 readable(

@@ -16,6 +16,7 @@ import dev.hedgerow.kernel.Clock;
 import dev.hedgerow.kernel.Deadline;
 import dev.hedgerow.kernel.Failure;
 import dev.hedgerow.kernel.HedgerowException;
+import dev.hedgerow.kernel.Reason;
 import dev.hedgerow.kernel.ResourceAccount;
 import dev.hedgerow.kernel.Violation;
 import dev.hedgerow.schema.Constraint;
@@ -32,7 +33,6 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Iterator;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Supplier;
@@ -273,7 +273,7 @@ final class RowBackfill {
                                 .limit(NAMED_MAX)
                                 .map(Violation::toString)
                                 .collect(Collectors.joining("; ")),
-                Map.of("rows", rows.size()),
+                Reason.EXISTING_ROWS.with(rows.size()),
                 rows);
     }
 }

@@ -205,6 +205,7 @@ public final class RowValidator {
             fix =
                     withCommand(
                             fix,
+                            SpellingSuggester.word(type, names(node)).isPresent(),
                             pair.length == 3
                                     ? SchemaAdvice.addRelationship(pair[1], pair[0], pair[2])
                                     : SchemaAdvice.addRelationship(type, "FROM", "TO"));
@@ -218,9 +219,12 @@ public final class RowValidator {
                 other ? "write the row as " + (node ? "a relationship" : "a node") : fix);
     }
 
-    private static String withCommand(String fix, String command) {
+    /**
+     * @param isMisspelt whether the fix ends with the question for a similar name
+     */
+    private static String withCommand(String fix, boolean isMisspelt, String command) {
         return fix
-                + (fix.isEmpty() ? "to" : fix.endsWith("?") ? " To" : "; to")
+                + (fix.isEmpty() ? "to" : isMisspelt ? " To" : "; to")
                 + " add it, use "
                 + command;
     }
@@ -471,9 +475,11 @@ public final class RowValidator {
             }
         }
         if (!rowMapper.schema().isOpen()) {
+            List<String> names = type.properties().stream().map(Property::name).toList();
             fix =
                     withCommand(
                             fix,
+                            SpellingSuggester.word(column, names).isPresent(),
                             SchemaAdvice.addProperty(
                                     type.name(), column, SchemaAdvice.typeOf(value)));
         }

@@ -23,13 +23,18 @@ public final class ValueParser {
     private static final BigInteger U32_MAX = BigInteger.valueOf(0xffff_ffffL);
 
     private final Property property;
+    private final String prefix;
 
-    private ValueParser(Property property) {
+    /**
+     * @param prefix begins the problem of a value
+     */
+    public ValueParser(Property property, String prefix) {
         this.property = property;
+        this.prefix = prefix;
     }
 
     public static ValueParser of(Property property) {
-        return new ValueParser(property);
+        return new ValueParser(property, property.name() + ": ");
     }
 
     /** See {@link Values#typed}. */
@@ -44,15 +49,15 @@ public final class ValueParser {
             case ParseResult.Mismatch(String expected, String fix) ->
                     refused(
                             place,
-                            "%s: expected %s, got %s"
-                                    .formatted(property.name(), expected, ValuePreview.of(raw)),
+                            "%sexpected %s, got %s"
+                                    .formatted(prefix, expected, ValuePreview.of(raw)),
                             fix.isEmpty() ? "the type is " + typeName(property.type()) : fix);
             case ParseResult.Bad(String problem, String fix) ->
                     refused(
                             place,
-                            "%s: %s %s (%s)"
+                            "%s%s %s (%s)"
                                     .formatted(
-                                            property.name(),
+                                            prefix,
                                             ValuePreview.of(raw),
                                             problem,
                                             typeName(property.type())),

@@ -4,6 +4,7 @@ import dev.hedgerow.core.access.AccessTokens;
 import dev.hedgerow.core.access.SignIns;
 import dev.hedgerow.kernel.Failure;
 import dev.hedgerow.kernel.HedgerowException;
+import dev.hedgerow.kernel.Reason;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -67,7 +68,7 @@ public record Login(
             secret = signIns.shared(password().orElseThrow());
         } catch (HedgerowException e) {
             // only here does one field take both
-            throw "mismatch".equals(e.context().get("reason"))
+            throw e.has(Reason.WRONG_PASSWORD)
                     ? HedgerowException.of(
                             e.failure(), e.getMessage() + ". An access token begins with hg_")
                     : e;

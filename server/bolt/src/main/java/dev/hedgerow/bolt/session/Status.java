@@ -2,6 +2,7 @@ package dev.hedgerow.bolt.session;
 
 import dev.hedgerow.kernel.Failure;
 import dev.hedgerow.kernel.HedgerowException;
+import dev.hedgerow.kernel.Reason;
 import java.util.Map;
 
 /**
@@ -59,12 +60,11 @@ final class Status {
     }
 
     private static String byFailure(HedgerowException failure) {
-        Map<String, Object> context = failure.context();
         return switch (failure.failure()) {
-            case CYPHER_INVALID -> ofCypher(String.valueOf(context.get("type")));
+            case CYPHER_INVALID -> ofCypher(String.valueOf(failure.context().get("type")));
             case ROWS_INVALID, CHECK_FAILED -> "ClientError.Schema.ConstraintValidationFailed";
             case TRANSACTION_CONFLICT ->
-                    context.containsKey("deadlock")
+                    failure.has(Reason.DEADLOCK)
                             ? "TransientError.Transaction.DeadlockDetected"
                             : "TransientError.Transaction.Outdated";
             case PRECONDITION_FAILED -> "TransientError.Transaction.Outdated";
@@ -89,7 +89,7 @@ final class Status {
             case LIMIT_EXCEEDED, REQUEST_TOO_LARGE ->
                     "ClientError.General.TransactionOutOfMemoryError";
             case INVALID_REQUEST ->
-                    context.containsKey("readOnly")
+                    failure.has(Reason.READ_ONLY)
                             ? "ClientError.Statement.AccessMode"
                             : "ClientError.Statement.ArgumentError";
             case CORRUPT, INPUT_OUTPUT, INTERNAL -> "DatabaseError.General.UnknownError";

@@ -9,9 +9,9 @@ import dev.hedgerow.core.route.Call;
 import dev.hedgerow.core.route.Problems;
 import dev.hedgerow.core.route.Reply;
 import dev.hedgerow.http.HttpCall;
-import dev.hedgerow.kernel.AdmissionControl;
 import dev.hedgerow.kernel.Failure;
 import dev.hedgerow.kernel.HedgerowException;
+import dev.hedgerow.kernel.Reason;
 import dev.hedgerow.kernel.Span;
 import dev.hedgerow.kernel.Tracer;
 import dev.hedgerow.server.rest.RestContext;
@@ -223,11 +223,10 @@ final class Forwarder {
             Router.Hop hop, HedgerowException problem, boolean hasAnotherMember) {
         if (problem.failure() == Failure.MOVED
                 || problem.failure() == Failure.OUTCOME_UNKNOWN
-                || (hop.graph().isPresent()
-                        && problem.context().containsKey(CellLink.UNREACHABLE))) {
+                || (hop.graph().isPresent() && problem.has(Reason.UNREACHABLE))) {
             throw problem;
         }
-        if (problem.context().containsKey(AdmissionControl.NOT_BEGUN)
+        if (problem.has(Reason.NOT_BEGUN)
                 || (hasAnotherMember && OF_MEMBER.contains(problem.failure()))) {
             throw HedgerowException.of(Failure.UNAVAILABLE, String.valueOf(problem.getMessage()));
         }

@@ -18,11 +18,11 @@ import dev.hedgerow.graph.UsageCounters;
 import dev.hedgerow.http.HttpCall;
 import dev.hedgerow.http.Quota;
 import dev.hedgerow.http.Reservation;
-import dev.hedgerow.kernel.AdmissionControl;
 import dev.hedgerow.kernel.Environment;
 import dev.hedgerow.kernel.Failure;
 import dev.hedgerow.kernel.GraphId;
 import dev.hedgerow.kernel.HedgerowException;
+import dev.hedgerow.kernel.Reason;
 import dev.hedgerow.server.session.BrowserSessions;
 import java.io.InputStream;
 import java.util.ArrayList;
@@ -122,7 +122,7 @@ public final class RestContext {
                         HedgerowException.of(
                                 Failure.NOT_READY,
                                 "The server is starting; try again in a moment",
-                                Map.of(AdmissionControl.NOT_BEGUN, true)));
+                                Reason.NOT_BEGUN.with(true)));
     }
 
     /** Answers a call of one of the {@link #endpoints} on this server. */

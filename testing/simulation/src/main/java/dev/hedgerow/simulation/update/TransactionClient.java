@@ -8,6 +8,7 @@ import dev.hedgerow.graph.ViewAddress;
 import dev.hedgerow.kernel.CommitTimestamp;
 import dev.hedgerow.kernel.Failure;
 import dev.hedgerow.kernel.HedgerowException;
+import dev.hedgerow.kernel.Reason;
 import dev.hedgerow.query.GraphTransaction;
 import dev.hedgerow.query.QueryRequest;
 import dev.hedgerow.query.QueryStream;
@@ -147,9 +148,7 @@ final class TransactionClient {
         boolean allowed =
                 switch (e.failure()) {
                     case TRANSACTION_CONFLICT ->
-                            run.isSerializable
-                                    || hasSecondServer
-                                    || e.context().containsKey("deadlock");
+                            run.isSerializable || hasSecondServer || e.has(Reason.DEADLOCK);
 
                     case LOCKED -> true;
                     default -> e.failure().kind().ours() && e.failure() != Failure.CORRUPT;
