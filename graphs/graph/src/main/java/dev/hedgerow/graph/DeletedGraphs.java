@@ -1,9 +1,9 @@
 package dev.hedgerow.graph;
 
 import dev.hedgerow.graph.Graph.CatalogEntry;
-import dev.hedgerow.graph.branch.RangeCleaner;
 import dev.hedgerow.graph.storage.BranchName;
 import dev.hedgerow.graph.storage.GraphKeys;
+import dev.hedgerow.graph.storage.RangeCleaner;
 import dev.hedgerow.kernel.CommitTimestamp;
 import dev.hedgerow.kernel.Failure;
 import dev.hedgerow.kernel.GraphId;

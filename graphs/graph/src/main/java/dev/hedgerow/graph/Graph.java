@@ -2,6 +2,7 @@ package dev.hedgerow.graph;
 
 import dev.hedgerow.graph.Commit.Difference;
 import dev.hedgerow.graph.Commit.ValueOrigin;
+import dev.hedgerow.graph.baseline.Datasets;
 import dev.hedgerow.graph.branch.BranchRetention;
 import dev.hedgerow.graph.branch.Branches;
 import dev.hedgerow.graph.branch.CommitPath;
@@ -68,7 +69,7 @@ public final class Graph {
         this.graphContext = graphContext;
         this.entry = entry;
         this.writer = new Writer(graphContext);
-        this.loader = new Loader(graphContext);
+        this.loader = Datasets.loader(graphContext);
         this.branches = new Branches(graphContext);
         this.merger = new Merger(graphContext);
         this.history = new History(graphContext);
@@ -250,7 +251,7 @@ public final class Graph {
      *     is written
      */
     public WriteOutcome load(CommitPolicy policy, LoadRequest request) {
-        return written(request.branch(), new Loader(graphContext.with(policy)).load(request));
+        return written(request.branch(), Datasets.loader(graphContext.with(policy)).load(request));
     }
 
     /**
@@ -261,7 +262,7 @@ public final class Graph {
      */
     public WriteOutcome commit(CommitPolicy policy, Statement.Write write) {
         return graphContext.written(
-                write.branch(), new Loader(graphContext.with(policy)).commit(write));
+                write.branch(), Datasets.loader(graphContext.with(policy)).commit(write));
     }
 
     /** The number of written rows from which {@link #encode} pays. */

@@ -1,6 +1,6 @@
 package dev.hedgerow.graph;
 
-import dev.hedgerow.graph.write.CommitRequest;
+import dev.hedgerow.graph.storage.CommitRequest;
 import dev.hedgerow.kernel.CommitTimestamp;
 import dev.hedgerow.kernel.HeapSize;
 import java.util.Collections;

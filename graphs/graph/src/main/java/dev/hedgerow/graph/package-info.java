@@ -22,6 +22,12 @@
  * keys that the log lists as changed. A merge that does not fit into a transaction uses a bulk load
  * ({@code BulkMerge}), as a large load does.
  *
+ * <p>The subpackages are layers, and each uses only those before it: {@code conversion}, {@code
+ * storage}, {@code index}, {@code branch}, {@code open}, {@code write}, {@code load}, {@code
+ * baseline}, {@code migration}, {@code merge}, {@code dataset}, {@code erase} and {@code archive}.
+ * {@code merge.value} uses none. This package has the types that they share, and the facade above
+ * them.
+ *
  * <p>Subspace 18. Braces denote named fields. Types, properties and constraints are stored by
  * number. The number of a branch is never reused, and main is 0. The key of a node is a tuple of
  * its key properties, or its generated id.

@@ -5,7 +5,6 @@ import dev.hedgerow.graph.CreateBranch;
 import dev.hedgerow.graph.Segment;
 import dev.hedgerow.graph.ViewAddress;
 import dev.hedgerow.graph.index.IndexBackfill;
-import dev.hedgerow.graph.merge.MergeBase;
 import dev.hedgerow.graph.storage.BranchKeys;
 import dev.hedgerow.graph.storage.BranchName;
 import dev.hedgerow.graph.storage.BranchOverlay;
@@ -196,7 +195,7 @@ public final class Branches {
                         request.rules());
         BranchRetention.keep(tx, graphContext.id(), branch, below);
         if (isOfTag || !(request.from() instanceof ViewAddress.Head)) {
-            MergeBase.inherit(tx, graphContext.id(), branch, state);
+            new HeldBases(tx, graphContext.id()).inherit(branch, state);
         }
         return new Forked(branch, state);
     }

@@ -1,6 +1,7 @@
 package dev.hedgerow.graph.branch;
 
 import dev.hedgerow.graph.storage.BranchKeys;
+import dev.hedgerow.graph.storage.BranchOverlay;
 import dev.hedgerow.graph.storage.BranchRecord;
 import dev.hedgerow.graph.storage.GraphKeys;
 import dev.hedgerow.graph.storage.RetainedBranches;
@@ -76,7 +77,7 @@ public final class HeldBases {
     }
 
     /** Makes a fork from the past hold a state that an ancestor had merged at that time. */
-    public void inherited(BranchRecord fork, Base base) {
+    private void inherited(BranchRecord fork, Base base) {
         if (protect(base, payer(fork))) {
             hold(base, fork.number(), fork.number() + 1);
         }
@@ -170,5 +171,20 @@ public final class HeldBases {
 
     private List<Entry> first(KeyRange range, int limit) {
         return tx.scan(range, limit, Reader.Direction.ASCENDING);
+    }
+
+    /**
+     * Protects for a fork from the past the merge bases that it inherits from its ancestors.
+     *
+     * @param state with which it begins
+     */
+    void inherit(BranchRecord fresh, BranchOverlay state) {
+        VersionVector.merged(state.scan(BranchKeys::merges))
+                .forEach((branch, seen) -> {
+                    if (RetainedBranches.find(tx.snapshot(), graph, branch).isPresent()) {
+                        requireRoom(fresh);
+                        inherited(fresh, new Base(branch, seen));
+                    }
+                });
     }
 }

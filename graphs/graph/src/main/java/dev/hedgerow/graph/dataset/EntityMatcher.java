@@ -2,6 +2,8 @@ package dev.hedgerow.graph.dataset;
 
 import dev.hedgerow.disk.KeyedBytes;
 import dev.hedgerow.graph.LoadRequest;
+import dev.hedgerow.graph.baseline.Baseline;
+import dev.hedgerow.graph.baseline.RowParts;
 import dev.hedgerow.graph.load.KeyJoin;
 import dev.hedgerow.graph.load.LoadedRow;
 import dev.hedgerow.graph.storage.Ref;

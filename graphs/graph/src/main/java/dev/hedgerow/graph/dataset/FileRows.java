@@ -3,6 +3,7 @@ package dev.hedgerow.graph.dataset;
 import dev.hedgerow.disk.KeyedBytes;
 import dev.hedgerow.files.RowSource;
 import dev.hedgerow.graph.Counts;
+import dev.hedgerow.graph.baseline.PlannedRows;
 import dev.hedgerow.graph.storage.Violations;
 import java.util.Iterator;
 

@@ -9,10 +9,14 @@ import dev.hedgerow.graph.ImportRequest;
 import dev.hedgerow.graph.LoadRequest;
 import dev.hedgerow.graph.MergeOutcome;
 import dev.hedgerow.graph.WriteOutcome;
+import dev.hedgerow.graph.baseline.Baseline;
+import dev.hedgerow.graph.baseline.Datasets;
+import dev.hedgerow.graph.baseline.PlannedRows;
 import dev.hedgerow.graph.load.LoadPlan;
 import dev.hedgerow.graph.load.Loader;
 import dev.hedgerow.graph.load.SourceLocations;
 import dev.hedgerow.graph.merge.ImportConflicts;
+import dev.hedgerow.graph.migration.SchemaMigration;
 import dev.hedgerow.graph.storage.BranchOverlay;
 import dev.hedgerow.graph.storage.BranchRecord;
 import dev.hedgerow.graph.storage.BranchSnapshot;
@@ -56,7 +60,7 @@ public final class Importer {
 
     public Importer(GraphContext context) {
         this.context = context;
-        loader = new Loader(context);
+        loader = Datasets.loader(context);
     }
 
     /** Ends a load whose merge has open conflicts. */
@@ -74,7 +78,8 @@ public final class Importer {
     public ImportRequest.Outcome run(LoadRequest load, ImportRequest request) {
         try (var plan = new ImportPlan(load, request)) {
             var marking = context.with(context.policy().and(plan::markFirstImport));
-            LoadRequest.Preview written = new Loader(marking).load(load, plan, request.isPreview());
+            LoadRequest.Preview written =
+                    Datasets.loader(marking).load(load, plan, request.isPreview());
             if (plan.isInitial && !request.isPreview()) {
                 // A transaction cannot protect its own commit. The next import makes up for a crash
                 // here.
@@ -296,6 +301,13 @@ public final class Importer {
         @Override
         public Optional<Schemas.Plan> migration() {
             return migration;
+        }
+
+        @Override
+        public int adoptSchema(Transaction tx, BranchRecord branch) {
+            return migration
+                    .map(plan -> new SchemaMigration(context).adopt(tx, branch, plan.result()))
+                    .orElse(branch.schemaVersion());
         }
 
         private static Set<Dataset.Table> withoutFiles(Dataset dataset) {

@@ -6,6 +6,7 @@ import dev.hedgerow.files.RowBatch;
 import dev.hedgerow.files.RowSource;
 import dev.hedgerow.graph.Counts;
 import dev.hedgerow.graph.LoadRequest;
+import dev.hedgerow.graph.baseline.PlannedRows;
 import dev.hedgerow.graph.load.BatchEncoder;
 import dev.hedgerow.graph.load.LoadedRow;
 import dev.hedgerow.graph.load.Loader;

@@ -1,6 +1,9 @@
 package dev.hedgerow.graph.dataset;
 
 import dev.hedgerow.graph.Dataset;
+import dev.hedgerow.graph.baseline.Baseline;
+import dev.hedgerow.graph.baseline.PlannedRows;
+import dev.hedgerow.graph.baseline.RowParts;
 import dev.hedgerow.graph.load.JoinedRows;
 import dev.hedgerow.graph.load.LoadedRow;
 import dev.hedgerow.graph.load.LoadedType;

@@ -2,9 +2,10 @@ package dev.hedgerow.graph.dataset;
 
 import dev.hedgerow.graph.Dataset;
 import dev.hedgerow.graph.ImportRequest;
-import dev.hedgerow.graph.load.SortedLookup;
+import dev.hedgerow.graph.baseline.Datasets;
 import dev.hedgerow.graph.storage.GraphKeys;
 import dev.hedgerow.graph.storage.Ref;
+import dev.hedgerow.graph.storage.SortedLookup;
 import dev.hedgerow.kernel.ResourceAccount;
 import dev.hedgerow.schema.EdgeType;
 import dev.hedgerow.schema.LabelRule;

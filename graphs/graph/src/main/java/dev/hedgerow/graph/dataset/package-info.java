@@ -1,14 +1,7 @@
 /**
  * Repeated imports as three-way merges, like the last applied configuration of {@code kubectl
- * apply} (decision 0155).
- *
- * <h2>Model</h2>
- *
- * <p>A <i>dataset</i> is a named series of imports. Its <i>mapping</i> has a row for each table
- * ({@link Datasets}). Its {@link Baseline} has, for each imported node and relationship, the values
- * last read from the files, and whether the dataset <i>owns</i> the row, that is, created it. Both
- * are rows of hidden system types, so they fork, merge, revert and are dumped with the data. No
- * request can name these types.
+ * apply} (decision 0155). The package {@code baseline} defines datasets, and stores their mappings
+ * and baselines.
  *
  * <h2>Order of an import</h2>
  *

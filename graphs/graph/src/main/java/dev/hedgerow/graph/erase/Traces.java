@@ -1,7 +1,7 @@
 package dev.hedgerow.graph.erase;
 
 import dev.hedgerow.graph.EntityKey;
-import dev.hedgerow.graph.dataset.Baseline;
+import dev.hedgerow.graph.baseline.Baseline;
 import dev.hedgerow.graph.storage.EntityKeyCodec;
 import dev.hedgerow.graph.storage.Ref;
 import dev.hedgerow.graph.storage.Ref.EdgeRef;

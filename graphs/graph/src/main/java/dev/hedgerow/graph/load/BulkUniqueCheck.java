@@ -2,12 +2,13 @@ package dev.hedgerow.graph.load;
 
 import dev.hedgerow.disk.KeyedBytes;
 import dev.hedgerow.graph.LoadRequest;
-import dev.hedgerow.graph.migration.TypeChange;
 import dev.hedgerow.graph.storage.BranchKeys;
 import dev.hedgerow.graph.storage.BranchOverlay;
 import dev.hedgerow.graph.storage.GraphKeys;
 import dev.hedgerow.graph.storage.Ref;
 import dev.hedgerow.graph.storage.RowMapper;
+import dev.hedgerow.graph.storage.SortedLookup;
+import dev.hedgerow.graph.storage.TypeChange;
 import dev.hedgerow.graph.storage.TypeRowCodec;
 import dev.hedgerow.graph.storage.Violations;
 import dev.hedgerow.graph.write.Uniqueness;

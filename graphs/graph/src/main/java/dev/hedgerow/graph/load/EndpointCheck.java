@@ -1,6 +1,7 @@
 package dev.hedgerow.graph.load;
 
 import dev.hedgerow.graph.storage.BranchOverlay;
+import dev.hedgerow.graph.storage.SortedLookup;
 import dev.hedgerow.schema.NodeType;
 import java.util.Iterator;
 

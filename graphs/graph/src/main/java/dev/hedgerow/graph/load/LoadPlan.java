@@ -1,8 +1,10 @@
 package dev.hedgerow.graph.load;
 
 import dev.hedgerow.disk.KeyedBytes;
+import dev.hedgerow.graph.storage.BranchRecord;
 import dev.hedgerow.graph.storage.BranchSnapshot;
 import dev.hedgerow.schema.Schemas;
+import dev.hedgerow.store.Transaction;
 import java.util.Iterator;
 import java.util.Optional;
 
@@ -27,6 +29,13 @@ public interface LoadPlan {
      */
     default Optional<Schemas.Plan> migration() {
         return Optional.empty();
+    }
+
+    /**
+     * Applies the {@link #migration} in the commit of a bulk load, and returns the schema version.
+     */
+    default int adoptSchema(Transaction tx, BranchRecord branch) {
+        return branch.schemaVersion();
     }
 
     SourceLocations locations();

@@ -3,6 +3,7 @@ package dev.hedgerow.graph.load;
 import dev.hedgerow.graph.Change;
 import dev.hedgerow.graph.Counts;
 import dev.hedgerow.graph.storage.BranchOverlay;
+import dev.hedgerow.graph.storage.SortedLookup;
 import dev.hedgerow.graph.storage.TypeRowCodec;
 import dev.hedgerow.schema.EdgeType;
 import dev.hedgerow.schema.EntityType;

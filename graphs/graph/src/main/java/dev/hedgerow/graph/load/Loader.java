@@ -6,6 +6,7 @@ import dev.hedgerow.files.RowBatch;
 import dev.hedgerow.files.RowSource;
 import dev.hedgerow.graph.Change;
 import dev.hedgerow.graph.Counts;
+import dev.hedgerow.graph.Dataset;
 import dev.hedgerow.graph.IdempotencyKey;
 import dev.hedgerow.graph.LoadRequest;
 import dev.hedgerow.graph.MergePreview;
@@ -14,14 +15,13 @@ import dev.hedgerow.graph.ViewAddress;
 import dev.hedgerow.graph.WriteOutcome;
 import dev.hedgerow.graph.WriteOutcome.Committed;
 import dev.hedgerow.graph.branch.ChangePage;
-import dev.hedgerow.graph.dataset.Datasets;
-import dev.hedgerow.graph.migration.SchemaMigration;
 import dev.hedgerow.graph.open.RowIdentities;
 import dev.hedgerow.graph.storage.BranchKeys;
 import dev.hedgerow.graph.storage.BranchOverlay;
 import dev.hedgerow.graph.storage.BranchRecord;
 import dev.hedgerow.graph.storage.BranchSnapshot;
 import dev.hedgerow.graph.storage.CommitCodec;
+import dev.hedgerow.graph.storage.CommitRequest;
 import dev.hedgerow.graph.storage.CommitWriter;
 import dev.hedgerow.graph.storage.GraphContext;
 import dev.hedgerow.graph.storage.IdempotencyRecord;
@@ -30,8 +30,8 @@ import dev.hedgerow.graph.storage.RowMapper;
 import dev.hedgerow.graph.storage.Violations;
 import dev.hedgerow.graph.storage.WriteRejected;
 import dev.hedgerow.graph.write.ActorIds;
-import dev.hedgerow.graph.write.CommitRequest;
 import dev.hedgerow.graph.write.Committer;
+import dev.hedgerow.graph.write.LoadViolations;
 import dev.hedgerow.graph.write.ReadCheck;
 import dev.hedgerow.graph.write.RowValidator;
 import dev.hedgerow.graph.write.TypedRow;
@@ -58,6 +58,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -95,8 +96,10 @@ public final class Loader {
 
     private final GraphContext graphContext;
     private final Committer committer;
+    private final Function<String, List<Dataset>> datasetsOfBranch;
 
-    public Loader(GraphContext graphContext) {
+    public Loader(GraphContext graphContext, Function<String, List<Dataset>> datasetsOfBranch) {
+        this.datasetsOfBranch = datasetsOfBranch;
         this.graphContext = graphContext;
         this.committer = new Committer(graphContext);
     }
@@ -393,7 +396,7 @@ public final class Loader {
                                     new TableLoad(
                                             each,
                                             rowMapper,
-                                            Datasets.at(graphContext, request.branch()),
+                                            datasetsOfBranch.apply(request.branch()),
                                             graphContext.loads(),
                                             validator.violations()));
         }
@@ -775,9 +778,8 @@ public final class Loader {
                         input.request.actor(),
                         input.request.message(),
                         Optional.empty(),
-                        input.migration()
-                                .map(schema ->
-                                        new SchemaMigration(graphContext).adopt(tx, now, schema))
+                        input.plan
+                                .map(plan -> plan.adoptSchema(tx, now))
                                 .orElse(branch.schemaVersion()));
         var space = new BranchKeys(graphContext.id(), branch.number());
         new CommitWriter(graphContext, tx, space).writeLoaded(head, writer.counts(), load.begun());

@@ -4,6 +4,7 @@ import dev.hedgerow.disk.KeyedBytes;
 import dev.hedgerow.graph.LoadRequest;
 import dev.hedgerow.graph.load.TableLoad.Label;
 import dev.hedgerow.graph.storage.Ref;
+import dev.hedgerow.graph.storage.SortedLookup;
 import dev.hedgerow.kernel.ResourceAccount;
 import dev.hedgerow.schema.Constraint;
 import dev.hedgerow.schema.OpenRow;

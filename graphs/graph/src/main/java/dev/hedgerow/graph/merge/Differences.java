@@ -6,7 +6,7 @@ import dev.hedgerow.graph.Counts;
 import dev.hedgerow.graph.ViewAddress;
 import dev.hedgerow.graph.branch.ChangePage;
 import dev.hedgerow.graph.branch.History;
-import dev.hedgerow.graph.migration.SchemaHistory;
+import dev.hedgerow.graph.conversion.SchemaHistory;
 import dev.hedgerow.graph.storage.BranchKeys;
 import dev.hedgerow.graph.storage.BranchSnapshot;
 import dev.hedgerow.graph.storage.CommitCodec;

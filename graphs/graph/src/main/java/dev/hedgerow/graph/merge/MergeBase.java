@@ -4,6 +4,7 @@ import dev.hedgerow.graph.branch.BranchRetention;
 import dev.hedgerow.graph.branch.HeldBases;
 import dev.hedgerow.graph.branch.History;
 import dev.hedgerow.graph.branch.ValueOrigins;
+import dev.hedgerow.graph.branch.VersionVector;
 import dev.hedgerow.graph.load.JoinedRow;
 import dev.hedgerow.graph.storage.BranchKeys;
 import dev.hedgerow.graph.storage.BranchOverlay;
@@ -422,23 +423,6 @@ public final class MergeBase {
                     Tuple.of(seen, Tuple.COMMIT_STAMP, nextFork));
             bases.merged(branch, new HeldBases.Base(from, seen));
         });
-    }
-
-    /**
-     * Protects for a fork from the past the merge bases that it inherits from its ancestors.
-     *
-     * @param state with which it begins
-     */
-    public static void inherit(
-            Transaction tx, GraphId graph, BranchRecord fresh, BranchOverlay state) {
-        var bases = new HeldBases(tx, graph);
-        VersionVector.merged(state.scan(BranchKeys::merges))
-                .forEach((branch, seen) -> {
-                    if (RetainedBranches.find(tx.snapshot(), graph, branch).isPresent()) {
-                        bases.requireRoom(fresh);
-                        bases.inherited(fresh, new HeldBases.Base(branch, seen));
-                    }
-                });
     }
 
     /** Finds common states. */

@@ -4,6 +4,7 @@ import dev.hedgerow.graph.Branch;
 import dev.hedgerow.graph.MergeRequest;
 import dev.hedgerow.graph.Segment;
 import dev.hedgerow.graph.ViewAddress;
+import dev.hedgerow.graph.branch.VersionVector;
 import dev.hedgerow.graph.storage.BranchKeys;
 import dev.hedgerow.graph.storage.BranchRecord;
 import dev.hedgerow.graph.storage.BranchSnapshot;

@@ -1,9 +1,9 @@
 package dev.hedgerow.graph.merge;
 
 import dev.hedgerow.graph.MergeRequest;
+import dev.hedgerow.graph.conversion.SchemaHistory;
 import dev.hedgerow.graph.index.IndexBackfill;
 import dev.hedgerow.graph.merge.ThreeWaySchema.BothChanged;
-import dev.hedgerow.graph.migration.SchemaHistory;
 import dev.hedgerow.graph.migration.SchemaMigration;
 import dev.hedgerow.graph.storage.BranchOverlay;
 import dev.hedgerow.graph.storage.BranchRecord;

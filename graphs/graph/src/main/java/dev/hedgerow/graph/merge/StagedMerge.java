@@ -120,7 +120,16 @@ final class StagedMerge implements MergeResolver.Rows, AutoCloseable {
             RowMapper rows = sides.rows();
             for (StagedEntity entry : changeSet.all()) {
                 if (entry.isChanged()) {
-                    changes.add(entry.ref(), entry.kind(), rows.schema(), () -> rows.change(entry));
+                    changes.add(
+                            entry.ref(),
+                            entry.kind(),
+                            rows.schema(),
+                            () ->
+                                    rows.change(
+                                            entry.kind(),
+                                            entry.ref(),
+                                            entry.before(),
+                                            entry.after()));
                 }
             }
             return attempt.preview(changes);

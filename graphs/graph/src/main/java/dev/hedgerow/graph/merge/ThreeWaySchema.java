@@ -1,8 +1,8 @@
 package dev.hedgerow.graph.merge;
 
+import dev.hedgerow.graph.conversion.RowConverter;
+import dev.hedgerow.graph.conversion.SchemaHistory;
 import dev.hedgerow.graph.merge.BaseSchema.Kind;
-import dev.hedgerow.graph.migration.RowConverter;
-import dev.hedgerow.graph.migration.SchemaHistory;
 import dev.hedgerow.graph.storage.RowMapper;
 import dev.hedgerow.graph.storage.TypeRowCodec;
 import dev.hedgerow.schema.Constraint;

@@ -25,7 +25,7 @@
  * open conflict or a violation ends the merge without a write. No merge is ever in progress between
  * requests: the caller repeats it with resolutions.
  *
- * <p>A {@link VersionVector} says which commits a state contains. A merge of a branch raises that
+ * <p>A {@code VersionVector} says which commits a state contains. A merge of a branch raises that
  * of the target, so the next one has a later base. A cherry-pick or revert does not. In open
  * graphs, {@link Incarnations} decides whether two rows with one id are one entity. {@link
  * RecreatedRows} finds the deleted rows that the other side has created again under a new id.

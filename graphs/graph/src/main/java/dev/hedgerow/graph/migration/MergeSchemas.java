@@ -1,7 +1,11 @@
 package dev.hedgerow.graph.migration;
 
+import dev.hedgerow.graph.conversion.RowConverter;
+import dev.hedgerow.graph.conversion.RowRules;
+import dev.hedgerow.graph.conversion.SchemaHistory;
 import dev.hedgerow.graph.storage.BranchOverlay;
 import dev.hedgerow.graph.storage.BranchRecord;
+import dev.hedgerow.graph.storage.DegreeLimit;
 import dev.hedgerow.graph.storage.GraphContext;
 import dev.hedgerow.graph.storage.Ref;
 import dev.hedgerow.graph.storage.RowMapper;

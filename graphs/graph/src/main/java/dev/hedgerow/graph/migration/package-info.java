@@ -4,8 +4,8 @@
  *
  * <p>{@code SchemaMigration} makes the new version pending. From then on writers obey it and store
  * converted values next to the old ones ({@code PendingChange}). {@code RowBackfill} does the same
- * for the stored rows, and one commit publishes the version. {@code RowConverter} is the conversion
- * of a row between any two versions, which merges use too.
+ * for the stored rows, and one commit publishes the version. {@code KeyCopy} rewrites the rows
+ * whose key changes. The package {@code conversion} converts a row between any two versions.
  */
 @NullMarked
 package dev.hedgerow.graph.migration;

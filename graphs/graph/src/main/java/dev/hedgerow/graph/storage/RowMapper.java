@@ -7,12 +7,8 @@ import dev.hedgerow.graph.Change;
 import dev.hedgerow.graph.Edge;
 import dev.hedgerow.graph.EntityKey;
 import dev.hedgerow.graph.Node;
-import dev.hedgerow.graph.migration.DegreeLimit;
-import dev.hedgerow.graph.migration.PendingChange;
-import dev.hedgerow.graph.migration.TypeChange;
 import dev.hedgerow.graph.storage.Ref.EdgeRef;
 import dev.hedgerow.graph.storage.Ref.NodeRef;
-import dev.hedgerow.graph.write.ChangeSet;
 import dev.hedgerow.kernel.CommitTimestamp;
 import dev.hedgerow.kernel.ResourceAccount;
 import dev.hedgerow.schema.EdgeType;
@@ -286,15 +282,6 @@ public final class RowMapper {
             case NodeRef node -> schema.node(node.type()).name();
             case EdgeRef edge -> schema.edge(edge.type()).name();
         };
-    }
-
-    /** A change of the change set, in the form of the commit log. */
-    public Change change(ChangeSet.StagedEntity stagedEntity) {
-        return change(
-                stagedEntity.kind(),
-                stagedEntity.ref(),
-                stagedEntity.before(),
-                stagedEntity.after());
     }
 
     /** A change of an entity, in the form of the commit log. */

@@ -1,6 +1,6 @@
 package dev.hedgerow.graph.storage;
 
-import dev.hedgerow.graph.migration.SchemaHistory;
+import dev.hedgerow.graph.conversion.SchemaHistory;
 import dev.hedgerow.kernel.GraphId;
 import dev.hedgerow.schema.EntityType;
 import dev.hedgerow.schema.PartOrigin;

@@ -1,8 +1,8 @@
 package dev.hedgerow.graph.write;
 
 import dev.hedgerow.graph.Change;
-import dev.hedgerow.graph.migration.DegreeLimit;
 import dev.hedgerow.graph.storage.BranchOverlay;
+import dev.hedgerow.graph.storage.DegreeLimit;
 import dev.hedgerow.graph.storage.GraphKeys;
 import dev.hedgerow.graph.storage.Ref;
 import dev.hedgerow.graph.storage.Ref.EdgeRef;

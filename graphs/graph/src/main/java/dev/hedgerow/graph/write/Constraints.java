@@ -1,10 +1,10 @@
 package dev.hedgerow.graph.write;
 
-import dev.hedgerow.graph.migration.DegreeLimit;
-import dev.hedgerow.graph.migration.TypeChange;
+import dev.hedgerow.graph.storage.DegreeLimit;
 import dev.hedgerow.graph.storage.Ref.EdgeRef;
 import dev.hedgerow.graph.storage.Ref.NodeRef;
 import dev.hedgerow.graph.storage.RowMapper;
+import dev.hedgerow.graph.storage.TypeChange;
 import dev.hedgerow.graph.storage.TypeRowCodec;
 import dev.hedgerow.graph.storage.Violations;
 import dev.hedgerow.graph.write.ChangeSet.StagedEntity;

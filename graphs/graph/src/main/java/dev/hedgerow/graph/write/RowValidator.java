@@ -8,8 +8,6 @@ import dev.hedgerow.graph.Change;
 import dev.hedgerow.graph.Edge;
 import dev.hedgerow.graph.LoadRequest;
 import dev.hedgerow.graph.Node;
-import dev.hedgerow.graph.load.LoadViolations;
-import dev.hedgerow.graph.load.UnreadRows;
 import dev.hedgerow.graph.storage.EntityKeyCodec;
 import dev.hedgerow.graph.storage.Ref;
 import dev.hedgerow.graph.storage.Ref.EdgeRef;

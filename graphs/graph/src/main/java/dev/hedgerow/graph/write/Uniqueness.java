@@ -1,12 +1,12 @@
 package dev.hedgerow.graph.write;
 
 import dev.hedgerow.graph.EntityKey;
-import dev.hedgerow.graph.migration.TypeChange;
 import dev.hedgerow.graph.storage.BranchOverlay;
 import dev.hedgerow.graph.storage.Ref;
 import dev.hedgerow.graph.storage.Ref.EdgeRef;
 import dev.hedgerow.graph.storage.Ref.NodeRef;
 import dev.hedgerow.graph.storage.RowMapper;
+import dev.hedgerow.graph.storage.TypeChange;
 import dev.hedgerow.graph.storage.Violations;
 import dev.hedgerow.graph.write.ChangeSet.StagedEntity;
 import dev.hedgerow.kernel.Violation;

@@ -12,6 +12,7 @@ import dev.hedgerow.graph.storage.BranchOverlay;
 import dev.hedgerow.graph.storage.BranchRecord;
 import dev.hedgerow.graph.storage.BranchSnapshot;
 import dev.hedgerow.graph.storage.CommitCodec;
+import dev.hedgerow.graph.storage.CommitRequest;
 import dev.hedgerow.graph.storage.CommitWriter;
 import dev.hedgerow.graph.storage.GraphContext;
 import dev.hedgerow.graph.storage.IdempotencyRecord;

@@ -1,4 +1,4 @@
-package dev.hedgerow.graph.dataset;
+package dev.hedgerow.graph.baseline;
 
 import dev.hedgerow.files.Row;
 import dev.hedgerow.files.RowOperation;
@@ -8,6 +8,7 @@ import dev.hedgerow.graph.Edge;
 import dev.hedgerow.graph.Node;
 import dev.hedgerow.graph.ViewAddress;
 import dev.hedgerow.graph.load.LoadedRow;
+import dev.hedgerow.graph.load.Loader;
 import dev.hedgerow.graph.storage.BranchOverlay;
 import dev.hedgerow.graph.storage.BranchSnapshot;
 import dev.hedgerow.graph.storage.GraphContext;
@@ -32,10 +33,10 @@ import org.jspecify.annotations.Nullable;
 
 /** The datasets in one state of a branch. Not thread-safe. */
 public final class Datasets implements AutoCloseable {
-    final GraphContext context;
-    final BranchOverlay state;
-    final RowMapper rows;
-    final ImportMappings mappings;
+    public final GraphContext context;
+    public final BranchOverlay state;
+    public final RowMapper rows;
+    public final ImportMappings mappings;
     private final Map<String, Baseline> baselines = new HashMap<>();
 
     /**
@@ -53,8 +54,12 @@ public final class Datasets implements AutoCloseable {
         return mappings.list();
     }
 
-    /** The datasets at the head of a branch. */
-    public static List<Dataset> at(GraphContext context, String branch) {
+    /** Creates a loader whose tables find nodes by the keys of the branch's datasets. */
+    public static Loader loader(GraphContext context) {
+        return new Loader(context, branch -> at(context, branch));
+    }
+
+    private static List<Dataset> at(GraphContext context, String branch) {
         try (var head = BranchSnapshot.open(context, new ViewAddress.Head(branch));
                 var datasets = new Datasets(context, head.layers(), context.rows(head.branch()))) {
             return datasets.list();

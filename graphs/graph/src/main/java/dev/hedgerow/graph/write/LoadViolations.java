@@ -1,4 +1,4 @@
-package dev.hedgerow.graph.load;
+package dev.hedgerow.graph.write;
 
 import dev.hedgerow.graph.storage.Violations;
 import dev.hedgerow.kernel.Violation;

@@ -1,11 +1,7 @@
-package dev.hedgerow.graph.migration;
+package dev.hedgerow.graph.storage;
 
 import dev.hedgerow.graph.EntityKey;
-import dev.hedgerow.graph.storage.BranchOverlay;
-import dev.hedgerow.graph.storage.EntityKeyCodec;
-import dev.hedgerow.graph.storage.GraphKeys;
 import dev.hedgerow.graph.storage.Ref.EdgeRef;
-import dev.hedgerow.graph.storage.TypeRowCodec;
 import dev.hedgerow.kernel.Violation;
 import dev.hedgerow.schema.Cardinality;
 import dev.hedgerow.schema.Constraint;
@@ -123,7 +119,7 @@ public record DegreeLimit(
     }
 
     /** Checks a stored node. */
-    Optional<Violation> check(BranchOverlay stored, TypeRowCodec nodes, Entry node) {
+    public Optional<Violation> check(BranchOverlay stored, TypeRowCodec nodes, Entry node) {
         Tuple key = GraphKeys.node(node.key()).key();
         return check(
                 key,

@@ -1,4 +1,4 @@
-package dev.hedgerow.graph.dataset;
+package dev.hedgerow.graph.baseline;
 
 import dev.hedgerow.disk.KeyedBytes;
 import dev.hedgerow.files.RowOperation;
@@ -13,9 +13,9 @@ import java.util.Iterator;
 import org.jspecify.annotations.Nullable;
 
 /** The rows that an import writes. The last write of a key wins. They can be read repeatedly. */
-final class PlannedRows implements AutoCloseable {
+public final class PlannedRows implements AutoCloseable {
     /** The source location of rows that no file has. */
-    static final byte[] NO_FILE = SourceLocations.encode("import");
+    public static final byte[] NO_FILE = SourceLocations.encode("import");
 
     private static final byte[] CANCELLED = {};
 
@@ -27,7 +27,7 @@ final class PlannedRows implements AutoCloseable {
     private SpillFile.@Nullable Section section;
     private long bytes;
 
-    PlannedRows(LoadRequest.Limits limits) {
+    public PlannedRows(LoadRequest.Limits limits) {
         sorter = new ExternalSorter(limits.folder(), limits.partBytes());
         file = new SpillFile(limits.folder());
     }
@@ -35,7 +35,7 @@ final class PlannedRows implements AutoCloseable {
     /**
      * @param row in its stored form; null to delete a row that exists
      */
-    void set(byte[] key, byte @Nullable [] row, byte[] location) {
+    public void set(byte[] key, byte @Nullable [] row, byte[] location) {
         byte[] value =
                 row == null
                         ? LoadedRow.deletion(location)
@@ -53,17 +53,17 @@ final class PlannedRows implements AutoCloseable {
     }
 
     /** Withdraws earlier writes of a row. */
-    void cancel(Ref ref) {
+    public void cancel(Ref ref) {
         sorter.add(LoadedRow.key(ref), CANCELLED);
     }
 
     /** The approximate size of the writes in a transaction. */
-    long bytes() {
+    public long bytes() {
         return bytes;
     }
 
     /** The records of {@link LoadedRow} in key order. Nothing can be added afterwards. */
-    Iterator<KeyedBytes> sorted() {
+    public Iterator<KeyedBytes> sorted() {
         if (section == null) {
             var sorted = new PeekingCursor(sorter.sorted());
             for (KeyedBytes row = sorted.peek(); row != null; row = sorted.peek()) {

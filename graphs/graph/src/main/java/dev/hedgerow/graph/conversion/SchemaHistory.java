@@ -1,4 +1,4 @@
-package dev.hedgerow.graph.migration;
+package dev.hedgerow.graph.conversion;
 
 import dev.hedgerow.schema.Constraint;
 import dev.hedgerow.schema.EntityType;

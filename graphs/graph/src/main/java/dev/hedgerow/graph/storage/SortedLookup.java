@@ -1,8 +1,5 @@
-package dev.hedgerow.graph.load;
+package dev.hedgerow.graph.storage;
 
-import dev.hedgerow.graph.storage.BranchKeys;
-import dev.hedgerow.graph.storage.BranchOverlay;
-import dev.hedgerow.graph.storage.Layer;
 import dev.hedgerow.store.Key;
 import dev.hedgerow.store.KeyRange;
 import dev.hedgerow.store.Reader;

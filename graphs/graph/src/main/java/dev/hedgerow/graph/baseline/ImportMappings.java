@@ -1,4 +1,4 @@
-package dev.hedgerow.graph.dataset;
+package dev.hedgerow.graph.baseline;
 
 import dev.hedgerow.graph.Branch;
 import dev.hedgerow.graph.Dataset;
@@ -33,7 +33,7 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** The stored import mappings in one state of a branch, and its first import. Not thread-safe. */
-final class ImportMappings implements AutoCloseable {
+public final class ImportMappings implements AutoCloseable {
     private static final int DATASETS_MAX = 100;
     private static final int MAPPINGS_BYTES_MAX = 4 << 20;
 
@@ -192,7 +192,7 @@ final class ImportMappings implements AutoCloseable {
     }
 
     /** Deletes the rows of a dataset that have a hidden type. */
-    void clear(NodeType hidden, String dataset, PlannedRows out) {
+    public void clear(NodeType hidden, String dataset, PlannedRows out) {
         scan(hidden, Tuple.of(dataset)).forEach(row -> out.delete(GraphKeys.node(row.key())));
     }
 
@@ -202,7 +202,7 @@ final class ImportMappings implements AutoCloseable {
      * @param isInitial whether its baseline begins with the graph's first import
      * @throws HedgerowException LIMIT_EXCEEDED
      */
-    void write(Dataset dataset, boolean isInitial, PlannedRows out) {
+    public void write(Dataset dataset, boolean isInitial, PlannedRows out) {
         List<Dataset> all =
                 Stream.concat(
                                 list().stream().filter(each -> !each.name().equals(dataset.name())),

@@ -1,4 +1,4 @@
-package dev.hedgerow.graph.load;
+package dev.hedgerow.graph.write;
 
 import dev.hedgerow.schema.NodeType;
 import java.util.HashSet;
@@ -30,11 +30,11 @@ public final class UnreadRows {
         hasAnyNode = true;
     }
 
-    boolean isEmpty() {
+    public boolean isEmpty() {
         return isEmpty;
     }
 
-    boolean canHave(NodeType type) {
+    public boolean canHave(NodeType type) {
         return hasAnyNode || nodeTypes.contains(type.number());
     }
 }

@@ -1,4 +1,4 @@
-package dev.hedgerow.graph.dataset;
+package dev.hedgerow.graph.baseline;
 
 import dev.hedgerow.files.JsonTree;
 import dev.hedgerow.graph.Change;

@@ -1,4 +1,4 @@
-package dev.hedgerow.graph.write;
+package dev.hedgerow.graph.storage;
 
 import dev.hedgerow.graph.Counts;
 import dev.hedgerow.graph.IdempotencyKey;

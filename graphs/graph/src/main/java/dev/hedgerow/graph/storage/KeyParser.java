@@ -1,11 +1,8 @@
-package dev.hedgerow.graph.write;
+package dev.hedgerow.graph.storage;
 
 import dev.hedgerow.graph.EntityKey;
-import dev.hedgerow.graph.storage.EntityKeyCodec;
-import dev.hedgerow.graph.storage.Ref;
 import dev.hedgerow.graph.storage.Ref.EdgeRef;
 import dev.hedgerow.graph.storage.Ref.NodeRef;
-import dev.hedgerow.graph.storage.RowMapper;
 import dev.hedgerow.kernel.Failure;
 import dev.hedgerow.kernel.HedgerowException;
 import dev.hedgerow.kernel.Violation;

@@ -1,4 +1,4 @@
-package dev.hedgerow.graph.migration;
+package dev.hedgerow.graph.conversion;
 
 import dev.hedgerow.kernel.Violation;
 import dev.hedgerow.schema.EntityType;

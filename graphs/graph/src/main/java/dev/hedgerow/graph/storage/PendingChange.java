@@ -1,6 +1,7 @@
-package dev.hedgerow.graph.migration;
+package dev.hedgerow.graph.storage;
 
-import dev.hedgerow.graph.storage.TypeRowCodec;
+import dev.hedgerow.graph.conversion.RowConverter;
+import dev.hedgerow.graph.conversion.SchemaHistory;
 import dev.hedgerow.kernel.Failure;
 import dev.hedgerow.kernel.HedgerowException;
 import dev.hedgerow.schema.EntityType;
@@ -94,7 +95,7 @@ public final class PendingChange {
         return types.isEmpty() ? null : types.get(type);
     }
 
-    List<TypeChange> types() {
+    public List<TypeChange> types() {
         return List.copyOf(types.values());
     }
 
@@ -103,11 +104,11 @@ public final class PendingChange {
         return ordered;
     }
 
-    SchemaStep stepOf(DegreeLimit limit) {
+    public SchemaStep stepOf(DegreeLimit limit) {
         return Objects.requireNonNull(limits.get(limit));
     }
 
-    List<SchemaStep.ChangeKey> keys() {
+    public List<SchemaStep.ChangeKey> keys() {
         return keys;
     }
 

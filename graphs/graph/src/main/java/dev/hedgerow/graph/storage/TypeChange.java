@@ -1,8 +1,7 @@
-package dev.hedgerow.graph.migration;
+package dev.hedgerow.graph.storage;
 
-import dev.hedgerow.graph.storage.BranchOverlay;
-import dev.hedgerow.graph.storage.Ref;
-import dev.hedgerow.graph.storage.TypeRowCodec;
+import dev.hedgerow.graph.conversion.RowConverter;
+import dev.hedgerow.graph.conversion.RowRules;
 import dev.hedgerow.kernel.Violation;
 import dev.hedgerow.schema.Constraint;
 import dev.hedgerow.schema.EntityType;
@@ -60,7 +59,7 @@ public final class TypeChange {
     }
 
     /** The type in the current schema. */
-    EntityType type() {
+    public EntityType type() {
         return current;
     }
 
@@ -163,7 +162,7 @@ public final class TypeChange {
         }
 
         /** Whether a stored row has the converted values already. */
-        boolean isIn(byte[] row) {
+        public boolean isIn(byte[] row) {
             return converted.isEmpty() || both.decode(Tuple.decode(row, 1)).equals(values);
         }
     }

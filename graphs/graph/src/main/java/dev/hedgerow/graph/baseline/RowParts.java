@@ -1,4 +1,4 @@
-package dev.hedgerow.graph.dataset;
+package dev.hedgerow.graph.baseline;
 
 import dev.hedgerow.graph.storage.TypeRowCodec;
 import dev.hedgerow.schema.NodeType;
@@ -17,7 +17,7 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /** The values of a row that merge independently: properties, and the labels of an open graph. */
-final class RowParts {
+public final class RowParts {
     private static final byte[] IDENTITY = Tuple.of(OpenRow.IDENTITY).encode();
 
     private RowParts() {}
@@ -25,7 +25,7 @@ final class RowParts {
     private record Label(String name) {}
 
     /** By property number, or in an open graph by property name and label. Empty without a row. */
-    static Map<?, Object> of(TypeRowCodec type, @Nullable Map<Integer, Object> row) {
+    public static Map<?, Object> of(TypeRowCodec type, @Nullable Map<Integer, Object> row) {
         if (row == null || !type.isOpen()) {
             return row == null ? Map.of() : row;
         }
@@ -36,7 +36,7 @@ final class RowParts {
     }
 
     /** The inverse of {@link #of}, with the id of another row. */
-    static Map<Integer, Object> row(
+    public static Map<Integer, Object> row(
             TypeRowCodec type, Map<?, Object> parts, Map<Integer, Object> like) {
         var numbered = new HashMap<Integer, Object>();
         var named = new HashMap<String, Object>();
@@ -59,7 +59,7 @@ final class RowParts {
     }
 
     /** The parts that differ between two rows. */
-    static Set<Object> differing(Map<?, Object> one, Map<?, Object> other) {
+    public static Set<Object> differing(Map<?, Object> one, Map<?, Object> other) {
         var parts = new LinkedHashSet<Object>(one.keySet());
         parts.addAll(other.keySet());
         parts.removeIf(part -> Objects.equals(one.get(part), other.get(part)));
@@ -70,7 +70,7 @@ final class RowParts {
      * Whether two stored rows surely have the same parts, without decoding them. An open graph's
      * row is the pairs of number and value for its id, labels, optional identity and properties.
      */
-    static boolean areEqual(TypeRowCodec type, byte[] one, byte[] other) {
+    public static boolean areEqual(TypeRowCodec type, byte[] one, byte[] other) {
         if (Arrays.equals(one, other) || !type.isOpen()) {
             return Arrays.equals(one, other);
         }

@@ -1,10 +1,10 @@
-package dev.hedgerow.graph.dataset;
+package dev.hedgerow.graph.baseline;
 
+import dev.hedgerow.graph.conversion.RowConverter;
+import dev.hedgerow.graph.conversion.SchemaHistory;
 import dev.hedgerow.graph.load.LoadedRow;
 import dev.hedgerow.graph.load.LoadedType;
 import dev.hedgerow.graph.load.PeekingCursor;
-import dev.hedgerow.graph.migration.RowConverter;
-import dev.hedgerow.graph.migration.SchemaHistory;
 import dev.hedgerow.graph.storage.BranchOverlay;
 import dev.hedgerow.graph.storage.BranchSnapshot;
 import dev.hedgerow.graph.storage.GraphKeys;
@@ -104,7 +104,7 @@ public final class Baseline {
     }
 
     /** Receives a key with its imported row and its stored row, of which at least one exists. */
-    interface Pairs {
+    public interface Pairs {
         void accept(byte[] key, @Nullable Imported imported, byte @Nullable [] stored);
     }
 
@@ -116,11 +116,11 @@ public final class Baseline {
         isInitial = mappings.isInitial(name);
     }
 
-    boolean exists() {
+    public boolean exists() {
         return exists;
     }
 
-    boolean isInitial() {
+    public boolean isInitial() {
         return isInitial;
     }
 
@@ -303,7 +303,7 @@ public final class Baseline {
     }
 
     /** The full outer join of a type's imported rows with those of the branch, in key order. */
-    void join(EntityType type, Pairs pairs) {
+    public void join(EntityType type, Pairs pairs) {
         Iterator<Imported> all = scan(type);
         Iterator<Imported> branch =
                 scan(mappings.state, type, (key, row) -> new Imported(key, row, false, ""));
@@ -321,7 +321,7 @@ public final class Baseline {
         }
     }
 
-    static @Nullable Imported next(Iterator<Imported> rows) {
+    public static @Nullable Imported next(Iterator<Imported> rows) {
         return rows.hasNext() ? rows.next() : null;
     }
 
@@ -331,11 +331,11 @@ public final class Baseline {
                 : other == null ? -1 : Arrays.compareUnsigned(one.key(), other.key());
     }
 
-    void put(Imported row, PlannedRows out) {
+    public void put(Imported row, PlannedRows out) {
         out.put(hidden(row.key()), CODEC.encode(row.stored(rows)));
     }
 
-    void remove(Ref ref, PlannedRows out) {
+    public void remove(Ref ref, PlannedRows out) {
         Ref hidden = hidden(LoadedRow.key(ref));
         if (resolve(ref, null) != null) {
             out.put(hidden, CODEC.encode(Map.of()));
@@ -347,7 +347,7 @@ public final class Baseline {
     }
 
     /** Follows an open graph's entity to another id, or a relationship to other ends. */
-    void move(Ref from, Ref to, PlannedRows out) {
+    public void move(Ref from, Ref to, PlannedRows out) {
         Imported old = get(from);
         if (old != null) {
 
@@ -362,14 +362,14 @@ public final class Baseline {
     }
 
     /** Writes a row that the rest of this import reads. */
-    void stage(Imported row, PlannedRows out) {
+    public void stage(Imported row, PlannedRows out) {
         ResourceAccount.current().reserve((long) MOVED_ROW_BYTES + row.values().length);
         moved.put(row.key(), row);
         put(row, out);
     }
 
     /** Whether a node is an end of an imported relationship that the branch no longer has. */
-    boolean hasLostEnd(Ref node) {
+    public boolean hasLostEnd(Ref node) {
         if (lostEnds == null) {
             var ends = new HashSet<Ref>();
             for (EdgeType type : exists ? rows.schema().edges() : List.<EdgeType>of()) {

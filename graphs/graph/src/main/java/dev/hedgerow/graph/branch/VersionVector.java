@@ -1,4 +1,4 @@
-package dev.hedgerow.graph.merge;
+package dev.hedgerow.graph.branch;
 
 import dev.hedgerow.graph.Segment;
 import dev.hedgerow.graph.storage.BranchKeys;
@@ -109,14 +109,14 @@ public final class VersionVector {
     }
 
     /** The entries that are later than those of the other vector. */
-    Map<Long, CommitTimestamp> beyond(VersionVector other) {
+    public Map<Long, CommitTimestamp> beyond(VersionVector other) {
         Map<Long, CommitTimestamp> beyond = entries(above(other));
         beyond.entrySet().removeIf(each -> !each.getValue().isAfter(other.of(each.getKey())));
         return beyond;
     }
 
     /** The segments down to the first one that the other state contains, and with it all below. */
-    List<Segment> above(VersionVector other) {
+    public List<Segment> above(VersionVector other) {
         return state().lineage()
                 .downwards()
                 .takeWhile(own -> own.upTo().isAfter(other.of(own.branch())))
@@ -124,7 +124,7 @@ public final class VersionVector {
     }
 
     /** The intersection of two states, without the branches that its newer entries contain. */
-    VersionVector newestCommon(VersionVector other) {
+    public VersionVector newestCommon(VersionVector other) {
         List<Segment> own = above(other);
         // Of two states with a shared ancestor, one can see many more merges into it.
         boolean seesMore =

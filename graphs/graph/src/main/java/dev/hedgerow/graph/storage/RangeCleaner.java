@@ -1,4 +1,4 @@
-package dev.hedgerow.graph.branch;
+package dev.hedgerow.graph.storage;
 
 import dev.hedgerow.store.Key;
 import dev.hedgerow.store.KeyRange;
