@@ -131,7 +131,20 @@ final class ReferenceSemantics {
 
     static Result merge(Sides sides) {
         var values = sides.ours().copy();
+        Set<ModelKey> disputed = disputedMemberships(sides);
+        if (!disputed.isEmpty() && sides.winner().isEmpty()) {
+            return new Result.Conflict(disputed + " are rival memberships");
+        }
+        disputed.forEach(edge ->
+                put(
+                        values,
+                        edge,
+                        (sides.winner().orElseThrow() ? sides.theirs() : sides.ours())
+                                .values(edge)));
         for (ModelKey modelKey : sides.changed()) {
+            if (disputed.contains(modelKey)) {
+                continue;
+            }
             var merged = merge(sides, modelKey);
             if (merged.conflict && sides.winner().isEmpty()) {
                 return new Result.Conflict(modelKey + " was changed on both sides");
@@ -142,6 +155,35 @@ final class ReferenceSemantics {
         keepEdges(sides, sides.ours(), sides.theirs(), values);
         keepEdges(sides, sides.theirs(), sides.ours(), values);
         return conflict.<Result>map(Result.Conflict::new).orElseGet(() -> checked(values));
+    }
+
+    /** The memberships of the people whose team both sides have changed differently. */
+    private static Set<ModelKey> disputedMemberships(Sides sides) {
+        var disputed = new TreeSet<ModelKey>();
+        for (ModelKey person : sides.ours().rows().keySet()) {
+            var base = membership(sides.base(), person);
+            var ours = membership(sides.ours(), person);
+            var theirs = membership(sides.theirs(), person);
+            var edges = new TreeSet<ModelKey>();
+            List.of(base, ours, theirs).forEach(each -> edges.addAll(each.keySet()));
+            if (sides.theirs().values(person) != null
+                    && !ours.equals(base)
+                    && !theirs.equals(base)
+                    && !ours.keySet().equals(theirs.keySet())
+                    && edges.size() > 1) {
+                disputed.addAll(edges);
+            }
+        }
+        return disputed;
+    }
+
+    private static Map<ModelKey, Map<String, Object>> membership(
+            BranchState state, ModelKey person) {
+        var found = state.copy();
+        found.keySet()
+                .removeIf(edge ->
+                        !edge.type().equals(TestSchema.MEMBER) || !edge.source().equals(person));
+        return found;
     }
 
     /** An edge that was deleted with a node comes back if the merge keeps both of its ends. */
@@ -156,6 +198,8 @@ final class ReferenceSemantics {
                             && row.values().equals(sides.base().values(edge))
                             && (deleted.values(edge.source()) == null
                                     || deleted.values(edge.target()) == null)
+                            && (!edge.type().equals(TestSchema.MEMBER)
+                                    || membership(deleted, edge.source()).isEmpty())
                             && values.containsKey(edge.source())
                             && values.containsKey(edge.target())) {
                         values.put(edge, row.values());
