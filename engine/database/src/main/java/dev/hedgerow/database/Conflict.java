@@ -35,6 +35,11 @@ public record Conflict(
     public enum Kind {
         /** They set a property to different values. */
         PROPERTY,
+        /**
+         * They set, moved or deleted differently a relationship of which a node may have only one.
+         * The property is its type after a colon, and the values are texts that name the targets.
+         */
+        TO_ONE,
         /** One deleted the entity, and the other changed it or added a relationship to it. */
         DELETED_AND_CHANGED,
         /**
