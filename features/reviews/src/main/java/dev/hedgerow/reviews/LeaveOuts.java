@@ -155,14 +155,9 @@ final class LeaveOuts {
                         Timeline.of(graph, review)
                                 .last(now, event -> event.isOfRequest(digest(principal, request))));
         if (earlier.isPresent()) {
+            Optional<String> commit = earlier.get().commit().map(CommitTimestamp::toString);
             return new Trimmed(
-                    earlier.get().commit().map(CommitTimestamp::toString),
-                    earlier.get().count(),
-                    0,
-                    List.of(),
-                    0,
-                    List.of(),
-                    List.of());
+                    commit, earlier.get().count(), 0, List.of(), 0, List.of(), List.of());
         }
         var _ = core.store().transact(tx -> requireChangeable(tx, principal, graph, id));
         ViewAddress base = base(graph, review);
@@ -407,15 +402,7 @@ final class LeaveOuts {
             requireSameTypes(review, base.schema(), source.schema());
             requireSameTypes(review, source.schema(), opened.index().preview().schema());
             Predicate<EntityKey> isOnlyInTarget = onlyInTarget(graph, review, base, source);
-            Set<EntityKey> keys =
-                    rows.stream()
-                            .map(Row::key)
-                            .collect(Collectors.toCollection(LinkedHashSet::new));
-            if (review.isStanding()) {
-                addRelationships(keys, base, source);
-                keys.removeAll(review.part().orElseThrow().without());
-            }
-            addImplied(keys, opened.index().implied(), graph, review, base, source);
+            Set<EntityKey> keys = selected(graph, review, base, opened, rows);
             Set<EntityKey> selected = new HashSet<>(keys);
             var moves = new MovePairs(uninterpreted(opened.index()));
             if (request.withDependents().orElse(false) || !request.splitMoves().orElse(false)) {
@@ -433,7 +420,7 @@ final class LeaveOuts {
             Listed counterparts =
                     listed(
                             graph,
-                            moves.possiblePartners(Set.copyOf(shown)),
+                            moves.possiblePartners(new HashSet<>(shown)),
                             trimmed,
                             opened.target(),
                             source);
@@ -455,6 +442,23 @@ final class LeaveOuts {
                             ? erasable(graph, review, opened.index(), request.ids())
                             : List.of());
         }
+    }
+
+    /** The named rows, and those that a reviewer reads as a part of them. */
+    private static Set<EntityKey> selected(
+            Graph graph,
+            StoredReview review,
+            GraphView base,
+            ReviewChanges.Opened opened,
+            List<Row> rows) {
+        Set<EntityKey> keys =
+                rows.stream().map(Row::key).collect(Collectors.toCollection(LinkedHashSet::new));
+        if (review.isStanding()) {
+            addRelationships(keys, base, opened.source());
+            keys.removeAll(review.part().orElseThrow().without());
+        }
+        addImplied(keys, opened.index().implied(), graph, review, base, opened.source());
+        return keys;
     }
 
     /** Tests whether a row was added by the target, and was never on the branch. */

@@ -188,17 +188,7 @@ final class Conflicts {
         EntityKey key = write.rows().key(write.ref());
         String id = key + write.property().map(property -> "." + property.name()).orElse("");
         String digest = ConflictDigest.of(write.rows().of(write.ref()), row, number);
-        String problem =
-                "%s: %s was %s"
-                        .formatted(
-                                key,
-                                write.property().map(Property::name).orElse("it"),
-                                (write.property().isEmpty()
-                                                ? "changed %s, and its type was dropped or got a new key %s"
-                                                : "set %s and dropped %s")
-                                        .formatted(
-                                                byOurs ? "here" : "there",
-                                                byOurs ? "there" : "here"));
+        String problem = key + ": " + describe(write, byOurs);
         Function<@Nullable Map<Integer, Object>, Side> side =
                 values -> {
                     Map<Integer, Object> shown = RowConverter.shown(JoinedRow.settled(values));
@@ -236,6 +226,16 @@ final class Conflicts {
                     "choose %s to discard it, and write it again afterwards: its type or property was dropped, or the key has changed"
                             .formatted(byOurs ? "theirs" : "ours"));
         }
+    }
+
+    private static String describe(DroppedWrites.Write write, boolean byOurs) {
+        String writer = byOurs ? "here" : "there";
+        String other = byOurs ? "there" : "here";
+        return write.property()
+                .map(each -> "%s was set %s and dropped %s".formatted(each.name(), writer, other))
+                .orElseGet(() ->
+                        "it was changed %s, and its type was dropped or got a new key %s"
+                                .formatted(writer, other));
     }
 
     /** The entity for people. The key of an open graph's entity tells them nothing. */
