@@ -8,6 +8,7 @@ import dev.hedgerow.graph.EntityKey;
 import dev.hedgerow.graph.EntityKey.NodeKey;
 import dev.hedgerow.graph.GraphView;
 import dev.hedgerow.reviews.ChangeInterpreter;
+import dev.hedgerow.reviews.ChangeInterpreter.Interpretation;
 import dev.hedgerow.schema.EdgeType;
 import dev.hedgerow.schema.OpenRow;
 import dev.hedgerow.schema.Schema;
@@ -20,6 +21,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import java.util.stream.StreamSupport;
 
@@ -80,7 +82,8 @@ final class FactChanges implements ChangeInterpreter {
         entries.forEach(entry ->
                 entry.entities()
                         .forEach(name -> uses.merge(CaseFolder.caseless(name), 1, Integer::sum)));
-        Set<String> earlier = PendingEntry.refusedTexts(refused);
+        Set<String> earlier =
+                refused.stream().map(PendingEntry::comparable).collect(Collectors.toSet());
         return new Interpretation(
                 entries.stream()
                         .map(entry -> entry.finish(uses, earlier))

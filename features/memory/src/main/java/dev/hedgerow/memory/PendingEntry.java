@@ -19,8 +19,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -57,10 +55,6 @@ final class PendingEntry {
                     MemorySchema.WHEN,
                     MemorySchema.PINNED,
                     MemorySchema.EARLIER);
-
-    /** The last text of a {@link #line} that adds one. */
-    private static final Pattern ADDED =
-            Pattern.compile("[+~] (?:.* → )?(\"(?:[^\"\\\\]|\\\\.)*+\")");
 
     private final String kind;
     private final Optional<State> before;
@@ -335,18 +329,9 @@ final class PendingEntry {
                 && known.containsAll(list));
     }
 
-    /** The texts that some {@linkplain #line lines} add, as {@link #finish} looks them up. */
-    static Set<String> refusedTexts(List<String> lines) {
-        var texts = new HashSet<String>();
-        for (String line : lines) {
-            Matcher fact = ADDED.matcher(line);
-            texts.add(fact.matches() ? comparable(fact.group(1)) : line);
-        }
-        return texts;
-    }
-
-    private static String comparable(String quoted) {
-        return StoredFact.normalized(quoted.substring(1, quoted.length() - 1));
+    /** A text as it is compared with those that were refused, of which only the start is stored. */
+    static String comparable(String escaped) {
+        return StoredFact.normalized(Excerpts.cut(escaped, LINE_TEXT_MAX));
     }
 
     private Change.Kind change() {
@@ -377,7 +362,7 @@ final class PendingEntry {
 
     /**
      * @param uses by caseless name, the number of entries about an entity
-     * @param refused see {@link #refusedTexts}
+     * @param refused the {@link #comparable} texts that reviewers have refused
      */
     ChangeInterpreter.Entry finish(Map<String, Integer> uses, Set<String> refused) {
         boolean isForeign = hasForeignEarlier();
@@ -387,7 +372,8 @@ final class PendingEntry {
                             + property(MemorySchema.EARLIER).orElseThrow());
         }
         String line = line(LINE_TEXT_MAX);
-        mark(refused.containsAll(refusedTexts(List.of(line))));
+        Function<String, String> escaped = kind.equals(LINK) ? each -> each : ValueTexts::escaped;
+        mark(text.map(escaped).map(PendingEntry::comparable).filter(refused::contains).isPresent());
         boolean isPinned =
                 after.or(() -> before)
                         .filter(state ->
@@ -405,7 +391,7 @@ final class PendingEntry {
                                 .map(name ->
                                         ValueTexts.escaped(Excerpts.cut(name, Arguments.NAME_MAX)))
                                 .orElse("About no entity");
-        Function<String, String> escaped = kind.equals(LINK) ? each -> each : ValueTexts::escaped;
+
         var view =
                 new ChangeView.Entry(
                         kind,

@@ -33,7 +33,8 @@ public interface ChangeInterpreter {
     /**
      * @param overruled rows of the merged branch that are in a conflict, or have lost one
      * @param target the state before the changes
-     * @param refused {@linkplain Entry#line lines} that reviewers have left out or rejected earlier
+     * @param refused the starts of the new texts in entries that reviewers have left out or
+     *     rejected
      */
     Interpretation interpret(
             List<ChangedRow> rows,

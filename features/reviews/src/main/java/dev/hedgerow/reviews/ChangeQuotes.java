@@ -12,6 +12,7 @@ import dev.hedgerow.store.NamedFields;
 import dev.hedgerow.store.Tuple;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /** Builds and stores the quotes of a timeline. A hundred of them fit into one stored value. */
 final class ChangeQuotes {
@@ -57,6 +58,13 @@ final class ChangeQuotes {
                 List.of(),
                 List.of(field("text", "text", before, after)),
                 Math.max(0, entry.before().size() - 1));
+    }
+
+    /** The text that the quote of an entry adds, if any. */
+    static Stream<String> newText(Quote quote) {
+        return quote.fields().stream()
+                .filter(each -> each.name().equals("text"))
+                .flatMap(each -> each.after().stream());
     }
 
     static Quote ofGroup(String title) {

@@ -175,7 +175,7 @@ record Timeline(GraphId graph, String review) {
                                         .fields()));
     }
 
-    /** The lines of the newest leave-outs and rejections of a graph. */
+    /** The new texts that the newest leave-outs and rejections of a graph have refused. */
     static List<String> refused(Store store, GraphId graph) {
         try (var now = store.snapshot()) {
             return refusals(now, graph, REFUSALS_MAX)
@@ -183,7 +183,9 @@ record Timeline(GraphId graph, String review) {
                     .flatMap(row ->
                             new Timeline(graph, row.string(0))
                                     .find(now, (int) row.number(1)).stream())
-                    .flatMap(event -> event.lines(_ -> true).stream())
+                    .flatMap(event -> event.fields().rows("quotes"))
+                    .map(ChangeQuotes::decode)
+                    .flatMap(ChangeQuotes::newText)
                     .toList();
         }
     }
