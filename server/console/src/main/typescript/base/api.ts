@@ -3509,6 +3509,8 @@ export interface Violation {
     problem: string;
     /** What to do, or empty when the problem says it */
     fix?: string;
+    /** The name of the property, if the problem is that of one value in a row */
+    property?: string;
 }
 
 /** A volume: storage for the files of graphs. One instance at a time can attach it. */

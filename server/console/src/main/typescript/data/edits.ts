@@ -208,10 +208,8 @@ function marked(schema: Schema, edits: Edit[], refused: Problem): Edit[] {
         const own = refused.violations.filter((each) => each.place === `ops:${index + 1}`);
         const type = typeOf(schema, edit.type)!;
         const problems: Record<string, string> = {};
-        for (const { problem, fix } of own) {
-            // a violation has no field for its property, which leads the text or is the first quoted name
-            const [name = ""] = /^\w+(?=:)|(?<=[`'])\w+(?=[`'])/.exec(problem) ?? [];
-            const place = columns(schema, type).some((each) => each.name === name) ? name : "";
+        for (const { problem, fix, property = "" } of own) {
+            const place = columns(schema, type).some((each) => each.name === property) ? property : "";
             problems[place] = fix ? `${problem} (${fix})` : problem;
         }
         return own.length > 0 ? { ...edit, problems } : edit;

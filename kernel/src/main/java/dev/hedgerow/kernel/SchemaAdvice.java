@@ -68,8 +68,7 @@ public final class SchemaAdvice {
     public static List<Violation> addressed(List<Violation> all, String graph, String branch) {
         return all.stream()
                 .map(v ->
-                        new Violation(
-                                v.place(),
+                        v.reworded(
                                 addressed(v.problem(), graph, branch),
                                 addressed(v.fix(), graph, branch)))
                 .toList();

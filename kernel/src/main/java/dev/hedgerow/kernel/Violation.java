@@ -1,5 +1,7 @@
 package dev.hedgerow.kernel;
 
+import java.util.Optional;
+
 /**
  * One problem in an input.
  *
@@ -7,10 +9,26 @@ package dev.hedgerow.kernel;
  *     property
  * @param problem what is wrong and what was expected, one sentence without a full stop
  * @param fix what to do, or empty when the problem says it
+ * @param property the name of the property, if the problem is that of one value in a row
  */
-public record Violation(String place, String problem, String fix) implements HeapSize {
+public record Violation(String place, String problem, String fix, Optional<String> property)
+        implements HeapSize {
+    public Violation(String place, String problem, String fix) {
+        this(place, problem, fix, Optional.empty());
+    }
+
     public Violation(String place, String problem) {
         this(place, problem, "");
+    }
+
+    /** The same problem as that of a property's value. */
+    public Violation of(String name) {
+        return new Violation(place, problem, fix, Optional.of(name));
+    }
+
+    /** The same place and property with other words. */
+    public Violation reworded(String otherProblem, String otherFix) {
+        return new Violation(place, otherProblem, otherFix, property);
     }
 
     @Override

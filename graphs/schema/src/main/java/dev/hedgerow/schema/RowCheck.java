@@ -299,9 +299,11 @@ public final class RowCheck {
         } else if (property.isRequired()) {
             violations.add(
                     new Violation(
-                            place,
-                            "`%s` is missing; every %s needs a value (%s)"
-                                    .formatted(property.name(), type.name(), property.type())));
+                                    place,
+                                    "`%s` is missing; every %s needs a value (%s)"
+                                            .formatted(
+                                                    property.name(), type.name(), property.type()))
+                            .of(property.name()));
         }
     }
 

@@ -84,7 +84,8 @@ public final class Problems {
                                     new Violation(
                                             each.place(),
                                             each.problem(),
-                                            Objects.requireNonNullElse(each.fix(), "")))
+                                            Objects.requireNonNullElse(each.fix(), ""),
+                                            each.property()))
                             .toList();
             return HedgerowException.refused(
                     Failure.valueOf(String.valueOf(problem.code()).toUpperCase(Locale.ROOT)),

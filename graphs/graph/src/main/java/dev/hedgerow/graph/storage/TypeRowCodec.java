@@ -219,6 +219,15 @@ public final class TypeRowCodec {
         return text.toString();
     }
 
+    /** The first property of the typed constraint to which a unique entry belongs. */
+    public Optional<String> firstProperty(Tuple taken) {
+        return uniques.stream()
+                .filter(unique -> unique.number() == taken.number(0) && !isOpen())
+                .flatMap(unique -> type.shape().properties(unique.columns()).stream())
+                .map(Property::name)
+                .findFirst();
+    }
+
     /** Whether an update leaves alone all that the constraint names, so that its entry stays. */
     public boolean keeps(
             Constraint.Unique unique,

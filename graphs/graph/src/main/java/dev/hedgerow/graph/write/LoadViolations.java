@@ -48,8 +48,7 @@ public final class LoadViolations extends Violations {
         Violation violation() {
             return rows == 1
                     ? first
-                    : new Violation(
-                            first.place(),
+                    : first.reworded(
                             rows == 2
                                     ? first.problem() + "; 1 more row has this problem"
                                     : "%s; %,d more rows have this problem"

@@ -482,7 +482,7 @@ public final class RowValidator {
                                     type.name(), column, SchemaAdvice.typeOf(value)));
         }
 
-        return new Violation(violation.place(), violation.problem(), fix);
+        return violation.reworded(violation.problem(), fix);
     }
 
     private void add(

@@ -124,14 +124,16 @@ public final class Uniqueness {
     }
 
     private void report(Violations violations, Claim claim, Ref holder) {
-
-        violations.addAlike(
+        Ref ref = claim.entry().ref();
+        Violation alike =
                 alike(
                         claim.entry().place(),
-                        rowMapper.key(claim.entry().ref()),
+                        rowMapper.key(ref),
                         rowMapper.key(holder),
-                        rowMapper.describe(holder.type(), claim.values())),
-                claim.entry().ref(),
+                        rowMapper.describe(holder.type(), claim.values()));
+        violations.addAlike(
+                rowMapper.of(ref).firstProperty(claim.values()).map(alike::of).orElse(alike),
+                ref,
                 holder);
     }
 

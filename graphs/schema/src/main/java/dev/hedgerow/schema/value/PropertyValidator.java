@@ -125,7 +125,8 @@ public final class PropertyValidator {
         return violations.isEmpty();
     }
 
-    private void obey(Object value, String place, Consumer<Violation> violations) {
+    private void obey(Object value, String place, Consumer<Violation> all) {
+        Consumer<Violation> violations = each -> all.accept(each.of(property.name()));
         if (value instanceof List<?> list) {
             for (Object element : list) {
                 if (element != null) {

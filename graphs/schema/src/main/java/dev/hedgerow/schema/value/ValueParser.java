@@ -69,8 +69,8 @@ public final class ValueParser {
         return type instanceof ValueType.Enumeration ? "enum" : type.toString();
     }
 
-    private static Values.Refused refused(String place, String problem, String fix) {
-        return new Values.Refused(new Violation(place, problem, fix));
+    private Values.Refused refused(String place, String problem, String fix) {
+        return new Values.Refused(new Violation(place, problem, fix).of(property.name()));
     }
 
     static ParseResult read(ValueType type, Object raw) {

@@ -5617,6 +5617,7 @@ components:
         place: {type: string, description: "The position as the user knows it: `file:line:column`, `row 12`, a property"}
         problem: {type: string, description: "What is wrong and what was expected, one sentence without a full stop"}
         fix: {type: string, description: "What to do, or empty when the problem says it"}
+        property: {type: string, description: "The name of the property, if the problem is that of one value in a row"}
     Volume:
       description: "A volume: storage for the files of graphs. One instance at a time can attach it."
       type: object
