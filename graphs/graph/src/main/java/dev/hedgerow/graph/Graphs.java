@@ -254,7 +254,9 @@ public final class Graphs {
      */
     public Staged stageDump(InputStream dump, List<Attachment> attachments) {
         GraphId id = ids.graph();
-        return new Staged(StagedDump.of(context(id), dump, parts(attachments, id)));
+        return new Staged(
+                StagedDump.of(
+                        context(id).with(CommitPolicy.TRUSTED), dump, parts(attachments, id)));
     }
 
     private static List<DumpPart> parts(List<Attachment> attachments, GraphId id) {
