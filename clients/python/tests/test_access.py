@@ -5,7 +5,6 @@ import stat
 import threading
 from collections.abc import Iterator
 from datetime import timedelta
-from functools import partial
 from http.server import BaseHTTPRequestHandler, HTTPServer
 from pathlib import Path
 from urllib.parse import parse_qs
@@ -58,6 +57,29 @@ def test_user_signs_in_approves_and_is_disabled(
     assert "approve a review" in [entry.action for entry in db.access.audit(user="noor")]
 
 
+def test_client_keeps_its_user_until_a_logout(
+    db: hedgerow.Client, password_server: Server, tmp_path: Path, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    monkeypatch.setenv("HOME", str(tmp_path))
+    monkeypatch.delenv("HEDGEROW_TOKEN", raising=False)
+    for name in ("ada", "ben"):
+        db.access.create_user(name, "a long password")
+    db.access.apply_policy("rules: [{id: a, user: ada, graphs: [kept], actions: [write]}]")
+    graph = db.create_graph("kept")
+
+    with (
+        hedgerow.login(password_server.url, user="ada", password="a long password") as ada,
+        hedgerow.connect() as also_ada,
+        hedgerow.login(password_server.url, user="ben", password="a long password"),
+    ):
+        for each in (ada, also_ada):
+            each.graph("kept").query("CREATE ()")
+            assert graph.log()[0].actor == "ada"
+        (tmp_path / ".hedgerow/login.json").unlink()
+        with pytest.raises(hedgerow.AccessError, match="sign-in has expired"):
+            ada.graph("kept").query("CREATE ()")
+
+
 def test_device_flow_waits_and_its_token_is_renewed(tmp_path: Path) -> None:
     answers = [
         {
@@ -84,14 +106,11 @@ def test_device_flow_waits_and_its_token_is_renewed(tmp_path: Path) -> None:
         threading.Thread(target=server.serve_forever, daemon=True).start()
         url = f"http://127.0.0.1:{server.server_port}"
         file = tmp_path / "login.json"
-        _login.save(
-            file,
-            _login.at_provider(
-                "node", {"clientId": "c", "tokenEndpoint": url, "deviceEndpoint": url}
-            ),
-        )
+        provider = {"clientId": "c", "tokenEndpoint": url, "deviceEndpoint": url}
+        _login.save(file, _login.at_provider("node", provider))
+        tokens = _login.Login(file, _login.read(file))
 
-        assert [_login.current_token(file, "node") for _ in range(2)] == ["second", "second"]
+        assert [tokens(), _login.Login(file, _login.read(file))()] == ["second", "second"]
         server.shutdown()
     assert forms[-1]["refresh_token"] == ["r"]
 
@@ -102,6 +121,6 @@ def test_context_decides_whether_a_rejection_keeps_its_message(
 ) -> None:
     error = hedgerow.AccessError("Bad JWT", code="unauthenticated", status=401, context=context)
 
-    explained = _login.explained(error, partial(_login.current_token, tmp_path, "http://server"))
+    explained = _login.explained(error, _login.Login(tmp_path, {"url": "http://server"}))
 
     assert (explained.message == error.message) == is_kept

@@ -5,13 +5,12 @@ from __future__ import annotations
 import os
 from collections.abc import Callable, Mapping, Sequence
 from dataclasses import dataclass, replace
-from functools import partial
 from pathlib import Path
 from typing import Any
 from urllib.parse import urlsplit
 
 from . import _platform, _registry
-from ._login import current_token, login_file, read
+from ._login import Login, login_file, read
 from .errors import AccessError, InvalidRequestError, UnavailableError
 
 DEFAULT_URL = "http://127.0.0.1:7420"
@@ -61,9 +60,10 @@ def find(
     if not token and not environment.get("HEDGEROW_TOKEN", "").strip() and data is None:
         url = url or environment.get("HEDGEROW_URL", "").strip()
         file = login_file(environment)
-        signed_in = read(file).get("url")
+        saved = read(file)
+        signed_in = saved.get("url")
         if signed_in and signed_in in _urls(url or signed_in):
-            url, token = url or signed_in, partial(current_token, file, signed_in)
+            url, token = url or signed_in, Login(file, saved)
     found = _find(url, None if callable(token) else token, data, environment)
     found = replace(found, token=None, tokens=token) if callable(token) else found
     ca = ca or environment.get("HEDGEROW_CA", "").strip()

@@ -9,9 +9,8 @@ import tempfile
 import threading
 import time
 from collections.abc import Callable, Mapping
-from functools import partial
 from pathlib import Path
-from typing import Any, cast
+from typing import Any
 from urllib.parse import urlencode
 
 from . import _platform
@@ -36,45 +35,58 @@ def read(file: Path) -> dict[str, Any]:
         return {}
 
 
-def save(file: Path, login: dict[str, Any]) -> str:
-    """Returns the token. A temporary file has the mode 0600 from its creation on."""
+def save(file: Path, login: dict[str, Any]) -> None:
+    """A temporary file has the mode 0600 from its creation on."""
     file.parent.mkdir(parents=True, exist_ok=True)
     with tempfile.NamedTemporaryFile("w", dir=file.parent, delete=False) as new:
         json.dump(login, new)
     Path(new.name).replace(file)
-    return str(login["token"])
 
 
-def current_token(file: Path, url: str) -> str:
-    """A valid token. Another process can have renewed it, so this reads the file."""
-    with _renewal:
-        login = read(file)
-        if login.get("url") == url and login["expires"] - _MARGIN_SECONDS > time.time():
+class Login:
+    """Gives the tokens of one user, whoever signs in later. A logout ends it."""
+
+    def __init__(self, file: Path, login: dict[str, Any]) -> None:
+        self._file = file
+        self._login = login
+        self.url = str(login["url"])
+
+    def __call__(self) -> str:
+        """A valid token. Another process can have renewed it, so this reads the file."""
+        with _renewal:
+            saved = read(self._file)
+            is_own = all(saved.get(name) == self._login.get(name) for name in ("url", "user"))
+            login = saved if is_own else self._login
+            has_expired = login["expires"] - _MARGIN_SECONDS <= time.time()
+            if not saved or (has_expired and not login.get("refresh")):
+                raise AccessError(_ENDED, code="unauthenticated", fix=_AGAIN.format(self.url))
+            if has_expired:
+                refresh = login["refresh"]
+                tokens = _post(
+                    refresh["endpoint"],
+                    refresh["clientId"],
+                    grant_type="refresh_token",
+                    refresh_token=refresh["token"],
+                )
+                login = {**login, **_login(self.url, tokens, refresh)}
+                if is_own:
+                    save(self._file, login)
+            self._login = login
             return str(login["token"])
-        refresh = login.get("refresh")
-        if login.get("url") != url or not refresh:
-            raise AccessError(_ENDED, code="unauthenticated", fix=_AGAIN.format(url))
-        tokens = _post(
-            refresh["endpoint"],
-            refresh["clientId"],
-            grant_type="refresh_token",
-            refresh_token=refresh["token"],
-        )
-        return save(file, _login(url, tokens, refresh))
 
 
 def explained(error: HedgerowError, tokens: Callable[[], str] | None) -> HedgerowError:
     """A server cannot tell an ended session from an unknown token, but its client can."""
-    is_saved = isinstance(tokens, partial) and tokens.func is current_token
-    if not is_saved or error.status != 401 or error.context.get("credential") == "password":
+    if not isinstance(tokens, Login) or error.status != 401:
+        return error
+    if error.context.get("credential") == "password":
         return error
     # the server says why it rejects a JWT
     message = error.message if error.context.get("credential") == "jwt" else _ENDED
-    fix = _AGAIN.format(cast("partial[str]", tokens).args[1])
     return AccessError(
         message,
         code=error.code,
-        fix=fix,
+        fix=_AGAIN.format(tokens.url),
         idempotency_key=error.idempotency_key,
         status=error.status,
     )

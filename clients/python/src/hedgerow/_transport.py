@@ -28,7 +28,7 @@ from ._http import (
     Response,
     form,
 )
-from ._login import explained
+from ._login import Login, explained
 from ._tls import context
 from .errors import HedgerowError, InvalidRequestError, ServerError, UnavailableError, error_of
 
@@ -112,6 +112,9 @@ class Transport:
     ) -> None:
         """``locate`` is asked before each attempt. It learns whether an earlier one was lost."""
         self.address = address
+        self.is_managed = locate is not None
+        #: The sign-in with which this client reads and writes the origins of clones.
+        self.login = address.tokens if isinstance(address.tokens, Login) else None
         self._locate = locate
         self._retry_seconds = retry_seconds
         self._server = 0

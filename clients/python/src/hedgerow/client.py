@@ -8,7 +8,6 @@ import tempfile
 from collections.abc import Callable, Iterator, Mapping, Sequence
 from dataclasses import replace
 from datetime import date, datetime, timedelta
-from functools import partial
 from getpass import getpass
 from pathlib import Path
 from types import TracebackType
@@ -19,7 +18,7 @@ from ._durations import milliseconds
 from ._frames import Frame
 from ._graph_base import view
 from ._json import build
-from ._login import at_provider, current_token, login_file, save
+from ._login import Login, at_provider, login_file, save
 from ._remotes import address_of, token_for
 from ._schemas import directory_texts, schema_text
 from ._tables import write_records
@@ -129,10 +128,11 @@ class Client:
             depth: From a server, the number of commits of history; by default 1,000.
             follow: Let the server keep pulling. It then stores the token.
             token: The origin's token. Default: ``HEDGEROW_SOURCE_PASSWORD``, or a login there.
+                Except after :func:`open`, those need ``hedgerow auth forward``.
             progress: Whether to show a progress bar.
         """
         origin = address_of(address)
-        given = {"name": name, "depth": depth, "token": token or token_for(origin)}
+        given = {"name": name, "depth": depth, "token": token or token_for(origin, self._transport)}
         body = {"address": origin, "follow": follow}
         body.update({field: value for field, value in given.items() if value is not None})
         call = Call("POST", path("clones"), body=body, key=new_key())
@@ -619,5 +619,7 @@ def login(
                     fix="pass a user",
                 )
             signed_in = at_provider(url, provider)
+        who = send(Call("GET", path("tokens", "self"), token=signed_in["token"]))
+    signed_in["user"] = f"{who['tenant']}/{who['name']}"
     save(login_file(), signed_in)
-    return connect(url, token=partial(current_token, login_file(), url), ca=ca)
+    return connect(url, token=Login(login_file(), signed_in), ca=ca)

@@ -80,7 +80,12 @@ class CommandsTest {
     @Test
     void refusedLoginHasEndedUnlessAPasswordWasWrong() {
         var _ =
-                new SavedLogin(server.url(), "hg_old", Long.MAX_VALUE, Optional.empty())
+                new SavedLogin(
+                                server.url(),
+                                Optional.of("default/mia"),
+                                "hg_old",
+                                Long.MAX_VALUE,
+                                Optional.empty())
                         .save(home.resolve(".hedgerow/login.json"));
         String refusal = "{\"code\": \"unauthenticated\", \"detail\": \"d\", \"context\": {%s}}";
 
@@ -95,6 +100,45 @@ class CommandsTest {
                 .contains(
                         "Your sign-in has expired or was revoked: use 'hedgerow auth login "
                                 + server.url());
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"clone https://db.example/shop", "pull shop", "push shop@mine"})
+    void credentialForAnOriginGoesOnlyToAServerThatWasConfirmedForIt(String command) {
+        var _ =
+                new SavedLogin(
+                                "https://db.example",
+                                Optional.of("default/mia"),
+                                "hg_secret",
+                                Long.MAX_VALUE,
+                                Optional.empty())
+                        .save(home.resolve(".hedgerow/login.json"));
+        server.answers(
+                "/v1/graphs/shop/source",
+                """
+                {"graph": "shop", "address": "https://db.example/shop", "mode": "clone", "state": "fresh", "quietMs": 0,
+                 "limitMs": 0, "allowProtected": true, "types": [], "notes": [], "skipped": [], "history": []}
+                """);
+        for (String path : List.of("/v1/clones", "/v1/graphs/shop/pull", "/v1/graphs/shop/push")) {
+            server.answers(path, 404, "{\"code\": \"not_found\", \"detail\": \"d\"}");
+        }
+        String[] words = command.split(" ", -1);
+        var password = Map.of("HEDGEROW_SOURCE_PASSWORD", "hg_secret_too");
+
+        assertThat(run("auth", "forward", "https://other.example")).isZero();
+        assertThat(run("auth", "forward", "https://db.example", "--url", "http://127.0.0.1:1"))
+                .isZero();
+        assertThat(List.of(run(words), run(password, words))).containsOnly(6);
+        assertThat(err())
+                .contains("hedgerow auth forward https://db.example --url " + server.url());
+        assertThat(server.asked().toString()).doesNotContain("hg_secret");
+
+        assertThat(run("auth", "forward", "https://db.example")).isZero();
+        assertThat(List.of(run(words), run(password, words))).doesNotContain(6);
+        assertThat(server.asked().toString()).contains("\"hg_secret\"", "hg_secret_too");
+
+        assertThat(run("auth", "forward", "https://db.example", "--remove")).isZero();
+        assertThat(run(words)).isEqualTo(6);
     }
 
     @Test

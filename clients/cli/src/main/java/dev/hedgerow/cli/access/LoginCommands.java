@@ -12,6 +12,7 @@ import dev.hedgerow.api.AccessEndpoints;
 import dev.hedgerow.api.SignIn;
 import dev.hedgerow.api.Token;
 import dev.hedgerow.api.UserEndpoints;
+import dev.hedgerow.cli.session.Forwarding;
 import dev.hedgerow.cli.session.SavedLogin;
 import dev.hedgerow.cli.session.Session;
 import dev.hedgerow.cli.session.UsageErrors;
@@ -33,7 +34,7 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/** The commands {@code login} and {@code logout}. */
+/** The commands {@code login}, {@code logout} and {@code forward}. */
 @Command(name = "auth")
 public final class LoginCommands {
     private static final Duration SLOWER = Duration.ofSeconds(5);
@@ -63,6 +64,7 @@ public final class LoginCommands {
             login =
                     new SavedLogin(
                             url,
+                            Optional.empty(),
                             given.token(),
                             given.expiresAt().getEpochSecond(),
                             Optional.empty());
@@ -82,7 +84,7 @@ public final class LoginCommands {
         Token.Self self =
                 session.connect(url, Optional.of(login.token()))
                         .call(AccessEndpoints.SHOW_OWN_TOKEN);
-        var _ = login.save(SavedLogin.file(session));
+        var _ = login.of(self).save(SavedLogin.file(session));
         return session.answer(
                 self, _ -> session.print("Signed in to %s as %s".formatted(url, self.name())));
     }
@@ -166,5 +168,22 @@ public final class LoginCommands {
                         session.print(
                                 login.map(each -> "Signed out of " + each.url())
                                         .orElse("You were not signed in.")));
+    }
+
+    @Command(name = "forward")
+    int forward(
+            @Parameters(paramLabel = "ORIGIN") String origin,
+            @Option(names = "--remove") boolean remove) {
+        Forwarding forwarding = Forwarding.of(session, origin);
+        forwarding.confirm(session, !remove);
+        return session.answer(
+                forwarding,
+                _ ->
+                        session.print(
+                                "%s %s your credential for %s when you clone, pull or push"
+                                        .formatted(
+                                                forwarding.server(),
+                                                remove ? "no longer gets" : "now gets",
+                                                forwarding.origin())));
     }
 }

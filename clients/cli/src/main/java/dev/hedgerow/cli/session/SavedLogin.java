@@ -10,6 +10,7 @@ import com.nimbusds.oauth2.sdk.http.HTTPResponse;
 import com.nimbusds.oauth2.sdk.id.ClientID;
 import com.nimbusds.oauth2.sdk.token.RefreshToken;
 import com.nimbusds.oauth2.sdk.token.Tokens;
+import dev.hedgerow.api.Token;
 import dev.hedgerow.kernel.Failure;
 import dev.hedgerow.kernel.HedgerowException;
 import dev.hedgerow.kernel.Platform;
@@ -27,10 +28,12 @@ import tools.jackson.core.JacksonException;
  * reads and renews it too.
  *
  * @param url of the server
+ * @param user as {@code TENANT/NAME}
  * @param expires of the token, in seconds since 1970
  * @param refresh absent for the session of a password
  */
-public record SavedLogin(String url, String token, long expires, Optional<Refresh> refresh) {
+public record SavedLogin(
+        String url, Optional<String> user, String token, long expires, Optional<Refresh> refresh) {
     /** A token is renewed so long before it expires. */
     private static final long MARGIN_SECONDS = 20;
 
@@ -81,20 +84,35 @@ public record SavedLogin(String url, String token, long expires, Optional<Refres
                         : tokens.getRefreshToken().getValue();
         return new SavedLogin(
                 url,
+                Optional.empty(),
                 tokens.getAccessToken().getValue(),
                 now.getEpochSecond() + tokens.getAccessToken().getLifetime(),
                 Optional.of(new Refresh(earlier.endpoint(), earlier.clientId(), next))
                         .filter(_ -> !next.isEmpty()));
     }
 
-    /** A valid token. Another process can have renewed it, so this reads the file. */
-    static String token(Path file, String url, Instant now) {
-        SavedLogin login =
-                read(file).filter(each -> each.url().equals(url)).orElseThrow(() -> ended(url));
+    public SavedLogin of(Token.Self self) {
+        return withUser(Optional.of(self.tenant() + "/" + self.name()));
+    }
+
+    private SavedLogin withUser(Optional<String> other) {
+        return new SavedLogin(url, other, token, expires, refresh);
+    }
+
+    /**
+     * This user's login with a valid token. Another process can have renewed it, so this reads the
+     * file. If somebody else has signed in since, it leaves the file alone.
+     *
+     * @throws HedgerowException UNAUTHENTICATED if it has expired, or after a logout
+     */
+    SavedLogin current(Path file, Instant now) {
+        SavedLogin saved = read(file).orElseThrow(() -> ended(url));
+        boolean isOwn = saved.url.equals(url) && saved.user.equals(user);
+        SavedLogin login = isOwn ? saved : this;
         if (login.expires() - MARGIN_SECONDS > now.getEpochSecond()) {
-            return login.token();
+            return login;
         }
-        return login.renewed(now).save(file).token();
+        return isOwn ? login.renewed(now).save(file) : login.renewed(now);
     }
 
     private SavedLogin renewed(Instant now) {
@@ -104,7 +122,7 @@ public record SavedLogin(String url, String token, long expires, Optional<Refres
         if (!response.indicatesSuccess()) {
             throw ended(url);
         }
-        return of(url, response.toSuccessResponse().getTokens(), with, now);
+        return of(url, response.toSuccessResponse().getTokens(), with, now).withUser(user);
     }
 
     public static TokenResponse request(Refresh provider, AuthorizationGrant grant) {

@@ -14,12 +14,15 @@ import dev.hedgerow.kernel.Platform;
 import dev.hedgerow.kernel.Reason;
 import dev.hedgerow.kernel.ShellWords;
 import java.io.File;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.atomic.AtomicReference;
+import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
@@ -40,6 +43,11 @@ public final class Session {
 
     /** The URL of the saved login, once {@link #server} uses it. */
     private Optional<String> signedIn = Optional.empty();
+
+    /** The login with which this command began. A later one of another user does not replace it. */
+    private final AtomicReference<@Nullable SavedLogin> login = new AtomicReference<>();
+
+    private final ReentrantLock renewal = new ReentrantLock();
 
     public Session(
             Options options,
@@ -81,16 +89,35 @@ public final class Session {
     private HedgerowClient connect() {
         HedgerowClient client = HedgerowClient.connect(address(), world, RETRY_TIMEOUT);
         signedIn = login();
-        return signedIn.map(url ->
-                        client.withTokens(() ->
-                                SavedLogin.token(
-                                        SavedLogin.file(this), url, world.clock().instant())))
-                .orElse(client);
+        return signedIn.isPresent() ? client.withTokens(this::loginToken) : client;
+    }
+
+    private Optional<SavedLogin> savedLogin() {
+        return Optional.ofNullable(
+                login.updateAndGet(known ->
+                        known == null
+                                ? SavedLogin.read(SavedLogin.file(this)).orElse(null)
+                                : known));
+    }
+
+    /** A valid token of the login. A provider can refuse a refresh token that was used twice. */
+    private String loginToken() {
+        renewal.lock();
+        try {
+            SavedLogin current =
+                    savedLogin()
+                            .orElseThrow()
+                            .current(SavedLogin.file(this), world.clock().instant());
+            login.set(current);
+            return current.token();
+        } finally {
+            renewal.unlock();
+        }
     }
 
     /** Whether {@link #server} acts as the person of {@code hedgerow auth login}. */
     public boolean isSignedIn() {
-        return options.open.isEmpty() && login().isPresent();
+        return options.open.isEmpty() && login().isPresent() && Files.exists(SavedLogin.file(this));
     }
 
     /** A further client for the same server, which asks for its token at each request. */
@@ -123,19 +150,30 @@ public final class Session {
         }
         Optional<String> named =
                 wish.url().or(() -> variable("HEDGEROW_URL")).filter(text -> !text.isBlank());
-        return SavedLogin.read(SavedLogin.file(this))
+        return savedLogin()
                 .map(SavedLogin::url)
                 .filter(url ->
                         named.isEmpty() || Address.urls(named.get()).contains(Address.url(url)));
     }
 
-    /** The token of {@code hedgerow auth login}, if an address is on exactly that server. */
-    public Optional<String> loginFor(String address) {
-        Path file = SavedLogin.file(this);
-        return SavedLogin.read(file)
-                .map(SavedLogin::url)
-                .filter(url -> address.startsWith(url.replaceFirst("/$", "") + "/"))
-                .map(url -> SavedLogin.token(file, url, world.clock().instant()));
+    /**
+     * The credential with which {@link #server} may read an origin for the user: a password, or
+     * else the token of a login at exactly that origin's server.
+     *
+     * @throws HedgerowException FORBIDDEN if there is one, and the user has not let that server
+     *     have it
+     */
+    public Optional<String> credentialFor(String origin, Optional<String> password) {
+        Optional<String> signedInAt =
+                savedLogin().map(SavedLogin::url).filter(url -> origin.startsWith(url + "/"));
+        if (options.open.isEmpty() && password.or(() -> signedInAt).isPresent()) {
+            Forwarding forwarding = Forwarding.of(this, origin);
+            if (password.isPresent() || !signedInAt.equals(Optional.of(forwarding.server()))) {
+                forwarding.require(
+                        this, password.isPresent() ? "HEDGEROW_SOURCE_PASSWORD" : "your sign-in");
+            }
+        }
+        return password.or(() -> signedInAt.map(_ -> loginToken()));
     }
 
     /** A client for a server that sends this token, or none. */
@@ -150,7 +188,7 @@ public final class Session {
                 RETRY_TIMEOUT);
     }
 
-    private Address address() {
+    Address address() {
         Address found = address;
         if (found == null) {
             Address.AddressOptions wish = options.wish();
