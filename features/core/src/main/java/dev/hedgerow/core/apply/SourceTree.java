@@ -12,6 +12,7 @@ import dev.hedgerow.graph.Graph;
 import dev.hedgerow.graph.GraphView;
 import dev.hedgerow.graph.Migration;
 import dev.hedgerow.graph.ViewAddress;
+import dev.hedgerow.kernel.AppliedMigration;
 import dev.hedgerow.kernel.CommitTimestamp;
 import dev.hedgerow.kernel.Digests;
 import dev.hedgerow.kernel.Failure;
@@ -39,7 +40,7 @@ import tools.jackson.databind.json.JsonMapper;
 
 /** The files of a directory: migrations in the order of their numbers, and stored queries. */
 final class SourceTree {
-    private static final int FILES_MAX = 2_000;
+    private static final int FILES_MAX = AppliedMigration.MAX;
     private static final int BYTES_MAX = 2 << 20;
     private static final JsonMapper JSON = JsonMapper.shared();
     private static final Pattern STEP =
@@ -289,24 +290,48 @@ final class SourceTree {
     /**
      * The steps that a branch lacks.
      *
-     * @throws HedgerowException WRONG_STATE if it has had none, and the first one drops something:
-     *     the graph was probably created from a later schema
+     * @throws HedgerowException WRONG_STATE if it has had no schema, and the first one removes
+     *     something: the graph was probably created from a later schema, or changed by hand
      */
     List<Step> pending(List<Migration> applied, Schema current) {
         List<Step> pending = after(applied);
-        if (applied.isEmpty()
-                && !pending.isEmpty()
-                && pending.getFirst().isSchema()
-                && Schemas.evolve(current, pending.getFirst().schema()).steps().stream()
-                        .anyMatch(each ->
-                                each instanceof SchemaStep.DropType
-                                        || each instanceof SchemaStep.DropProperty)) {
+        Optional<Step> first =
+                steps.values().stream()
+                        .filter(Step::isSchema)
+                        .findFirst()
+                        .filter(pending::contains);
+        List<SchemaStep> removals =
+                first.stream()
+                        .flatMap(step -> Schemas.evolve(current, step.schema()).steps().stream())
+                        .filter(SourceTree::removes)
+                        .toList();
+        if (!removals.isEmpty()) {
             throw HedgerowException.of(
                     Failure.WRONG_STATE,
-                    ("%s would drop data from a graph that has never been migrated: put the graph's current"
+                    ("%s would drop data or rules from a graph whose schema has never been migrated (%.300s%s): put the graph's current"
                                     + " schema in the first file, or fork a migrated graph")
-                            .formatted(pending.getFirst().file()));
+                            .formatted(
+                                    first.orElseThrow().file(),
+                                    removals.getFirst(),
+                                    removals.size() > 1
+                                            ? ", and %d more".formatted(removals.size() - 1)
+                                            : ""));
         }
         return pending;
+    }
+
+    /** Whether a step takes away values, a rule, an index, a default or an annotation. */
+    private static boolean removes(SchemaStep step) {
+        return switch (step) {
+            case SchemaStep.AllowNull _,
+                    SchemaStep.RelaxConstraint _,
+                    SchemaStep.RelaxCardinality _,
+                    SchemaStep.ChangeKey _ ->
+                    true;
+            case SchemaStep.ChangeDefault each -> each.property().defaultValue().isEmpty();
+            case SchemaStep.ChangeInterfaces each -> !each.removed().isEmpty();
+            case SchemaStep.ChangeNotes each -> each.before().size() > each.after().size();
+            default -> step.kind() == SchemaStep.Kind.REMOVE;
+        };
     }
 }

@@ -405,6 +405,29 @@ final class ApplyTest {
         assertThat(counter("late")).isEqualTo("[[0]]");
     }
 
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            textBlock =
+                    """
+                    open node C { mail: Any? @unique }          | open node P { name: Any? @index }
+                    open node C { mail: Any? @index }           | open
+                    node C { mail: String @unique }             | node C { mail: String }
+                    node C { mail: String }                     | node C { mail: String? }
+                    node C { n: I64 @range(0..9) }              | node C { n: I64 @range(0..) }
+                    node C { n: I64 @default(1) }               | node C { n: I64 }
+                    node C { n: I64 } edge E: C -> C @card(0..1) | node C { n: I64 } edge E: C -> C
+                    """)
+    void firstSchemaRemovesNothingEvenAfterAStatement(String schema, String first) {
+        String name = "first-" + Integer.toHexString((schema + first).hashCode());
+        ok(server.post("/v1/graphs", Map.of("name", name, "schema", schema)));
+        String before = server.get("/v1/graphs/%s/log".formatted(name)).body();
+        files.putAll(Map.of("1_rows.cypher", "MATCH (c:C) DETACH DELETE c", "2_first.pg", first));
+
+        assertThat(apply(name)).startsWith("failed 0/0/1").contains("2_first.pg would drop");
+        assertThat(server.get("/v1/graphs/%s/log".formatted(name)).body()).isEqualTo(before);
+    }
+
     @Test
     void terminatedStatementFailsOnlyItsGraph() {
         List.of("term-1", "term-2").forEach(graph -> create(graph, TYPED));
