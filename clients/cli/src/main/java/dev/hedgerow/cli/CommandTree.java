@@ -53,6 +53,7 @@ import dev.hedgerow.cli.export.ExportCommand;
 import dev.hedgerow.cli.imports.CloneCommands;
 import dev.hedgerow.cli.imports.DatasetCommands;
 import dev.hedgerow.cli.imports.ImportCommand;
+import dev.hedgerow.cli.imports.PublicationCommands;
 import dev.hedgerow.cli.imports.SourceCommands;
 import dev.hedgerow.cli.query.SearchCommand;
 import dev.hedgerow.cli.query.StoredCommands;
@@ -150,6 +151,7 @@ final class CommandTree {
             case "running-query" -> new RunningQueryCommands(session);
             case "schedule" -> new ScheduleCommands(session);
             case "schema" -> new SchemaCommands(session);
+            case "publication" -> new PublicationCommands(session);
             case "source" -> new SourceCommands(session);
             case "search" -> new SearchCommand(session);
             case "status" -> new ServerCommands(session);

@@ -173,4 +173,9 @@ public final class Schedules {
                     return name;
                 });
     }
+
+    /** Removes the schedule in the caller's transaction, if it exists. */
+    public void remove(Transaction tx, String name) {
+        ScheduleRows.find(tx, name).ifPresent(each -> ScheduleRows.delete(tx, each));
+    }
 }

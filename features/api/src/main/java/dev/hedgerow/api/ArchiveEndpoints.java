@@ -3,6 +3,7 @@ package dev.hedgerow.api;
 import dev.hedgerow.api.Endpoint.Site;
 import dev.hedgerow.api.schema.Constraint;
 import dev.hedgerow.api.schema.Preview;
+import java.util.List;
 import java.util.Optional;
 
 /** Exports, archived backups and hibernation. */
@@ -70,6 +71,43 @@ public interface ArchiveEndpoints {
             String to,
             @Constraint(min = 5_000) Optional<Long> everyMs,
             Optional<Boolean> replace) {}
+
+    /** The locations to which the graph was published. Requires the right to administer. */
+    @Preview
+    Endpoint<OfGraph, Publications> LIST_PUBLICATIONS =
+            Endpoint.get("/v1/graphs/{graph}/publications", OfGraph.class, Publications.class);
+
+    /** At most 10 publications, ordered by location. */
+    record Publications(List<Publication> publications) {}
+
+    /**
+     * A location to which a graph was published.
+     *
+     * @param commit the one that was published last; absent before the first run has succeeded, and
+     *     after a withdrawal
+     * @param everyMs the interval of its schedule, if it has one
+     * @param withdrawn why an erasure has deleted its files. Publishing again restores it.
+     */
+    record Publication(
+            String location,
+            Optional<String> commit,
+            Optional<Long> everyMs,
+            Optional<String> withdrawn) {}
+
+    /**
+     * Removes the schedule of a publication, and starts an operation that deletes the files that it
+     * has written. Requires the right to administer. Its output has {@code to}, the number of
+     * deleted {@code files}, and a {@code note} if it has left them to another publisher.
+     */
+    @Preview
+    Endpoint<RemovePublicationRequest, Operation> REMOVE_PUBLICATION =
+            Endpoint.delete(
+                            "/v1/graphs/{graph}/publications",
+                            RemovePublicationRequest.class,
+                            Operation.class)
+                    .withStatus(202);
+
+    record RemovePublicationRequest(String graph, String location) {}
 
     /** Moves the graph's rows to the archive location until a request needs them. */
     Endpoint<OfGraph, Operation> HIBERNATE_GRAPH =

@@ -68,6 +68,8 @@ public final class Archives implements Feature {
                 .addGraphKinds(
                         ExportGraph.KIND,
                         PublishGraph.KIND,
+                        CleanPublication.REMOVE,
+                        CleanPublication.ERASE,
                         HibernateGraph.KIND,
                         GraphBackup.KIND,
                         BackupCheck.KIND);
@@ -77,7 +79,7 @@ public final class Archives implements Feature {
                 Feature.join(
                         Stream.of(
                                 archives.routes(),
-                                List.of(publish.route()),
+                                publish.routes(),
                                 new RestoreResource(core).routes(),
                                 new ExportResource(core, export).routes()));
     }
@@ -89,7 +91,15 @@ public final class Archives implements Feature {
 
     @Override
     public List<OperationType<?>> operationTypes() {
-        return List.of(hibernate, graphBackup, cellBackup, backupCheck, export, publish);
+        return List.of(
+                hibernate,
+                graphBackup,
+                cellBackup,
+                backupCheck,
+                export,
+                publish,
+                publish.cleaning(true),
+                publish.cleaning(false));
     }
 
     @Override

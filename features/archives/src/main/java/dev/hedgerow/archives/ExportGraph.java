@@ -1,6 +1,7 @@
 package dev.hedgerow.archives;
 
 import dev.hedgerow.core.Core;
+import dev.hedgerow.core.catalog.GraphSettings;
 import dev.hedgerow.database.host.Copies;
 import dev.hedgerow.egress.Location;
 import dev.hedgerow.exports.ExportWriter;
@@ -135,7 +136,9 @@ final class ExportGraph implements OperationType<ExportGraph.Request> {
                             subject.graph(),
                             view.lineage().epoch(),
                             subject.commit(),
-                            view.storedQueries());
+                            view.storedQueries(),
+                            view.migrations(),
+                            GraphSettings.forClones(core.store(), graph.id(), view));
             Manifest written =
                     core.queries()
                             .admit(

@@ -1,6 +1,7 @@
 package dev.hedgerow.archives;
 
 import dev.hedgerow.api.ArchiveEndpoints;
+import dev.hedgerow.api.OfGraph;
 import dev.hedgerow.api.Operation;
 import dev.hedgerow.core.Core;
 import dev.hedgerow.core.access.Privilege;
@@ -13,6 +14,7 @@ import dev.hedgerow.graph.Graphs;
 import dev.hedgerow.kernel.Failure;
 import dev.hedgerow.kernel.GraphId;
 import dev.hedgerow.kernel.HedgerowException;
+import dev.hedgerow.kernel.OperationId;
 import dev.hedgerow.operations.OperationType;
 import dev.hedgerow.operations.Origin;
 import dev.hedgerow.operations.Schedule;
@@ -22,14 +24,17 @@ import dev.hedgerow.operations.Target;
 import dev.hedgerow.store.KeyRange;
 import dev.hedgerow.store.Transaction;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 
-/** Operation that brings a publication up to date, and the route that starts and schedules it. */
+/** Operation that brings a publication up to date, and the routes of publications. */
 record PublishGraph(Core core, ExportGraph export)
         implements OperationType<PublishGraph.Request>, GraphPart {
     static final String KIND = "publish";
     private static final String PUBLISH = "publish a graph";
+    private static final String LIST = "list publications";
+    private static final String REMOVE = "remove a publication";
     static final int LOCATIONS_MAX = 10;
     private static final long EVERY_MIN_MS = 5_000;
     private static final int FAILURES_MAX = 1_000;
@@ -37,9 +42,63 @@ record PublishGraph(Core core, ExportGraph export)
     /** The stored request. */
     record Request(String graph, String to, boolean replaces) {}
 
-    Route route() {
-        return Route.of(ArchiveEndpoints.PUBLISH_GRAPH, this::start)
-                .needs(Privilege.ADMINISTER, PUBLISH);
+    List<Route> routes() {
+        return List.of(
+                Route.of(ArchiveEndpoints.PUBLISH_GRAPH, this::start)
+                        .needs(Privilege.ADMINISTER, PUBLISH),
+                Route.of(ArchiveEndpoints.LIST_PUBLICATIONS, this::list)
+                        .needs(Privilege.ADMINISTER, LIST),
+                Route.of(ArchiveEndpoints.REMOVE_PUBLICATION, this::remove)
+                        .needs(Privilege.ADMINISTER, REMOVE));
+    }
+
+    CleanPublication cleaning(boolean removes) {
+        return new CleanPublication(core, export, removes);
+    }
+
+    private ArchiveEndpoints.Publications list(Call call, OfGraph request) {
+        String graph =
+                core.authorizer().whole(call.principal(), LIST, request.graph()).id().value();
+        var schedules = new Schedules(core.operations());
+        return new ArchiveEndpoints.Publications(
+                core.store().transact(tx -> Publisher.states(tx, graph)).entrySet().stream()
+                        .sorted(Map.Entry.comparingByKey())
+                        .map(each ->
+                                new ArchiveEndpoints.Publication(
+                                        each.getKey(),
+                                        each.getValue().commit(),
+                                        schedules
+                                                .find(Publisher.schedule(graph, each.getKey()))
+                                                .flatMap(schedule -> schedule.plan().every())
+                                                .map(Duration::toMillis),
+                                        each.getValue().withdrawn()))
+                        .toList());
+    }
+
+    private Operation remove(Call call, ArchiveEndpoints.RemovePublicationRequest request) {
+        String graph =
+                core.authorizer().whole(call.principal(), REMOVE, request.graph()).id().value();
+        String to = core.egress().exportLocations().open(request.location()).toString();
+        return core.operationResource()
+                .start(
+                        call,
+                        "unpublish %s\n%s".formatted(graph, to),
+                        tx -> {
+                            if (!Publisher.states(tx, graph).containsKey(to)) {
+                                throw HedgerowException.of(
+                                        Failure.NOT_FOUND,
+                                        "The graph has no publication at %s: 'hedgerow publication list' shows its locations"
+                                                .formatted(to));
+                            }
+                            new Schedules(core.operations())
+                                    .remove(tx, Publisher.schedule(graph, to));
+                            return core.operations()
+                                    .enqueue(
+                                            tx,
+                                            cleaning(true),
+                                            new CleanPublication.Request(graph, to),
+                                            call.principal().origin());
+                        });
     }
 
     private Operation start(Call call, ArchiveEndpoints.PublishRequest request) {
@@ -133,30 +192,30 @@ record PublishGraph(Core core, ExportGraph export)
         return List.of(KeyRange.single(Publisher.STATES.key(graph.value())));
     }
 
-    /** Starts a run of each publication, which deletes the files of the earlier epoch. */
+    /** Starts an operation for each publication, which deletes the files of the earlier epoch. */
     @Override
     public List<Copy> eraseCopies(GraphId graph, Steps steps) {
         var origin = Origin.of(steps.origin().actor(), steps.origin().tenant());
-        return core.store()
-                .transact(tx ->
-                        Publisher.states(tx, graph.value()).keySet().stream()
-                                .map(to ->
-                                        new Copy(
-                                                "publication",
-                                                "%s, until the operation %s has succeeded"
-                                                        .formatted(
-                                                                to,
-                                                                core.operations()
-                                                                        .enqueue(
-                                                                                tx,
-                                                                                this,
-                                                                                new Request(
-                                                                                        graph
-                                                                                                .value(),
-                                                                                        to,
-                                                                                        false),
-                                                                                origin))))
-                                .toList());
+        return core.store().transact(tx -> erase(tx, graph, origin));
+    }
+
+    private List<Copy> erase(Transaction tx, GraphId graph, Origin origin) {
+        var copies = new ArrayList<Copy>();
+        for (String to : Publisher.states(tx, graph.value()).keySet()) {
+            OperationId id =
+                    core.operations()
+                            .enqueue(
+                                    tx,
+                                    cleaning(false),
+                                    new CleanPublication.Request(graph.value(), to),
+                                    origin);
+            copies.add(
+                    new Copy(
+                            "publication",
+                            "%s, until the operation %s has rewritten or withdrawn it"
+                                    .formatted(to, id)));
+        }
+        return copies;
     }
 
     @Override
@@ -165,14 +224,7 @@ record PublishGraph(Core core, ExportGraph export)
         Map<String, Publisher.State> all = Publisher.states(tx, graph.id().value());
         all.forEach((to, state) -> Publisher.record(tx, successor.value(), to, state));
         if (Graphs.epoch(tx, successor) > Graphs.epoch(tx, graph.id())) {
-            all.keySet()
-                    .forEach(to ->
-                            core.operations()
-                                    .enqueue(
-                                            tx,
-                                            this,
-                                            new Request(successor.value(), to, false),
-                                            Origin.of(graph.actor(), graph.tenant())));
+            var _ = erase(tx, successor, Origin.of(graph.actor(), graph.tenant()));
             return List.of();
         }
         return all.keySet().stream()

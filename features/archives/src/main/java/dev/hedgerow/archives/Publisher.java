@@ -2,6 +2,7 @@ package dev.hedgerow.archives;
 
 import dev.hedgerow.api.History;
 import dev.hedgerow.core.Core;
+import dev.hedgerow.core.catalog.GraphSettings;
 import dev.hedgerow.core.route.JsonRecords;
 import dev.hedgerow.core.row.FeedResource;
 import dev.hedgerow.database.host.Copies;
@@ -12,7 +13,9 @@ import dev.hedgerow.exports.Manifest.Publication;
 import dev.hedgerow.graph.Branch;
 import dev.hedgerow.graph.Feed;
 import dev.hedgerow.graph.Graph;
+import dev.hedgerow.graph.GraphView;
 import dev.hedgerow.graph.Graphs;
+import dev.hedgerow.graph.ViewAddress;
 import dev.hedgerow.kernel.CommitTimestamp;
 import dev.hedgerow.kernel.Failure;
 import dev.hedgerow.kernel.GraphId;
@@ -38,6 +41,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.ToLongFunction;
+import java.util.function.UnaryOperator;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.IntStream;
@@ -55,10 +59,14 @@ final class Publisher {
             new JsonRecords<>(Archives.SPACE, "publications", States.class);
 
     /**
-     * A log file or the folder of a snapshot, with the sequence number of the manifest that added
-     * it.
+     * The name of a file that a publisher writes besides the manifest, also while it is incomplete.
+     * Its groups are the log file or the folder of the snapshot, and the sequence number of the
+     * manifest that added it.
      */
-    private static final Pattern OWN = Pattern.compile("(?:log|snapshots)/\\.?(\\d{1,18})-[^/]+/?");
+    private static final Pattern OWN =
+            Pattern.compile(
+                    "((?:log|snapshots)/\\.?(\\d{1,18})-\\w{26}(?:\\.jsonl\\.gz|/))"
+                            + "(?:(?:(?:nodes|edges)/[^/]+/)?\\.?(?:manifest\\.json|schema\\.pg|queries\\.jsonl|part-\\d+\\.parquet))?(?:\\.part)?");
 
     private static final int FILES_MAX = 100;
 
@@ -82,9 +90,16 @@ final class Publisher {
      * @param manifests the SHA-256 of the last one that was found, and of the one that was to
      *     replace it
      * @param mark the last sweep
+     * @param commit the published one
+     * @param withdrawn why an erasure has deleted the publication
      */
-    record State(List<String> manifests, Optional<Mark> mark) {
-        static final State NEW = new State(List.of(), Optional.empty());
+    record State(
+            List<String> manifests,
+            Optional<Mark> mark,
+            Optional<String> commit,
+            Optional<String> withdrawn) {
+        static final State NEW =
+                new State(List.of(), Optional.empty(), Optional.empty(), Optional.empty());
     }
 
     /** What was in use at a sweep. The next sweep deletes the older files besides these. */
@@ -92,6 +107,14 @@ final class Publisher {
 
     /** The output of the operation. */
     record Published(String to, String commit, long sequence) {}
+
+    /**
+     * The output of an erasure or removal.
+     *
+     * @param files the number of deleted files
+     * @param note why the publication was withdrawn, or left alone
+     */
+    record Cleaned(String to, int files, Optional<String> note) {}
 
     private final Core core;
     private final ExportGraph export;
@@ -133,13 +156,28 @@ final class Publisher {
         return states(reader, graph.id().value()).getOrDefault(to, State.NEW);
     }
 
-    Published run(boolean replaces) {
+    private Optional<byte[]> manifest() {
         if (core.egress().archive().isReadOnly()) {
             throw HedgerowException.of(
                     Failure.WRONG_STATE,
                     "Cannot publish from a restored copy of a cell: the original cell may still be publishing. Publish from the original");
         }
-        Optional<byte[]> found = location.find(Manifest.FILE, Manifest.BYTES_MAX);
+        return location.find(Manifest.FILE, Manifest.BYTES_MAX);
+    }
+
+    private void update(UnaryOperator<State> change) {
+        var _ =
+                core.store()
+                        .transact(tx -> {
+                            State next = change.apply(state(tx));
+                            return next.equals(state(tx))
+                                    ? 0
+                                    : record(tx, graph.id().value(), to, next);
+                        });
+    }
+
+    Published run(boolean replaces) {
+        Optional<byte[]> found = manifest();
         Optional<Manifest> before = found.flatMap(Publisher::parse);
         Optional<Mark> mark = core.store().transact(this::state).mark();
         long epoch = core.store().transact(tx -> Graphs.epoch(tx, graph.id()));
@@ -163,20 +201,144 @@ final class Publisher {
         Manifest next = next(before.filter(_ -> !replaces && !cannotContinue));
         Publication published = next.publication().orElseThrow();
         if (published.sequence() == sequence) {
-            byte[] content = next.encode();
-            List<String> digests =
-                    Stream.concat(found.stream().filter(_ -> !replaces), Stream.of(content))
-                            .map(ArchiveFiles::sha256)
-                            .toList();
-            steps.commit(
-                    "manifest " + steps.epoch(),
-                    tx -> record(tx, graph.id().value(), to, new State(digests, state(tx).mark())));
-            if (!location.compareAndSet(Manifest.FILE, found, content)) {
-                throw foreign();
-            }
+            swap(found, next, replaces);
         }
-        sweep(published, next.epoch());
+        var _ = sweep(published, next.epoch());
         return new Published(to, published.head(), published.sequence());
+    }
+
+    private void swap(Optional<byte[]> found, Manifest next, boolean replaces) {
+        byte[] content = next.encode();
+        List<String> digests =
+                Stream.concat(found.stream().filter(_ -> !replaces), Stream.of(content))
+                        .map(ArchiveFiles::sha256)
+                        .toList();
+        steps.commit(
+                "manifest " + steps.epoch(),
+                tx -> {
+                    State old = state(tx);
+                    record(
+                            tx,
+                            graph.id().value(),
+                            to,
+                            new State(digests, old.mark(), old.commit(), old.withdrawn()));
+                });
+        if (!location.compareAndSet(Manifest.FILE, found, content)) {
+            throw foreign();
+        }
+    }
+
+    /**
+     * Removes erased data: writes the published commit again, as it is now, and deletes all earlier
+     * files. It publishes nothing new, so it withdraws the publication if that commit is gone.
+     */
+    Cleaned erase() {
+        Optional<byte[]> found = manifest();
+        if (!isOwn(found)) {
+            return leftAlone();
+        }
+        Manifest before =
+                found.flatMap(Publisher::parse)
+                        .filter(each -> each.publication().isPresent())
+                        .orElse(null);
+        if (before == null) {
+            return withdraw(found.isEmpty() ? "it had no manifest" : "its manifest was damaged");
+        }
+        if (!before.graphId().equals(graph.id().value())) {
+            return withdraw("the graph was replaced since it was published");
+        }
+        Publication last = before.publication().orElseThrow();
+        if (before.epoch() == core.store().transact(tx -> Graphs.epoch(tx, graph.id()))) {
+            return new Cleaned(to, sweep(last, before.epoch()), Optional.empty());
+        }
+        sequence = last.sequence() + 1;
+        String folder = unusedName("snapshots", "/");
+        Manifest snapshot;
+        try {
+            snapshot = snapshot(commit(last.head()), folder);
+        } catch (HedgerowException e) {
+            if (e.failure() != Failure.HISTORY_GONE && e.failure() != Failure.COMMIT_NOT_FOUND) {
+                throw e;
+            }
+            return withdraw("the graph no longer has the published commit " + last.head());
+        }
+        var next =
+                new Publication(
+                        last.id(),
+                        last.tenant(),
+                        sequence,
+                        last.renewBy(),
+                        last.head(),
+                        last.isRelease(),
+                        folder,
+                        List.of());
+        swap(found, snapshot.with(before.settings(), next), false);
+        return new Cleaned(to, sweep(next, snapshot.epoch()), Optional.empty());
+    }
+
+    /** Deletes the publication's files, and forgets it. */
+    Cleaned remove() {
+        Cleaned cleaned =
+                isOwn(manifest()) ? new Cleaned(to, deleteAll(), Optional.empty()) : leftAlone();
+        var _ =
+                core.store()
+                        .transact(tx -> {
+                            var all = new TreeMap<>(states(tx, graph.id().value()));
+                            all.remove(to);
+                            return STATES.put(tx, graph.id().value(), new States(all));
+                        });
+        return cleaned;
+    }
+
+    /** Whether the graph still publishes here. A restored one does not know its later manifests. */
+    private boolean isOwn(Optional<byte[]> found) {
+        State state = core.store().transact(tx -> states(tx, graph.id().value())).get(to);
+        return state != null
+                && found.map(json ->
+                                state.manifests().contains(ArchiveFiles.sha256(json))
+                                        || parse(json)
+                                                .map(each ->
+                                                        each.graphId().equals(graph.id().value())
+                                                                && each.publication().isPresent())
+                                                .orElse(state.mark().isPresent()))
+                        .orElse(true);
+    }
+
+    private Cleaned leftAlone() {
+        return new Cleaned(
+                to,
+                0,
+                Optional.of(
+                        "The location no longer has this graph's publication, so its files stay"));
+    }
+
+    private Cleaned withdraw(String reason) {
+        int files = deleteAll();
+        update(old ->
+                new State(
+                        List.of(),
+                        Optional.empty(),
+                        Optional.empty(),
+                        old.withdrawn().or(() -> Optional.of(reason))));
+        return new Cleaned(
+                to, files, Optional.of("The publication is withdrawn, because " + reason));
+    }
+
+    /** The manifest goes first, so that no reader finds an incomplete publication. */
+    private int deleteAll() {
+        List<String> names =
+                location.list().stream()
+                        .map(Location.File::name)
+                        .filter(name -> name.equals(Manifest.FILE) || OWN.matcher(name).matches())
+                        .sorted(Comparator.comparing(name -> !name.equals(Manifest.FILE)))
+                        .toList();
+        names.forEach(this::delete);
+        return names.size();
+    }
+
+    private void delete(String name) {
+        steps.progress().check();
+        location.delete(name);
     }
 
     private static Optional<Manifest> parse(byte[] json) {
@@ -191,8 +353,8 @@ final class Publisher {
     private long lastSequence() {
         return location.list().stream()
                 .map(file -> OWN.matcher(file.name()))
-                .filter(Matcher::lookingAt)
-                .mapToLong(own -> Long.parseLong(own.group(1)))
+                .filter(Matcher::matches)
+                .mapToLong(own -> Long.parseLong(own.group(2)))
                 .max()
                 .orElse(0);
     }
@@ -204,7 +366,7 @@ final class Publisher {
                         ? location.list().stream()
                                 .anyMatch(file ->
                                         !file.name().startsWith(".")
-                                                && !OWN.matcher(file.name()).lookingAt())
+                                                && !OWN.matcher(file.name()).matches())
                         : before.filter(each -> each.tenant().equals(graph.entry().tenant()))
                                 .isEmpty();
         if (isOccupied) {
@@ -249,7 +411,12 @@ final class Publisher {
                         .flatMap(each -> each.plan().every())
                         .map(every ->
                                 core.store().time().plus(RENEWAL.plus(every).multipliedBy(2)));
+        Manifest.Settings settings;
+        try (GraphView view = graph.view(new ViewAddress.AtCommit(head))) {
+            settings = GraphSettings.forClones(core.store(), graph.id(), view);
+        }
         if (log.isPresent()
+                && before.orElseThrow().settings().equals(settings)
                 && last.orElseThrow().head().equals(head.toString())
                 && last.get().renewBy().isPresent() == renewBy.isPresent()
                 && renewBy.filter(time ->
@@ -265,6 +432,7 @@ final class Publisher {
         Manifest snapshot = continues ? before.orElseThrow() : snapshot(head, folder);
         List<LogFile> files = log.filter(_ -> snapshot.epoch() == epoch).orElse(List.of());
         return snapshot.with(
+                settings,
                 new Publication(
                         last.map(Publication::id).orElseGet(new Ids(core.environment())::body),
                         graph.entry().tenant(),
@@ -385,15 +553,17 @@ final class Publisher {
                                 .filter(each -> !each.commit().id().isAfter(head))
                                 .map(FeedResource::delta)
                                 .toList();
-                byte[] line = JsonMapper.shared().writeValueAsBytes(commits);
-                bytes += line.length;
+                for (History.Delta each : commits) {
+                    byte[] line = JsonMapper.shared().writeValueAsBytes(each);
+                    bytes += line.length;
+                    out.write(line);
+                    out.write('\n');
+                }
                 if (commits.isEmpty()
                         || bytes > RUN_BYTES_MAX
                         || commits.stream().anyMatch(History.Delta::needsSnapshot)) {
                     return Optional.empty();
                 }
-                out.write(line);
-                out.write('\n');
                 position = page.next();
                 isDone =
                         commits.getLast().last()
@@ -412,9 +582,9 @@ final class Publisher {
 
     /**
      * Deletes the files that have been unused for a day, or all unused ones after an erasure or a
-     * replacement.
+     * replacement. Returns their number.
      */
-    private void sweep(Publication published, long epoch) {
+    private int sweep(Publication published, long epoch) {
         var live = new TreeSet<>(published.log().stream().map(each -> each.file().name()).toList());
         live.add(published.folder());
         var now = new Mark(core.store().time(), published.id(), epoch, published.sequence(), live);
@@ -424,27 +594,26 @@ final class Publisher {
                         .mark()
                         .filter(each ->
                                 each.epoch() == epoch && each.publication().equals(published.id()));
-        if (last.filter(each -> each.time().plus(KEPT).isAfter(core.store().expiryTime()))
-                .isPresent()) {
-            return;
-        }
+        boolean isDue =
+                last.filter(each -> each.time().plus(KEPT).isAfter(core.store().expiryTime()))
+                        .isEmpty();
         Mark mark = last.orElse(now);
-        for (Location.File file : location.list()) {
+        int deleted = 0;
+        for (Location.File file : isDue ? location.list() : List.<Location.File>of()) {
             Matcher own = OWN.matcher(file.name());
-            if (own.lookingAt()
-                    && Long.parseLong(own.group(1)) <= mark.sequence()
-                    && !mark.live().contains(own.group())) {
-                steps.progress().check();
-                location.delete(file.name());
+            if (own.matches()
+                    && Long.parseLong(own.group(2)) <= mark.sequence()
+                    && !mark.live().contains(own.group(1))) {
+                delete(file.name());
+                deleted++;
             }
         }
-        var _ =
-                core.store()
-                        .transact(tx ->
-                                record(
-                                        tx,
-                                        graph.id().value(),
-                                        to,
-                                        new State(state(tx).manifests(), Optional.of(now))));
+        update(old ->
+                new State(
+                        old.manifests(),
+                        Optional.of(isDue ? now : mark),
+                        Optional.of(published.head()),
+                        Optional.empty()));
+        return deleted;
     }
 }

@@ -9,7 +9,7 @@ import picocli.CommandLine.Model.CommandSpec;
 public final class Previews {
     /** Top-level commands, including their subcommands. */
     static final List<String> COMMANDS =
-            List.of("clone", "pull", "push", "publish", "source", "fleet");
+            List.of("clone", "pull", "push", "publish", "publication", "source", "fleet");
 
     /** What belongs to fleets or {@code .gq} within stable commands. */
     private static final Set<String> PARTS =

@@ -33,6 +33,15 @@ public final class OperationOutputs {
                             TextFormat.plural(output.path("rows").asLong(), "row"),
                             output.path("commit").asString(),
                             TextFormat.plain(output.path("to").asString()));
+        } else if (output != null && operation.kind().endsWith("-publication")) {
+            terminal.out()
+                    .printf(
+                            "Deleted %s in %s%s%n",
+                            TextFormat.plural(output.path("files").asLong(), "file"),
+                            TextFormat.plain(output.path("to").asString()),
+                            output.hasNonNull("note")
+                                    ? ". " + TextFormat.plain(output.path("note").asString())
+                                    : "");
         } else if (output != null && operation.kind().equals("compact-graph")) {
             terminal.out()
                     .printf(

@@ -11,12 +11,15 @@ import com.sun.net.httpserver.HttpHandlers;
 import com.sun.net.httpserver.HttpServer;
 import com.sun.net.httpserver.SimpleFileServer;
 import dev.hedgerow.exports.Manifest;
+import dev.hedgerow.graph.Graph;
+import dev.hedgerow.harness.FileSearch;
 import dev.hedgerow.harness.SeaweedFs;
 import dev.hedgerow.harness.SystemTier;
 import dev.hedgerow.server.live.ClonePair;
 import dev.hedgerow.server.live.ClonePair.Kind;
 import dev.hedgerow.server.live.LiveServer;
 import dev.hedgerow.server.live.LiveServer.Answer;
+import dev.hedgerow.store.Store;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -24,9 +27,11 @@ import java.net.InetSocketAddress;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Collectors;
@@ -125,7 +130,7 @@ final class PublicationTest {
             assertRejected(pair, bad, change.get(2));
         }
         String part =
-                "[{'commit': '%s', 'actor': 'a', 'message': '', 'needsSnapshot': false, 'last': %s, 'changes': [%s]}]\n"
+                "{'commit': '%s', 'actor': 'a', 'message': '', 'needsSnapshot': false, 'last': %s, 'changes': [%s]}\n"
                         .replace('\'', '"');
         assertRejected(pair, withLog(pair, good, " ".repeat(1 << 20), 70), "at most 64 MiB|memory");
         assertRejected(
@@ -279,7 +284,7 @@ final class PublicationTest {
                     .contains("in the origin");
             first.erase(1);
             first.pulled();
-            local.ended(local.newest("publish"));
+            local.ended(local.newest("erase-publication"));
             assertThat(old).doesNotExist();
             assertThat(ok(second.pull(Map.of("reset", true))).body()).contains("has erased");
         }
@@ -293,7 +298,115 @@ final class PublicationTest {
                         .resolve(manifest(pair).at("/publication/folder").asString() + "schema.pg");
         Files.writeString(pair.publication().resolve("manifest.json"), "{");
         pair.erase(1);
-        origin.ended(origin.newest("publish"));
+        origin.ended(origin.newest("erase-publication"));
         assertThat(old).doesNotExist();
+    }
+
+    private static JsonNode erased(ClonePair pair, int k) {
+        pair.erase(k);
+        return origin.ended(origin.newest("erase-publication")).get("output");
+    }
+
+    private static List<String> files(ClonePair pair) throws IOException {
+        return FileSearch.below(pair.publication()).stream()
+                .filter(Files::isRegularFile)
+                .map(file -> pair.publication().relativize(file).toString())
+                .filter(name -> !name.equals(".lock"))
+                .sorted()
+                .toList();
+    }
+
+    @ParameterizedTest
+    @EnumSource(names = {"TYPED_PUBLISHED", "OPEN_PUBLISHED"})
+    void erasureRemovesFromThePublishedCommitAndAddsNothing(Kind kind) {
+        ClonePair pair = cloned(kind);
+        pair.write("CREATE (:Item {k: 4})");
+        done(origin, pair.publish(false));
+        pair.write("CREATE (:Item {k: 5})");
+        ok(origin.post(pair.path("/rules"), Map.of("captions", Map.of("Item", "n"))));
+        String keys = "MATCH (i:Item) WITH i ORDER BY i.k RETURN collect(i.k)";
+
+        for (int k : List.of(1, 4)) {
+            assertThat(erased(pair, k).hasNonNull("note")).isFalse();
+            ok(local.post(pair.path("/pull"), Map.of()));
+            assertThat(pair.rows("main", keys)).isEqualTo(k == 1 ? "[[[2,3,4]]]" : "[[[2,3]]]");
+        }
+
+        assertThat(manifest(pair).at("/settings/captions")).isEmpty();
+        pair.pulled();
+    }
+
+    @Test
+    void erasureWithdrawsWhatItCannotRewriteAndRecreatesNothing() throws IOException {
+        ClonePair pair = cloned(Kind.TYPED_PUBLISHED);
+        pair.write("CREATE (:Item {k: 4})");
+        pair.write("CREATE (:Item {k: 5})");
+        Store store = origin.runtime().core().store();
+        Graph graph = origin.runtime().core().graphs().find("default", pair.name()).orElseThrow();
+        store.transact(tx -> {
+            Store.Scope.find(tx, graph.keys()).orElseThrow().retain(tx, Optional.of(Duration.ZERO));
+            return graph;
+        });
+        var _ = store.collect();
+
+        assertThat(erased(pair, 1).get("note").asString()).contains("withdrawn");
+        erased(pair, 2);
+
+        assertThat(files(pair)).isEmpty();
+        assertThat(origin.get(pair.path("/publications")).body())
+                .contains("no longer has the published commit");
+        done(origin, pair.publish(false));
+        assertThat(origin.get(pair.path("/publications")).body())
+                .contains("co_")
+                .doesNotContain("withdrawn");
+    }
+
+    @Test
+    void removalDeletesItsScheduleAndOnlyItsOwnFiles() throws IOException {
+        ClonePair pair = cloned(Kind.OPEN_PUBLISHED);
+        pair.write("CREATE (:Item {k: 4})");
+        done(
+                origin,
+                origin.post(
+                        pair.path("/publish"),
+                        Map.of("to", pair.publication().toString(), "everyMs", 3_600_000)));
+        List<String> others =
+                List.of(
+                        "README",
+                        "log/2027-notes.txt",
+                        manifest(pair).at("/publication/folder").asString() + "README");
+        for (String name : others) {
+            Files.writeString(pair.publication().resolve(name), "mine");
+        }
+        String path = pair.path("/publications?location=" + pair.publication());
+        String writer =
+                origin.post("/v1/tokens", Map.of("name", "w", "right", "write")).text("token");
+        assertThat(origin.ask(writer, "DELETE", path, null).code()).isEqualTo("forbidden");
+        assertThat(origin.get(pair.path("/publications")).body()).contains("3600000");
+
+        done(origin, origin.delete(path));
+        pair.erase(1);
+
+        assertThat(files(pair)).isEqualTo(others);
+        assertThat(origin.get(pair.path("/publications")).json().get("publications")).isEmpty();
+        assertThat(origin.get(pair.path("/schedules")).json().get("schedules")).isEmpty();
+        assertThat(origin.delete(path).code()).isEqualTo("not_found");
+    }
+
+    @Test
+    void publicationThatAnotherGraphHasTakenOverIsNeitherErasedNorRemoved() throws IOException {
+        ClonePair first = cloned(Kind.TYPED_PUBLISHED);
+        ClonePair second = ClonePair.create(origin, local, Kind.OPEN);
+        done(
+                origin,
+                origin.post(
+                        second.path("/publish"),
+                        Map.of("to", first.publication().toString(), "replace", true)));
+        List<String> before = files(first);
+
+        erased(first, 1);
+        done(origin, origin.delete(first.path("/publications?location=" + first.publication())));
+
+        assertThat(files(first)).isEqualTo(before).contains("manifest.json");
     }
 }
