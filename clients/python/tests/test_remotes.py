@@ -22,6 +22,10 @@ def test_clone_pulls_a_publication(
     shop.publish(location).wait()
     assert copy.pull().commits == 1
     assert copy.query(NAMES).rows == shop.query(NAMES).rows
+    [publication] = shop.publications()
+    assert publication.commit == shop.log()[0].commit
+    shop.remove_publication(publication.location).wait()
+    assert shop.publications() == []
     db.sources.remove(copy.name)
     copy.query("CREATE (:Customer {id_: 'bob'})")
 
@@ -33,6 +37,12 @@ def test_clone_of_an_empty_graph_pushes_twice_to_one_review(
     laptop = Server(tmp_path, "--source-hosts", f"127.0.0.1:{server.port}")
     try:
         with laptop.connect() as work:
+            monkeypatch.setenv("HOME", str(tmp_path))
+            with pytest.raises(hedgerow.AccessError, match=f"auth forward {server.url} --url"):
+                work.clone(f"{server.url}/{shop.name}")
+            confirmed = tmp_path / ".hedgerow/forwarding"
+            confirmed.parent.mkdir(exist_ok=True)
+            confirmed.write_text(f"{laptop.url} {server.url}\n")
             copy = work.clone(f"{server.url}/{shop.name}", depth=0)
             copy.create_branch("mine")
             for name in ("ann", "bob"):
@@ -40,5 +50,9 @@ def test_clone_of_an_empty_graph_pushes_twice_to_one_review(
                 pushed = copy.push("mine", message=name)
                 assert (pushed.review, pushed.rows) == ("1", 1)
             assert copy.pull().commits == 0
+            confirmed.unlink()
+            for refused in (copy.pull, lambda: copy.push("mine")):
+                with pytest.raises(hedgerow.AccessError, match="could act as you there"):
+                    refused()
     finally:
         laptop.kill()

@@ -10,8 +10,9 @@ from ._durations import milliseconds
 from ._graph_base import GraphBase, View, given, view
 from ._json import build
 from ._remotes import address_of, token_for
-from ._transport import Call, download, unpack
+from ._transport import Call, download, new_key, unpack
 from .models import (
+    Publication,
     Pulled,
     Pushed,
 )
@@ -58,7 +59,7 @@ class TransferMethods(GraphBase):
         if token is None:
             source = self._get("source")
             if moved or source["mode"] != "replica":
-                token = token_for(moved or source["address"])
+                token = token_for(moved or source["address"], self._transport)
         body = given({"reset": reset, "address": moved, "token": token})
         call = Call("POST", self._path("pull"), body=body)
         return build(Pulled, await_written(call, self._transport, f"pull {self.name}", progress))
@@ -83,7 +84,7 @@ class TransferMethods(GraphBase):
             replace: Close the review, delete its branch in the origin, and start a new one.
             token: As for :meth:`Client.clone`.
         """
-        token = token or token_for(self._get("source")["address"])
+        token = token or token_for(self._get("source")["address"], self._transport)
         body = {"branch": branch, "message": message, "name": name, "replace": replace}
         call = Call("POST", self._path("push"), body=given({**body, "token": token}))
         return build(Pushed, await_written(call, self._transport, f"push {branch}", None))
@@ -105,6 +106,22 @@ class TransferMethods(GraphBase):
         every_ms = None if every is None else milliseconds(every)
         body = given({"to": address_of(location), "everyMs": every_ms, "replace": replace})
         return operation_of(self._transport, self._post("publish", body, idempotency_key))
+
+    def publications(self) -> list[Publication]:
+        """The locations to which the graph was published.
+
+        Preview: this can change in any release.
+        """
+        return build(list[Publication], self._get("publications")["publications"])
+
+    def remove_publication(self, location: str | os.PathLike[str]) -> Operation:
+        """Stops publishing to a location, and deletes the files that were written there.
+
+        Preview: this can change in any release.
+        """
+        query = {"location": address_of(location)}
+        call = Call("DELETE", self._path("publications"), query, key=new_key())
+        return operation_of(self._transport, self._transport.json(call))
 
     def start_export(
         self,

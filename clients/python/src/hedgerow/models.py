@@ -875,7 +875,20 @@ class Pushed:
     url: str
     #: The number of changes that this push has sent
     rows: int
-    notes: tuple[str, ...]
+
+
+@dataclass(frozen=True, slots=True)
+class Publication:
+    """A location to which a graph was published."""
+
+    location: str
+    #: The one that was published last; absent before the first run has succeeded, and after a
+    #: withdrawal
+    commit: str | None = None
+    #: The interval of its schedule, if it has one
+    every_ms: int | None = None
+    #: Why an erasure has deleted its files. Publishing again restores it.
+    withdrawn: str | None = None
 
 
 @dataclass(frozen=True, slots=True)

@@ -47,6 +47,17 @@ export interface AddSource {
     replace?: boolean;
 }
 
+/** The record that a branch has had a migration, so that `apply` skips its file. */
+export interface AppliedMigration {
+    number: number;
+    /** The name of the migration's file */
+    file: string;
+    /** The SHA-256 of its text, in hexadecimal */
+    checksum: string;
+    /** A random id, if it has changed rows. Branches that have executed it separately conflict in a merge. */
+    execution?: string;
+}
+
 /** A request to replace the policy. */
 export interface ApplyPolicy {
     text: string;
@@ -879,11 +890,15 @@ export interface Delta {
     commit: string;
     at: string;
     actor: string;
+    /** Who wrote all its values. It differs from the actor in a merge, and is absent if several did or it is unknown. */
+    author?: string;
     message: string;
     /** The text of the new schema, with `@rename_from` for what the commit renames. Only the first part of a commit that creates the graph or changes its schema has it. */
     schema?: string;
     /** True in the first part of a commit that changes values which neither its schema nor its changes express, as a conversion does. Export this or a later commit, and continue after that one. */
     needsSnapshot: boolean;
+    /** All migration records after the commit. Only the first part of a commit that changes them has them. */
+    migrations?: AppliedMigration[];
     /** Rows as a load reads them, with the `op` `insert`, `upsert` for a changed row with all its values, or `delete` */
     changes: Row[];
     /** False if the commit continues on the next page */
@@ -1030,6 +1045,10 @@ export interface Feed {
     next: string;
     /** The seed from which an open graph derives ids; only for callers who may write */
     seed?: string;
+    /** By label, the property that names its nodes now. They belong to no commit. */
+    captions: Record<string, string>;
+    /** The names of the branch's datasets now. Their baselines are not in the feed. */
+    datasets: string[];
 }
 
 /** Import options for a file. */
@@ -1923,6 +1942,18 @@ export interface Passage {
     matches: number[][];
 }
 
+/** A `Delta` without the fields that only an origin can state, as a push sends it. Its author is the caller. */
+export interface Patch {
+    /** That of the first patch is the message for the review */
+    message: string;
+    schema?: string;
+    migrations?: AppliedMigration[];
+    /** Strict rows: `insert`, `delete`, or `update` with the changed values. New nodes come before their relationships. */
+    changes: Row[];
+    /** False if the commit continues in the next patch */
+    last: boolean;
+}
+
 /** A request to revert or to cherry-pick one commit. In conflicts, `ours` is the branch, and `theirs` what the request would set. */
 export interface Pick {
     commit: string;
@@ -2146,6 +2177,22 @@ export interface ProviderVolume {
     lastOperation?: Operation;
 }
 
+/** A location to which a graph was published. */
+export interface Publication {
+    location: string;
+    /** The one that was published last; absent before the first run has succeeded, and after a withdrawal */
+    commit?: string;
+    /** The interval of its schedule, if it has one */
+    everyMs?: number;
+    /** Why an erasure has deleted its files. Publishing again restores it. */
+    withdrawn?: string;
+}
+
+/** At most 10 publications, ordered by location. */
+export interface Publications {
+    publications: Publication[];
+}
+
 /** A request to publish a graph. */
 export interface Publish {
     /** A directory of the server or `s3://BUCKET/PREFIX`, within the setting `export-locations` */
@@ -2206,7 +2253,6 @@ export interface Pushed {
     url: string;
     /** The number of changes that this push has sent */
     rows: number;
-    notes: string[];
 }
 
 /** A request to run an action regularly, with either an interval or a cron expression. */
@@ -2389,6 +2435,15 @@ export interface Recalled {
     moreLinks: number;
     notices: ReviewEvent[];
     warnings: string[];
+}
+
+/** The origin's response to a push. */
+export interface ReceivedPush {
+    review: string;
+    /** That of the review; `merged` if a rule has merged it at once */
+    state: "open" | "changes_requested" | "merged" | "closed";
+    /** The `base` of the next push. It is absent if the review had ended, so that nothing was written. */
+    commit?: string;
 }
 
 /** A request to compare registry, cells and volumes. */

@@ -165,8 +165,7 @@ public record Load(
                         Optional.empty(),
                         Optional.empty(),
                         false,
-                        Optional.empty(),
-                        false);
+                        Optional.empty());
         HttpRequest.Builder request =
                 transport
                         .withKey(transport.request(RowEndpoints.LOAD, target), idempotencyKey)

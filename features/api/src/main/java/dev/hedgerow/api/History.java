@@ -4,6 +4,7 @@ import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonProperty;
 import dev.hedgerow.api.schema.Constraint;
 import dev.hedgerow.api.schema.SchemaName;
+import dev.hedgerow.kernel.AppliedMigration;
 import dev.hedgerow.kernel.Violation;
 import java.time.Instant;
 import java.util.List;
@@ -304,6 +305,8 @@ public final class History {
      * @param commits oldest first; empty if there is no commit after the position
      * @param next the {@code after} of the next request
      * @param seed the seed from which an open graph derives ids; only for callers who may write
+     * @param captions by label, the property that names its nodes now. They belong to no commit.
+     * @param datasets the names of the branch's datasets now. Their baselines are not in the feed.
      */
     public record Feed(
             String graph,
@@ -314,7 +317,9 @@ public final class History {
             Optional<String> release,
             List<Delta> commits,
             String next,
-            Optional<String> seed) {}
+            Optional<String> seed,
+            Map<String, String> captions,
+            List<String> datasets) {}
 
     /**
      * A page of commits that changed one node, newest first, each with this change.
@@ -386,12 +391,16 @@ public final class History {
      * A commit in the change feed, or the part of it that fits on the page. To follow it, apply its
      * schema, and then load the changes of all its parts together.
      *
+     * @param author who wrote all its values. It differs from the actor in a merge, and is absent
+     *     if several did or it is unknown.
      * @param schema the text of the new schema, with {@code @rename_from} for what the commit
      *     renames. Only the first part of a commit that creates the graph or changes its schema has
      *     it.
      * @param needsSnapshot true in the first part of a commit that changes values which neither its
      *     schema nor its changes express, as a conversion does. Export this or a later commit, and
      *     continue after that one.
+     * @param migrations all migration records after the commit. Only the first part of a commit
+     *     that changes them has them.
      * @param changes rows as a load reads them, with the {@code op} {@code insert}, {@code upsert}
      *     for a changed row with all its values, or {@code delete}
      * @param last false if the commit continues on the next page
@@ -400,9 +409,27 @@ public final class History {
             String commit,
             Instant at,
             String actor,
+            Optional<String> author,
             String message,
             Optional<String> schema,
             boolean needsSnapshot,
+            Optional<List<AppliedMigration>> migrations,
+            @Constraint(elements = Row.class) List<Map<String, @Nullable Object>> changes,
+            boolean last) {}
+
+    /**
+     * A {@link Delta} without the fields that only an origin can state, as a push sends it. Its
+     * author is the caller.
+     *
+     * @param message that of the first patch is the message for the review
+     * @param changes strict rows: {@code insert}, {@code delete}, or {@code update} with the
+     *     changed values. New nodes come before their relationships.
+     * @param last false if the commit continues in the next patch
+     */
+    public record Patch(
+            String message,
+            Optional<String> schema,
+            Optional<List<AppliedMigration>> migrations,
             @Constraint(elements = Row.class) List<Map<String, @Nullable Object>> changes,
             boolean last) {}
 

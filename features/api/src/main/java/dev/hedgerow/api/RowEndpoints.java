@@ -59,8 +59,6 @@ public interface RowEndpoints {
      * @param on a branch. Default: {@code main}.
      * @param timeZone the time zone of the times without an offset, such as {@code Europe/Berlin}
      *     or {@code UTC}. Default: such times are rejected.
-     * @param fromClone whether the ids in the NDJSON rows are those of a clone. One that the caller
-     *     cannot choose is replaced with a hash, the same one in each load.
      */
     record LoadInGraph(
             String graph,
@@ -71,8 +69,7 @@ public interface RowEndpoints {
                             byDefault = "merge")
                     Optional<String> mode,
             boolean dryRun,
-            Optional<String> timeZone,
-            boolean fromClone) {}
+            Optional<String> timeZone) {}
 
     /** Reads a node by its key. */
     Endpoint<ShowNodeRequest, FindResult.NodeAt> SHOW_NODE =

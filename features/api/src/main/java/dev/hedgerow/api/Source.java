@@ -222,11 +222,18 @@ public record Source(
      * @param url its page in the origin's console
      * @param rows the number of changes that this push has sent
      */
-    public record Pushed(
-            String branch,
+    public record Pushed(String branch, String review, String state, String url, long rows) {}
+
+    /**
+     * The origin's response to a push.
+     *
+     * @param state that of the review; {@code merged} if a rule has merged it at once
+     * @param commit the {@code base} of the next push. It is absent if the review had ended, so
+     *     that nothing was written.
+     */
+    @SchemaName("ReceivedPush")
+    public record Received(
             String review,
-            String state,
-            String url,
-            long rows,
-            List<String> notes) {}
+            @Constraint(oneOf = {"open", "changes_requested", "merged", "closed"}) String state,
+            Optional<String> commit) {}
 }

@@ -88,4 +88,28 @@ public interface SourceEndpoints {
                     .withoutKey();
 
     record PushRequest(String graph, Source.PushBranch body) {}
+
+    /**
+     * What the server of a clone sends to the origin for a push. Creates a branch, commits the
+     * patches as the caller and opens a review, or adds them to the review of an earlier push. It
+     * needs the rights for these steps, and leaves no branch behind if it fails. An id that the
+     * caller cannot choose is replaced with a hash, the same one in each push.
+     */
+    Endpoint<ReceivePushRequest, Source.Received> RECEIVE_PUSH =
+            Endpoint.post(
+                            "/v1/graphs/{graph}/pushes",
+                            ReceivePushRequest.class,
+                            Source.Received.class)
+                    .reading(Endpoint.LINES, History.Patch.class);
+
+    /**
+     * The request of {@link #RECEIVE_PUSH}.
+     *
+     * @param base the commit to which the patches apply: for a further push to a review, the {@code
+     *     commit} of the previous response
+     * @param review the review of the earlier pushes
+     * @param replace whether to close that review, delete its branch, and start over
+     */
+    record ReceivePushRequest(
+            String graph, String branch, String base, Optional<String> review, boolean replace) {}
 }

@@ -3,6 +3,7 @@ package dev.hedgerow.reviews;
 import dev.hedgerow.core.Core;
 import dev.hedgerow.core.KeyedLock;
 import dev.hedgerow.core.access.Principal;
+import dev.hedgerow.core.access.Privilege;
 import dev.hedgerow.core.catalog.GraphViews;
 import dev.hedgerow.core.change.ChangedRow;
 import dev.hedgerow.graph.Branch;
@@ -30,6 +31,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.concurrent.atomic.LongAdder;
+import java.util.function.BiConsumer;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
@@ -70,6 +72,25 @@ public final class AutomaticMerges {
         if (!holds) {
             throw new Declined(String.format(Locale.ROOT, otherwise, values));
         }
+    }
+
+    /**
+     * Opens a review like {@link ReviewResource#open}, lets the rule judge it, and returns its id.
+     *
+     * @param joined gets the transaction that opens the review, and that id
+     */
+    public String propose(
+            Principal author,
+            String graph,
+            ReviewResource.OpenRequest request,
+            Optional<String> key,
+            BiConsumer<Transaction, String> joined) {
+        String id = reviews.ask(author, graph, request, key, joined);
+        attempt(
+                author,
+                core.authorizer().graph(author, Privilege.READ, ReviewResource.READ, graph),
+                id);
+        return id;
     }
 
     /**
@@ -231,7 +252,7 @@ public final class AutomaticMerges {
         require(effect.schema().isEmpty(), "It changes the schema");
         require(
                 effect.datasets().stream().allMatch(Dataset.Consequence::isRoutine),
-                "It changes what later imports do");
+                "It changes what later imports or migrations do");
         require(
                 types.keySet().stream().noneMatch(Schema::isSystem),
                 "It changes checks or stored queries");

@@ -71,7 +71,7 @@ public final class ConflictViews {
                 value(side.value(), isOpen),
                 ChangeViews.side(base, side.value()),
                 side.commit().map(commit -> commit.id().toString()),
-                side.commit().map(Commit::actor),
+                side.commit().flatMap(Commit::author),
                 side.commit().map(commit -> ResponseFormats.time(commit.time())),
                 side.commit().map(Commit::message));
     }

@@ -42,6 +42,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.BiConsumer;
 import java.util.function.BiFunction;
 import java.util.function.Function;
 import java.util.stream.Stream;
@@ -129,9 +130,7 @@ public final class ReviewResource {
                         Parameters.branch(body.into()),
                         body.title(),
                         body.message().orElse(""));
-        String id = ask(principal, request.graph(), wanted, call.key());
-        automatic.attempt(
-                principal, authorizer.graph(principal, Privilege.READ, READ, request.graph()), id);
+        String id = automatic.propose(principal, request.graph(), wanted, call.key(), (_, _) -> {});
         return get(principal, request.graph(), id);
     }
 
@@ -148,6 +147,15 @@ public final class ReviewResource {
 
     /** Opens a review, and returns its id. */
     String ask(Principal principal, String graph, OpenRequest request, Optional<String> key) {
+        return ask(principal, graph, request, key, (_, _) -> {});
+    }
+
+    String ask(
+            Principal principal,
+            String graph,
+            OpenRequest request,
+            Optional<String> key,
+            BiConsumer<Transaction, String> joined) {
         Graph open = authorizer.graph(principal, Privilege.WRITE, ASK_MERGE, graph);
         String act = "review %s %s".formatted(open.id(), request);
         // An automatic merge can have deleted the branch since.
@@ -163,7 +171,15 @@ public final class ReviewResource {
         limit("message", request.message(), MESSAGE_MAX);
         limit("title", request.title().orElse(""), StoredReview.TITLE_MAX);
         return once.of(open.id())
-                .execute(principal, key, act, tx -> ask(tx, principal, open, request))
+                .execute(
+                        principal,
+                        key,
+                        act,
+                        tx -> {
+                            String id = ask(tx, principal, open, request);
+                            joined.accept(tx, id);
+                            return id;
+                        })
                 .text();
     }
 
@@ -395,6 +411,28 @@ public final class ReviewResource {
         try (var snapshot = core.store().snapshot()) {
             return ReviewStore.find(snapshot, graph.id(), id).orElseThrow(() -> missing(graph, id));
         }
+    }
+
+    /**
+     * How far a review is.
+     *
+     * @param state as the API names it
+     * @param commit the newest one of its branch that it covers
+     */
+    public record Status(String state, boolean isOpen, CommitTimestamp commit) {
+        public boolean isMerged() {
+            return state.equals("merged");
+        }
+    }
+
+    /** The status of a review, for a caller who may read it. Fails with NOT_FOUND. */
+    public Status status(Reader reader, Graph graph, String id) {
+        StoredReview review =
+                ReviewStore.find(reader, graph.id(), id).orElseThrow(() -> missing(graph, id));
+        return new Status(
+                review.state().name().toLowerCase(Locale.ROOT),
+                review.state().isOpen(),
+                review.commit());
     }
 
     /** The review of two branches that has not ended. */

@@ -12,6 +12,7 @@ import dev.hedgerow.core.access.Privilege;
 import dev.hedgerow.core.catalog.GraphSettings;
 import dev.hedgerow.core.route.Call;
 import dev.hedgerow.core.route.Route;
+import dev.hedgerow.graph.ClonedGraphs;
 import dev.hedgerow.graph.Graph;
 import dev.hedgerow.kernel.Failure;
 import dev.hedgerow.kernel.GraphId;
@@ -98,6 +99,9 @@ final class RuleResource {
                                 "rules %s %s".formatted(graph.id(), body),
                                 tx -> {
                                     GraphRules before = read(tx, graph.id());
+                                    body.captions()
+                                            .filter(each -> !each.isEmpty())
+                                            .ifPresent(_ -> requireOwnCaptions(tx, graph));
                                     body.merges()
                                             .orElse(Map.of())
                                             .forEach((branch, rule) ->
@@ -264,6 +268,15 @@ final class RuleResource {
         return names == null
                 ? List.of()
                 : names.stream().map(RuleResource::name).distinct().toList();
+    }
+
+    private static void requireOwnCaptions(Reader reader, Graph graph) {
+        if (ClonedGraphs.isClone(reader, graph.id())) {
+            throw HedgerowException.of(
+                    Failure.WRONG_STATE,
+                    "The clone '%s' has the captions of its origin: change them there, and pull"
+                            .formatted(graph.entry().name()));
+        }
     }
 
     private static GraphRules requireFew(Reader tx, Graph graph) {

@@ -40,7 +40,7 @@ public final class Sources implements Feature {
                 new RefreshSource(
                         context, core.branches(), reviews.reviews(), reviews.checks(), promotions);
         core.staleness().add(new SourceLag(core.store()));
-        clones = new Clones(core, isManaged);
+        clones = new Clones(core, reviews, isManaged);
         routes =
                 Feature.join(
                         Stream.of(new SourceResource(core, refresh).routes(), clones.routes()));

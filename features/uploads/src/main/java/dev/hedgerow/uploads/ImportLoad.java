@@ -2,7 +2,6 @@ package dev.hedgerow.uploads;
 
 import dev.hedgerow.api.Import.LoadImport;
 import dev.hedgerow.api.Import.LoadedImport;
-import dev.hedgerow.api.Operation;
 import dev.hedgerow.api.Rules.Lifetime;
 import dev.hedgerow.api.WriteResult;
 import dev.hedgerow.cells.Requirements;
@@ -11,6 +10,7 @@ import dev.hedgerow.core.access.Authorizer;
 import dev.hedgerow.core.access.Principal;
 import dev.hedgerow.core.access.Privilege;
 import dev.hedgerow.core.catalog.GraphResource;
+import dev.hedgerow.core.catalog.GraphSettings;
 import dev.hedgerow.core.catalog.SchemaResource;
 import dev.hedgerow.core.route.Call;
 import dev.hedgerow.core.route.Parameters;
@@ -20,6 +20,7 @@ import dev.hedgerow.core.row.LoadResource;
 import dev.hedgerow.core.row.RowViews;
 import dev.hedgerow.files.RowSource;
 import dev.hedgerow.graph.Branch;
+import dev.hedgerow.graph.ClonedGraphs;
 import dev.hedgerow.graph.CommitPolicy;
 import dev.hedgerow.graph.Graph;
 import dev.hedgerow.graph.ImportRequest;
@@ -34,9 +35,7 @@ import dev.hedgerow.kernel.OperationId;
 import dev.hedgerow.reviews.ConflictViews;
 import dev.hedgerow.reviews.ReviewResource;
 import dev.hedgerow.schema.Schemas;
-import dev.hedgerow.store.Store;
 import dev.hedgerow.uploads.ImportFolder.Converted;
-import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Optional;
@@ -60,7 +59,7 @@ record ImportLoad(
         LoadImport request,
         String draft,
         Progress client) {
-    private static final Duration CHECK = Duration.ofSeconds(1);
+
     private static final String CHANGE_SCHEMA = "change the schema for an import";
 
     /** A crash leaves a temporary branch for a day. */
@@ -324,25 +323,43 @@ record ImportLoad(
     }
 
     private void await(OperationId id, LongConsumer progress) {
-        try (Store.Watch watch = core.operationResource().watch(principal, id)) {
-            Operation change = core.operationResource().show(principal, id);
-            while (!change.ended()) {
-                folder.checkOpen();
-                progress.accept(0);
-                var _ = watch.await(CHECK);
-                change = core.operationResource().show(principal, id);
-            }
-            if (!change.succeeded()) {
+        Runnable check =
+                () -> {
+                    folder.checkOpen();
+                    progress.accept(0);
+                };
+        if (!core.operationResource().await(principal, id, check).succeeded()) {
+            throw HedgerowException.of(
+                    Failure.SCHEMA_INVALID,
+                    "The schema of %s could not be changed: see the operation %s"
+                            .formatted(request.graph(), id));
+        }
+    }
+
+    /** Without its baseline, an import would bring back rows that were deleted by hand. */
+    private void requireBaseline(Graph graph, ImportRequest.Files files) {
+        try (var now = core.store().snapshot()) {
+            if (ClonedGraphs.isClone(now, graph.id())) {
                 throw HedgerowException.of(
-                        Failure.SCHEMA_INVALID,
-                        "The schema of %s could not be changed: see the operation %s"
-                                .formatted(request.graph(), id));
+                        Failure.WRONG_STATE,
+                        "Cannot import into the clone '%s': the baselines of imports are neither pulled nor pushed. Import into the origin, or use 'hedgerow load'"
+                                .formatted(request.graph()));
+            }
+            String dataset = files.after().name();
+            if (files.before().tables().isEmpty()
+                    && !request.overwrite().orElse(false)
+                    && GraphSettings.ofOrigin(now, graph.id()).datasets().contains(dataset)) {
+                throw HedgerowException.of(
+                        Failure.WRONG_STATE,
+                        "Cannot import the dataset '%s' into '%s': the graph was a clone and lacks the dataset's baseline, so it cannot tell manual edits from changes of the files. Pass --overwrite to take the files' values, or start another dataset with --dataset"
+                                .formatted(dataset, request.graph()));
             }
         }
     }
 
     private LoadedImport load(Converted proposal, String branch, LongConsumer progress) {
         Graph graph = graph(branch);
+        requireBaseline(graph, proposal.files());
         var resolutions = new LinkedHashMap<String, MergeRequest.Resolution>();
         request.resolutions()
                 .orElse(List.of())

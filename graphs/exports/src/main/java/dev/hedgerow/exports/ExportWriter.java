@@ -3,6 +3,7 @@ package dev.hedgerow.exports;
 import dev.hedgerow.files.ColumnSink;
 import dev.hedgerow.files.Row;
 import dev.hedgerow.files.RowWriter;
+import dev.hedgerow.kernel.AppliedMigration;
 import dev.hedgerow.kernel.HeapBudget;
 import dev.hedgerow.kernel.HedgerowException;
 import dev.hedgerow.kernel.Platform;
@@ -94,7 +95,13 @@ public final class ExportWriter {
      * @param queries the stored queries
      */
     public record Subject(
-            String graph, String graphId, long epoch, String commit, List<Row> queries) {}
+            String graph,
+            String graphId,
+            long epoch,
+            String commit,
+            List<Row> queries,
+            List<AppliedMigration> migrations,
+            Manifest.Settings settings) {}
 
     public Manifest write(Subject subject, Schema schema, Scan scan) {
         if (!subject.queries().isEmpty()) {
@@ -121,6 +128,8 @@ public final class ExportWriter {
                         format,
                         tables,
                         emitted,
+                        subject.migrations(),
+                        subject.settings(),
                         Optional.empty());
         emit(
                 Manifest.FILE,

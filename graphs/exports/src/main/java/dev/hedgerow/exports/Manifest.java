@@ -1,5 +1,6 @@
 package dev.hedgerow.exports;
 
+import dev.hedgerow.kernel.AppliedMigration;
 import dev.hedgerow.kernel.Digests;
 import dev.hedgerow.kernel.Failure;
 import dev.hedgerow.kernel.HedgerowException;
@@ -10,11 +11,14 @@ import java.nio.file.Path;
 import java.security.DigestOutputStream;
 import java.security.MessageDigest;
 import java.time.Instant;
+import java.util.Collections;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.TreeMap;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import tools.jackson.core.JacksonException;
@@ -26,6 +30,8 @@ import tools.jackson.databind.json.JsonMapper;
  * @param version of this layout
  * @param epoch the erasure epoch of the graph before its rows were read
  * @param files all but the manifest and the log
+ * @param migrations the migration records of the commit
+ * @param settings those of the graph when the manifest was written
  * @param publication present if later commits follow this export
  */
 public record Manifest(
@@ -37,8 +43,10 @@ public record Manifest(
         Format format,
         List<Table> tables,
         List<File> files,
+        List<AppliedMigration> migrations,
+        Settings settings,
         Optional<Publication> publication) {
-    public static final int VERSION = 1;
+    public static final int VERSION = 2;
     public static final int BYTES_MAX = 16 << 20;
 
     /** Has the stored queries as rows of JSON, if there are any. */
@@ -55,6 +63,23 @@ public record Manifest(
         Objects.requireNonNull(commit);
         tables = List.copyOf(tables);
         files = List.copyOf(files);
+        migrations = List.copyOf(migrations);
+        Objects.requireNonNull(settings);
+    }
+
+    /**
+     * What a clone gets besides the commits of its origin.
+     *
+     * @param captions by label, the property that names its nodes
+     * @param datasets the names of the datasets, whose baselines stay in the origin
+     */
+    public record Settings(Map<String, String> captions, List<String> datasets) {
+        public static final Settings NONE = new Settings(Map.of(), List.of());
+
+        public Settings {
+            captions = Collections.unmodifiableMap(new TreeMap<>(captions));
+            datasets = datasets.stream().sorted().distinct().toList();
+        }
     }
 
     /**
@@ -129,8 +154,8 @@ public record Manifest(
     }
 
     /**
-     * A gzip file with the commits after one and up to another. Each line has the {@code commits}
-     * of a page of the feed.
+     * A gzip file with the commits after one and up to another. Each line is a commit of the feed,
+     * or a part of one.
      */
     public record LogFile(String after, String upTo, File file) {
         public LogFile {
@@ -140,7 +165,7 @@ public record Manifest(
         }
     }
 
-    public Manifest with(Publication published) {
+    public Manifest with(Settings current, Publication published) {
         return new Manifest(
                 version,
                 graph,
@@ -150,6 +175,8 @@ public record Manifest(
                 format,
                 tables,
                 files,
+                migrations,
+                current,
                 Optional.of(published));
     }
 

@@ -47,7 +47,8 @@ class PartsTest {
     private static Manifest write(ExportWriter writer, int rows) {
         Schema schema = Schemas.parse("s", "node T { id: I64 @key  text: String }");
         return writer.write(
-                new ExportWriter.Subject("g", "id", 0, "c", List.of()),
+                new ExportWriter.Subject(
+                        "g", "id", 0, "c", List.of(), List.of(), Manifest.Settings.NONE),
                 schema,
                 (_, _, sink) -> {
                     byte[] text = "x".repeat(500).getBytes(StandardCharsets.UTF_8);
@@ -102,7 +103,14 @@ class PartsTest {
                 new ExportWriter(
                                 Manifest.Format.CSV, this::save, _ -> {}, ResourceAccount.UNLIMITED)
                         .write(
-                                new ExportWriter.Subject("g", "id", 0, "c", List.of()),
+                                new ExportWriter.Subject(
+                                        "g",
+                                        "id",
+                                        0,
+                                        "c",
+                                        List.of(),
+                                        List.of(),
+                                        Manifest.Settings.NONE),
                                 schema,
                                 (_, _, _) -> {});
         assertThat(manifest.tables())

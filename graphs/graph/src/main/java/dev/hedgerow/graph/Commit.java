@@ -34,28 +34,49 @@ public record Commit(
      * @param restored the commit from which a partial revert copies its rows
      * @param resolvers by conflict id, who chose a value that neither side had
      * @param origin in a clone, the commit of the origin that this one repeats
+     * @param author of a merge or a repeated commit: who wrote all its values, if that is known
      */
     public record Provenance(
             Optional<String> review,
             Optional<CommitTimestamp> restored,
             Map<String, String> resolvers,
-            Optional<CommitTimestamp> origin) {
-        public static final Provenance NONE =
-                new Provenance(Optional.empty(), Optional.empty(), Map.of(), Optional.empty());
+            Optional<CommitTimestamp> origin,
+            Optional<String> author) {
+        public static final Provenance NONE = ofRestored(Optional.empty());
+
+        public static Provenance ofRestored(Optional<CommitTimestamp> restored) {
+            return new Provenance(
+                    Optional.empty(), restored, Map.of(), Optional.empty(), Optional.empty());
+        }
 
         public static Provenance ofReview(String review) {
             return new Provenance(
-                    Optional.of(review), Optional.empty(), Map.of(), Optional.empty());
+                    Optional.of(review),
+                    Optional.empty(),
+                    Map.of(),
+                    Optional.empty(),
+                    Optional.empty());
+        }
+
+        public static Provenance ofOrigin(CommitTimestamp origin, Optional<String> author) {
+            return new Provenance(
+                    Optional.empty(), Optional.empty(), Map.of(), Optional.of(origin), author);
         }
 
         public Provenance withResolvers(Map<String, String> actors) {
-            return new Provenance(review, restored, actors, origin);
+            return new Provenance(review, restored, actors, origin, author);
         }
 
-        public static Provenance ofOrigin(CommitTimestamp origin) {
-            return new Provenance(
-                    Optional.empty(), Optional.empty(), Map.of(), Optional.of(origin));
+        public Provenance withAuthor(Optional<String> actor) {
+            return new Provenance(review, restored, resolvers, origin, actor);
         }
+    }
+
+    /** Who wrote all values of the commit; empty if several did, or if that is unknown. */
+    public Optional<String> author() {
+        return mergeParent.or(provenance::restored).or(provenance::origin).isPresent()
+                ? provenance.author()
+                : Optional.of(actor);
     }
 
     /** The time of the commit, which in a clone is that in the origin. */
@@ -115,7 +136,7 @@ public record Commit(
             Optional<String> review,
             CommitTimestamp since) {
         public Optional<String> author() {
-            return commit.map(Commit::actor);
+            return commit.flatMap(Commit::author);
         }
 
         /** Since when it exists, in a clone by the time of the origin. */

@@ -14,14 +14,14 @@ import java.util.function.Consumer;
  * @param condition joins the transaction of each commit after its changes, once for each attempt,
  *     and throws to prevent the commit. A write that changes nothing does not run it.
  * @param isSource whether the writer may change what is {@linkplain Graphs#reserve reserved}
- * @param origin the commit of a clone's origin that the write repeats. Such a write retires no ids,
- *     because the origin lists those as rows. Never compare it with a local timestamp.
+ * @param origin names the commit of a clone's origin that the write repeats. Such a write retires
+ *     no ids, because the origin lists those as rows. Never compare it with a local timestamp.
  * @param migration the migration that the commit records
  */
 public record CommitPolicy(
         Consumer<Transaction> condition,
         boolean isSource,
-        Optional<CommitTimestamp> origin,
+        Optional<Commit.Provenance> origin,
         Optional<Step> migration) {
     /**
      * No condition: for a program, the server itself, and an operation that checks its own rights.
@@ -50,9 +50,17 @@ public record CommitPolicy(
         return new CommitPolicy(condition, true, Optional.empty(), Optional.empty());
     }
 
-    /** For the writes of a clone that repeat a commit of its origin. */
-    public static CommitPolicy ofPull(CommitTimestamp origin) {
-        return new CommitPolicy(_ -> {}, true, Optional.of(origin), Optional.empty());
+    /**
+     * For the writes of a clone that repeat a commit of its origin.
+     *
+     * @param author who wrote all its values, if that is known
+     */
+    public static CommitPolicy ofPull(CommitTimestamp origin, Optional<String> author) {
+        return new CommitPolicy(
+                _ -> {},
+                true,
+                Optional.of(Commit.Provenance.ofOrigin(origin, author)),
+                Optional.empty());
     }
 
     /** Adds a condition, which runs after the present ones. */

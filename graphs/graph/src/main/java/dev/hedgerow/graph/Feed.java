@@ -2,6 +2,7 @@ package dev.hedgerow.graph;
 
 import dev.hedgerow.files.Row;
 import dev.hedgerow.graph.storage.RowMapper;
+import dev.hedgerow.kernel.AppliedMigration;
 import dev.hedgerow.kernel.CommitTimestamp;
 import dev.hedgerow.kernel.Failure;
 import dev.hedgerow.kernel.HedgerowException;
@@ -32,12 +33,15 @@ public record Feed(long epoch, CommitTimestamp head, List<Part> parts, Position 
      * @param schema the schema of the changed rows
      * @param migration only in the first part of a commit that changes the schema, or creates the
      *     graph
+     * @param records all migration records after the commit; only in the first part of a commit
+     *     that changes them
      * @param isLast false if the commit continues on the next page
      */
     public record Part(
             Commit commit,
             Schema schema,
             Optional<Migration> migration,
+            Optional<List<AppliedMigration>> records,
             List<Change> changes,
             boolean isLast) {
         public Part {

@@ -28,6 +28,7 @@ import dev.hedgerow.graph.storage.ResolvedView;
 import dev.hedgerow.graph.storage.RetainedBranches;
 import dev.hedgerow.graph.write.UpdateBatch;
 import dev.hedgerow.graph.write.Writer;
+import dev.hedgerow.kernel.AppliedMigration;
 import dev.hedgerow.kernel.CommitTimestamp;
 import dev.hedgerow.kernel.GraphId;
 import dev.hedgerow.kernel.HashKey;
@@ -224,6 +225,21 @@ public final class Graph {
     }
 
     /**
+     * Gives a branch the migration records of another graph's branch, as one commit unless it has
+     * exactly these. It runs no migration.
+     *
+     * @throws dev.hedgerow.kernel.HedgerowException INVALID_REQUEST
+     */
+    public void replaceMigrations(
+            CommitPolicy policy, String branch, List<AppliedMigration> records, String actor) {
+        GraphContext context = graphContext.with(policy);
+        var _ =
+                context.store()
+                        .transact(tx ->
+                                MigrationRecords.replace(tx, context, branch, records, actor));
+    }
+
+    /**
      * Writes rows as one commit.
      *
      * @throws dev.hedgerow.kernel.HedgerowException BRANCH_NOT_FOUND; LIMIT_EXCEEDED if the rows do
@@ -343,7 +359,13 @@ public final class Graph {
 
     /** Creates a branch within a quota, beyond which the call fails with LIMIT_EXCEEDED. */
     public Branch createBranch(CreateBranch request, Branch.Quota quota) {
-        return branches.create(request, quota);
+        return createBranch(request, quota, _ -> {});
+    }
+
+    /** The same with further work in its transaction. */
+    public Branch createBranch(
+            CreateBranch request, Branch.Quota quota, Consumer<Transaction> joined) {
+        return branches.create(request, quota, joined);
     }
 
     /** At most {@code limit} branches after the given name, ordered by name. */
@@ -738,7 +760,12 @@ public final class Graph {
      * have other names or labels, and some that are equal: the caller compares their states.
      */
     public Change.Cursor candidates(ViewAddress from, ViewAddress to) {
-        return differences.candidates(from, to);
+        return differences.candidates(from, to, false);
+    }
+
+    /** The same, in which an entity that was deleted and created again has its new incarnation. */
+    public Change.Cursor storedChanges(ViewAddress from, ViewAddress to) {
+        return differences.candidates(from, to, true);
     }
 
     /** The range to watch for every commit and every change of a branch. */

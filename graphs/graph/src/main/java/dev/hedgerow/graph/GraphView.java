@@ -14,11 +14,13 @@ import dev.hedgerow.graph.storage.GraphContext;
 import dev.hedgerow.graph.storage.GraphKeys;
 import dev.hedgerow.graph.storage.KeyParser;
 import dev.hedgerow.graph.storage.Layer;
+import dev.hedgerow.graph.storage.MigrationRecords;
 import dev.hedgerow.graph.storage.Ref.EdgeRef;
 import dev.hedgerow.graph.storage.Ref.NodeRef;
 import dev.hedgerow.graph.storage.RowBatches;
 import dev.hedgerow.graph.storage.RowMapper;
 import dev.hedgerow.graph.storage.StoredVectors;
+import dev.hedgerow.kernel.AppliedMigration;
 import dev.hedgerow.kernel.CommitTimestamp;
 import dev.hedgerow.kernel.Failure;
 import dev.hedgerow.kernel.HashKey;
@@ -419,6 +421,11 @@ public final class GraphView implements AutoCloseable {
                                                 null,
                                                 null)))
                 .iterator();
+    }
+
+    /** The records of the migrations that the view has had, ordered by number. */
+    public List<AppliedMigration> migrations() {
+        return MigrationRecords.applied(branchOverlay);
     }
 
     /** The datasets, ordered by name. */

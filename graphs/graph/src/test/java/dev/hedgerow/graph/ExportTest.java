@@ -266,7 +266,14 @@ class ExportTest {
         try (GraphView view = graph.view(ViewAddress.MAIN)) {
             new ExportWriter(format, files::put, _ -> {}, ResourceAccount.UNLIMITED)
                     .write(
-                            new ExportWriter.Subject("g", "id", 0, "c", List.of()),
+                            new ExportWriter.Subject(
+                                    "g",
+                                    "id",
+                                    0,
+                                    "c",
+                                    List.of(),
+                                    List.of(),
+                                    Manifest.Settings.NONE),
                             view.schema(),
                             view::each);
         }

@@ -79,17 +79,15 @@ public final class CloneCommands {
         }
         return session.answer(
                 pushed,
-                _ -> {
-                    session.print(
-                            "Pushed %s to %s. Review %s is %s: %s"
-                                    .formatted(
-                                            TextFormat.plural(pushed.rows(), "row"),
-                                            pushed.branch(),
-                                            pushed.review(),
-                                            pushed.state(),
-                                            pushed.url()));
-                    pushed.notes().forEach(session::print);
-                });
+                _ ->
+                        session.print(
+                                "Pushed %s to %s. Review %s is %s: %s"
+                                        .formatted(
+                                                TextFormat.plural(pushed.rows(), "row"),
+                                                pushed.branch(),
+                                                pushed.review(),
+                                                pushed.state(),
+                                                pushed.url())));
     }
 
     @Command(name = "publish")
@@ -118,11 +116,12 @@ public final class CloneCommands {
                                         .formatted(
                                                 body.to(),
                                                 time,
-                                                session.quotedCommand("schedule list " + graph))));
+                                                session.quotedCommand(
+                                                        "publication list " + graph))));
         return code;
     }
 
-    private static String absolute(String address) {
+    static String absolute(String address) {
         return address.contains("://") || address.startsWith("/")
                 ? address
                 : Path.of(address).toAbsolutePath().normalize().toString();
@@ -134,7 +133,7 @@ public final class CloneCommands {
 
     private Optional<String> token(String address) {
         return address.matches("https?://.*") && !address.endsWith("/" + Manifest.FILE)
-                ? password().or(() -> session.loginFor(address))
+                ? session.credentialFor(address, password())
                 : Optional.empty();
     }
 

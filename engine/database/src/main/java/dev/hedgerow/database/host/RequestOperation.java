@@ -7,6 +7,7 @@ import dev.hedgerow.graph.WriteOutcome;
 import dev.hedgerow.kernel.Failure;
 import dev.hedgerow.kernel.GraphId;
 import dev.hedgerow.kernel.HedgerowException;
+import dev.hedgerow.kernel.OperationId;
 import dev.hedgerow.operations.AttachedOperation;
 import dev.hedgerow.operations.Operations;
 import dev.hedgerow.operations.Origin;
@@ -141,6 +142,11 @@ public final class RequestOperation {
      */
     public void progress(long rows) {
         started().progress().at(rows, "rows");
+    }
+
+    /** Starts the operation, unless it has started. */
+    public OperationId id() {
+        return started().steps().id();
     }
 
     private AttachedOperation started() {

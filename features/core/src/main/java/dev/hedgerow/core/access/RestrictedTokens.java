@@ -138,7 +138,9 @@ public final class RestrictedTokens {
                     ReviewEndpoints.CLOSE_REVIEW,
                     ReviewEndpoints.COMMENT_ON_REVIEW,
                     ReviewEndpoints.OPEN_REVIEW,
-                    ReviewEndpoints.UNDO_REVIEW);
+                    ReviewEndpoints.UNDO_REVIEW,
+                    // A push is all of that in one request.
+                    SourceEndpoints.RECEIVE_PUSH);
 
     /**
      * The commands and procedures that reach beyond the version of the graph that their statement

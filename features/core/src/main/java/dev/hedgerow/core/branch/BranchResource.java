@@ -34,11 +34,13 @@ import dev.hedgerow.kernel.Digests;
 import dev.hedgerow.kernel.Failure;
 import dev.hedgerow.kernel.HedgerowException;
 import dev.hedgerow.kernel.Ids;
+import dev.hedgerow.store.Transaction;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.LongConsumer;
 import java.util.function.Predicate;
@@ -107,7 +109,7 @@ public final class BranchResource {
         return details(
                 call.principal(),
                 graph,
-                create(call.principal(), graph, name, from, body.lifetime(), call.key()));
+                create(call.principal(), graph, name, from, body.lifetime(), call.key(), _ -> {}));
     }
 
     /**
@@ -138,6 +140,23 @@ public final class BranchResource {
         create(principal, graph, name, from, Optional.empty(), _ -> false);
     }
 
+    /** The same with further work in the transaction that creates it. */
+    public Branch create(
+            Principal principal,
+            String graph,
+            String name,
+            ViewAddress from,
+            Consumer<Transaction> joined) {
+        return create(
+                principal,
+                forBranch(principal, graph, name),
+                name,
+                from,
+                Optional.empty(),
+                Optional.empty(),
+                joined);
+    }
+
     /**
      * @param isRetry whether an existing branch is the one that is asked for, so that it only gets
      *     the lifetime
@@ -156,7 +175,14 @@ public final class BranchResource {
                         .filter(isRetry)
                         .map(existing -> withLifetime(open, existing, lifetime))
                         .orElseGet(() ->
-                                create(principal, open, name, from, lifetime, Optional.empty()));
+                                create(
+                                        principal,
+                                        open,
+                                        name,
+                                        from,
+                                        lifetime,
+                                        Optional.empty(),
+                                        _ -> {}));
     }
 
     private Graph forBranch(Principal principal, String graph, String name) {
@@ -171,7 +197,8 @@ public final class BranchResource {
             String name,
             ViewAddress from,
             Optional<Lifetime> lifetime,
-            Optional<String> key) {
+            Optional<String> key,
+            Consumer<Transaction> joined) {
 
         var rules = Branch.Rules.open(Authorizer.keepsPrivate(principal, open.entry()));
 
@@ -183,7 +210,8 @@ public final class BranchResource {
                                 principal.actor(),
                                 rules,
                                 once.commitKey(principal, key)),
-                        quota);
+                        quota,
+                        joined);
         return withLifetime(open, created, lifetime);
     }
 

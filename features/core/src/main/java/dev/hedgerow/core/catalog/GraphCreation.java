@@ -147,7 +147,7 @@ public record GraphCreation(Engine engine, Authorizer authorizer, IdempotentExec
                                         main);
                         forked.ifPresent(source -> {
                             Copies.recordFork(tx, source, id, name);
-                            GraphSettings.copyCaptions(tx, source, id);
+                            GraphSettings.copyToFork(tx, source, id);
                         });
                         return id;
                     });

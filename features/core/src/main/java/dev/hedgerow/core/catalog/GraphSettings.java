@@ -4,8 +4,11 @@ import dev.hedgerow.api.Rules.Lifetime;
 import dev.hedgerow.core.access.Authorizer;
 import dev.hedgerow.core.route.Call;
 import dev.hedgerow.database.host.GraphPart;
+import dev.hedgerow.exports.Manifest;
 import dev.hedgerow.graph.Branch;
+import dev.hedgerow.graph.Dataset;
 import dev.hedgerow.graph.Graph.CatalogEntry;
+import dev.hedgerow.graph.GraphView;
 import dev.hedgerow.graph.Graphs;
 import dev.hedgerow.kernel.GraphId;
 import dev.hedgerow.store.Key;
@@ -28,6 +31,7 @@ import java.util.stream.Stream;
  *
  * <pre>
  * 'caption' graph label           the property that names its nodes
+ * 'dataset' graph name            empty: the origin of this present or former clone has the baseline
  * 'lifetime' graph prefix         {ttlSeconds, deleteOnMerge}
  * 'branch-lifetime' graph branch  the same for one branch
  *
@@ -37,6 +41,7 @@ import java.util.stream.Stream;
 public final class GraphSettings implements GraphPart {
     private static final Subspace SERVICE = new Subspace(20, "service");
     private static final String CAPTION = "caption";
+    private static final String DATASET = "dataset";
     private static final String DEFAULT = "lifetime";
     private static final String OWN = "branch-lifetime";
     private static final String STANDING = "standing";
@@ -49,23 +54,23 @@ public final class GraphSettings implements GraphPart {
 
     @Override
     public List<KeyRange> keys(GraphId graph) {
-        return Stream.of(CAPTION, DEFAULT, OWN, STANDING)
+        return Stream.of(CAPTION, DATASET, DEFAULT, OWN, STANDING)
                 .map(kind -> KeyRange.prefix(SERVICE, Tuple.of(kind, graph.value())))
                 .toList();
     }
 
     @Override
     public List<Graphs.Attachment> attachments() {
-        return Stream.of(CAPTION, DEFAULT, OWN, STANDING)
+        return Stream.of(CAPTION, DATASET, DEFAULT, OWN, STANDING)
                 .map(kind ->
                         new Graphs.Attachment(
                                 kind,
                                 graph -> SERVICE.key(kind, graph.value()),
                                 row -> {
                                     var _ =
-                                            kind.equals(CAPTION) || kind.equals(STANDING)
-                                                    ? row.tuple().string(0)
-                                                    : decode(row.tuple());
+                                            kind.equals(DEFAULT) || kind.equals(OWN)
+                                                    ? decode(row.tuple())
+                                                    : row.tuple().string(0);
                                 }))
                 .toList();
     }
@@ -144,9 +149,44 @@ public final class GraphSettings implements GraphPart {
         }
     }
 
-    static void copyCaptions(Transaction tx, GraphId source, GraphId fork) {
-        captions(tx, source)
-                .forEach((label, property) -> putCaption(tx, fork, label, Optional.of(property)));
+    /** The settings that the clones of a graph get with one of its views. */
+    public static Manifest.Settings forClones(Store store, GraphId graph, GraphView view) {
+        try (var now = store.snapshot()) {
+            Manifest.Settings inherited = ofOrigin(now, graph);
+            return new Manifest.Settings(
+                    inherited.captions(),
+                    Stream.concat(
+                                    inherited.datasets().stream(),
+                                    view.datasets().stream().map(Dataset::name))
+                            .toList());
+        }
+    }
+
+    /** The settings that a clone has got from its origin. It keeps them when it is promoted. */
+    public static Manifest.Settings ofOrigin(Reader reader, GraphId graph) {
+        return new Manifest.Settings(
+                captions(reader, graph),
+                List.copyOf(all(reader, DATASET, graph, row -> row).keySet()));
+    }
+
+    public static void putOfOrigin(Transaction tx, GraphId graph, Manifest.Settings settings) {
+        Manifest.Settings old = ofOrigin(tx, graph);
+        if (!old.equals(settings)) {
+            old.captions()
+                    .keySet()
+                    .forEach(label -> putCaption(tx, graph, label, Optional.empty()));
+            old.datasets().forEach(name -> tx.delete(SERVICE.key(DATASET, graph.value(), name)));
+            settings.captions()
+                    .forEach((label, property) ->
+                            putCaption(tx, graph, label, Optional.of(property)));
+            settings.datasets()
+                    .forEach(name ->
+                            tx.put(SERVICE.key(DATASET, graph.value(), name), Tuple.of("")));
+        }
+    }
+
+    static void copyToFork(Transaction tx, GraphId source, GraphId fork) {
+        putOfOrigin(tx, fork, ofOrigin(tx, source));
     }
 
     public static void putCaption(

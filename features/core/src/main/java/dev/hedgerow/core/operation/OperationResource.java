@@ -477,4 +477,21 @@ public final class OperationResource {
         var _ = call.reauthenticate();
         events.beat();
     }
+
+    /**
+     * Waits for the end of an operation that a request has started.
+     *
+     * @param check runs about once a second, and throws to stop waiting
+     */
+    public dev.hedgerow.api.Operation await(Principal principal, OperationId id, Runnable check) {
+        try (Store.Watch watch = watch(principal, id)) {
+            dev.hedgerow.api.Operation operation = show(principal, id);
+            while (!operation.ended()) {
+                check.run();
+                var _ = watch.await(Duration.ofSeconds(1));
+                operation = show(principal, id);
+            }
+            return operation;
+        }
+    }
 }

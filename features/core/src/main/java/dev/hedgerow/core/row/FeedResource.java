@@ -6,14 +6,18 @@ import dev.hedgerow.api.RowEndpoints.FeedRequest;
 import dev.hedgerow.core.access.Authorizer;
 import dev.hedgerow.core.access.Principal;
 import dev.hedgerow.core.access.Privilege;
+import dev.hedgerow.core.catalog.GraphSettings;
 import dev.hedgerow.core.route.Call;
 import dev.hedgerow.core.route.Parameters;
 import dev.hedgerow.core.route.ResponseFormats;
 import dev.hedgerow.core.route.Route;
 import dev.hedgerow.database.host.Engine;
+import dev.hedgerow.exports.Manifest;
 import dev.hedgerow.files.JsonRows;
 import dev.hedgerow.graph.Feed;
 import dev.hedgerow.graph.Graph;
+import dev.hedgerow.graph.GraphView;
+import dev.hedgerow.graph.ViewAddress;
 import dev.hedgerow.schema.Schema;
 import dev.hedgerow.store.Store;
 import java.time.Duration;
@@ -65,6 +69,10 @@ public final class FeedResource {
         // The caller can have lost the graph during the wait.
         Principal reader = wait.isPositive() ? call.reauthenticate() : principal;
         Feed feed = page.feed();
+        Manifest.Settings settings;
+        try (GraphView head = graph.view(new ViewAddress.Head(branch))) {
+            settings = GraphSettings.forClones(engine.store(), graph.id(), head);
+        }
         return new History.Feed(
                 authorizer.entry(reader, Privilege.READ, READ_FEED, graph.id().value()).name(),
                 graph.id().value(),
@@ -79,7 +87,9 @@ public final class FeedResource {
                                 schema.isOpen()
                                         && Authorizer.allows(
                                                 reader, Privilege.WRITE, graph.entry()))
-                        .map(Schema::seed));
+                        .map(Schema::seed),
+                settings.captions(),
+                settings.datasets());
     }
 
     /** A commit, or a part of one, as the feed and publications have it. */
@@ -88,9 +98,11 @@ public final class FeedResource {
                 part.commit().id().toString(),
                 ResponseFormats.time(part.commit().time()),
                 part.commit().actor(),
+                part.commit().author(),
                 part.commit().message(),
                 part.migration().map(Feed.Migration::text),
                 part.migration().filter(Feed.Migration::needsSnapshot).isPresent(),
+                part.records(),
                 part.rows().stream().map(JsonRows::write).toList(),
                 part.isLast());
     }

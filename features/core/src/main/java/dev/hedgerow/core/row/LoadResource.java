@@ -163,7 +163,7 @@ public final class LoadResource {
                                 .map(LoadResource::mode)
                                 .orElse(LoadRequest.Mode.MERGE),
                         inputs.tables(),
-                        request.fromClone());
+                        false);
         boolean preview = inputs.field("dryRun").map(LoadResource::bool).orElse(request.dryRun());
         WriteResult result =
                 preview ? preview(principal, graph, load) : load(principal, graph, load);
@@ -396,9 +396,6 @@ public final class LoadResource {
     }
 
     private Inputs form(Call call, LoadInGraph request) {
-        if (request.fromClone()) {
-            throw Call.invalid("The body of a load with 'fromClone' must be NDJSON, got a form");
-        }
         Form form = call.form("file");
         try {
             for (String name : form.names()) {

@@ -10,6 +10,7 @@ import dev.hedgerow.graph.Graph;
 import dev.hedgerow.graph.GraphView;
 import dev.hedgerow.graph.LoadRequest;
 import dev.hedgerow.graph.ViewAddress;
+import dev.hedgerow.kernel.AppliedMigration;
 import dev.hedgerow.kernel.Failure;
 import dev.hedgerow.kernel.HedgerowException;
 import dev.hedgerow.kernel.ResourceAccount;
@@ -103,8 +104,8 @@ record BranchWriter(CommitPolicy policy, Core core, Graph graph, String branch, 
     }
 
     /**
-     * Makes schema and rows those of a snapshot. It keeps the types where it can, so that local
-     * branches still merge with main.
+     * Makes schema, rows and migration records those of a snapshot. It keeps the types where it
+     * can, so that local branches still merge with main.
      */
     void synchronize(ExportReader snapshot) {
         if (!takes(snapshot.schema())) {
@@ -115,6 +116,11 @@ record BranchWriter(CommitPolicy policy, Core core, Graph graph, String branch, 
             }
         }
         replace(snapshot.sources(), snapshot::hasRows, snapshot.manifest().rows());
+        replaceMigrations(snapshot.manifest().migrations(), Delta.ORIGIN);
+    }
+
+    void replaceMigrations(List<AppliedMigration> records, String actor) {
+        graph.replaceMigrations(policy, branch, records, actor);
     }
 
     private boolean takes(Schema schema) {

@@ -17,8 +17,8 @@ import java.util.Optional;
 import java.util.function.UnaryOperator;
 
 /**
- * The settings and the checkpoint of a clone. A move carries the settings as its state, because
- * each cell seals tokens with its own key.
+ * The settings and the checkpoint of a clone, and the pushes that an origin has received. A move
+ * carries the settings as its state, because each cell seals tokens with its own key.
  */
 record ClonePart(Core core) implements GraphPart, GraphPart.State, Staleness.Upstream {
     @Override
@@ -31,7 +31,14 @@ record ClonePart(Core core) implements GraphPart, GraphPart.State, Staleness.Ups
         return List.of(
                 KeyRange.single(Clone.CHECKPOINTS.key(graph.value())),
                 KeyRange.single(Clone.ANSWERS.key(graph.value())),
-                KeyRange.single(PushedBranch.RECORDS.key(graph.value())));
+                KeyRange.single(PushedBranch.RECORDS.key(graph.value())),
+                ReceivedPush.keys(graph),
+                StagedBranches.keys(graph));
+    }
+
+    @Override
+    public void branchDeleted(Transaction tx, GraphId graph, String branch, String actor) {
+        tx.delete(StagedBranches.key(graph, branch));
     }
 
     @Override

@@ -22,6 +22,7 @@ import dev.hedgerow.graph.ClonedGraphs;
 import dev.hedgerow.graph.Graph;
 import dev.hedgerow.kernel.GraphId;
 import dev.hedgerow.kernel.HedgerowException;
+import dev.hedgerow.reviews.Reviews;
 import dev.hedgerow.store.Reader;
 import dev.hedgerow.store.Transaction;
 import java.time.Duration;
@@ -42,6 +43,7 @@ public final class Clones implements Feature {
     private static final int DEPTH = 1_000;
 
     private final Core core;
+    private final Reviews reviews;
     private final Puller puller;
     private final KeyedLock<GraphId> pushes = new KeyedLock<>();
     private final Set<String> followed = ConcurrentHashMap.newKeySet();
@@ -51,11 +53,12 @@ public final class Clones implements Feature {
     /**
      * @param isManaged whether a program has opened this server's directory
      */
-    public Clones(Core core, boolean isManaged) {
+    public Clones(Core core, Reviews reviews, boolean isManaged) {
         this.core = core;
+        this.reviews = reviews;
         puller = new Puller(core, isManaged);
         core.staleness().add(new ClonePart(core));
-        core.operationResource().addGraphKinds("pull", "push");
+        core.operationResource().addGraphKinds("pull", "push", "receive-push");
     }
 
     @Override
@@ -66,6 +69,12 @@ public final class Clones implements Feature {
                 Route.replying(SourceEndpoints.PUSH_BRANCH, this::push)
                         .needs(Privilege.WRITE, PUSH)
                         .announced(),
+                Route.of(
+                                SourceEndpoints.RECEIVE_PUSH,
+                                (call, request) ->
+                                        PushReceiver.receive(core, reviews, call, request))
+                        .needs(Privilege.WRITE, PushReceiver.RECEIVE)
+                        .auditedByItself(),
                 Route.replying(SourceEndpoints.PULL_GRAPH, this::pull)
                         .needs(Privilege.WRITE, PULL)
                         .announced(
@@ -91,7 +100,10 @@ public final class Clones implements Feature {
                         new Chore(
                                 core.engine(),
                                 "replicas",
-                                List.of(Clone.ALL.range(), Clone.OBSOLETE.range()),
+                                List.of(
+                                        Clone.ALL.range(),
+                                        Clone.OBSOLETE.range(),
+                                        StagedBranches.ALL),
                                 Duration.ofSeconds(core.cluster().isPresent() ? 5 : 60),
                                 () -> {
                                     if (leads()) {
@@ -104,7 +116,9 @@ public final class Clones implements Feature {
                                                 });
                                         puller.purgeObsolete();
                                     }
-                                    return false;
+                                    return leads()
+                                            && new StagedBranches(core)
+                                                    .sweep(StagedBranches.ALL, Optional.empty());
                                 }));
     }
 

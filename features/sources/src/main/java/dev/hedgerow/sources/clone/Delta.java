@@ -1,13 +1,10 @@
 package dev.hedgerow.sources.clone;
 
-import dev.hedgerow.exports.Manifest;
 import dev.hedgerow.files.JsonRows;
 import dev.hedgerow.files.Row;
-import dev.hedgerow.files.SourceLocation;
 import dev.hedgerow.kernel.CommitTimestamp;
 import dev.hedgerow.schema.EntityType;
 import dev.hedgerow.schema.Schema;
-import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -15,48 +12,39 @@ import java.util.Map;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/** A commit of the origin, or a part of one, as in the change feed. */
+/**
+ * A commit of the origin, or a part of one, as in the change feed.
+ *
+ * @param author who wrote all its values, if that is known
+ */
 record Delta(
         CommitTimestamp commit,
         String actor,
-        String message,
-        Optional<String> schema,
+        Optional<String> author,
         boolean needsSnapshot,
-        List<Row> rows,
-        boolean isLast) {
+        Patch patch) {
     /** It is reserved, so an origin cannot speak for a local actor. */
     private static final String PREFIX = "origin:";
 
     static final String ORIGIN = PREFIX + "snapshot";
 
-    static List<Delta> page(Untrusted commits) {
-        return commits.items().stream().map(Delta::of).toList();
-    }
-
-    private static Delta of(Untrusted json) {
+    static Delta of(Untrusted json) {
         CommitTimestamp commit = json.get("commit").commit();
-        String place = commit.toString();
-        var rows = new ArrayList<Row>();
-        json.get("changes")
-                .items()
-                .forEach(each ->
-                        rows.add(
-                                JsonRows.read(
-                                        new SourceLocation(place, rows.size() + 1L),
-                                        each.members())));
-        String actor = json.get("actor").text(500);
         return new Delta(
                 commit,
-                actor.startsWith(PREFIX) ? actor : PREFIX + actor,
-                json.get("message").text(4_096),
-                json.find("schema").map(each -> each.text(Manifest.BYTES_MAX)),
+                actor(json.get("actor")),
+                json.find("author").map(Delta::actor),
                 json.get("needsSnapshot").as(Boolean.class),
-                rows,
-                json.get("last").as(Boolean.class));
+                Patch.of(json, commit.toString()));
+    }
+
+    private static String actor(Untrusted json) {
+        String actor = json.text(500);
+        return actor.startsWith(PREFIX) ? actor : PREFIX + actor;
     }
 
     boolean hasOnlyRows() {
-        return isLast && schema.isEmpty() && !needsSnapshot;
+        return patch.isLast() && patch.hasOnlyRows() && !needsSnapshot;
     }
 
     /** The net effect of consecutive commits that {@linkplain #hasOnlyRows have only rows}. */
@@ -64,7 +52,7 @@ record Delta(
         var last = new LinkedHashMap<List<?>, Row>();
         var inserted = new HashSet<List<?>>();
         for (Delta commit : commits) {
-            for (Row row : commit.rows()) {
+            for (Row row : commit.patch().rows()) {
                 if (row instanceof Row.BadRow) {
                     throw Untrusted.damaged("its feed has an invalid row");
                 }
@@ -86,11 +74,14 @@ record Delta(
         return new Delta(
                 commits.getLast().commit(),
                 PREFIX + "several",
-                "%d commits of the origin".formatted(commits.size()),
                 Optional.empty(),
                 false,
-                List.copyOf(last.values()),
-                true);
+                new Patch(
+                        "%d commits of the origin".formatted(commits.size()),
+                        Optional.empty(),
+                        Optional.empty(),
+                        List.copyOf(last.values()),
+                        true));
     }
 
     private static List<?> key(Row row, Schema schema) {

@@ -8,13 +8,12 @@ import dev.hedgerow.kernel.CommitTimestamp;
 import dev.hedgerow.kernel.Failure;
 import dev.hedgerow.kernel.HedgerowException;
 import dev.hedgerow.operations.State;
-import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
-import java.nio.ByteBuffer;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Iterator;
 import java.util.List;
@@ -28,8 +27,8 @@ import java.util.zip.GZIPInputStream;
 final class PublishedRemote implements Remote {
     private static final int ATTEMPTS = 3;
 
-    /** What a log file can expand to. */
-    private static final long LOG_BYTES_MAX = 1L << 30;
+    /** A page ends with the commit that reaches this size. */
+    private static final int PAGE_BYTES = 1 << 20;
 
     /** Opens the files beside a manifest. */
     interface Folder {
@@ -42,13 +41,8 @@ final class PublishedRemote implements Remote {
     private final List<LogFile> log;
     private CommitTimestamp position = CommitTimestamp.ZERO;
     private Iterator<LogFile> unread = Collections.emptyIterator();
-    private InputStream lines = InputStream.nullInputStream();
-
-    /** What has been read from {@link #lines} and is in no line yet. */
-    private final ByteBuffer buffer = ByteBuffer.allocate(1 << 16).limit(0);
-
+    private Optional<Lines> lines = Optional.empty();
     private boolean hasPosition;
-    private long expanded;
 
     PublishedRemote(Folder folder, Downloads downloads) {
         this.folder = folder;
@@ -86,7 +80,8 @@ final class PublishedRemote implements Remote {
                 published.filter(Publication::isRelease).isPresent(),
                 Optional.empty(),
                 new Untrusted(published.map(Publication::id).orElse("")).text(100),
-                published.map(Publication::sequence).orElse(0L));
+                published.map(Publication::sequence).orElse(0L),
+                manifest.settings());
     }
 
     @Override
@@ -114,61 +109,41 @@ final class PublishedRemote implements Remote {
 
     @Override
     public List<Delta> nextPage() {
+        var page = new ArrayList<Delta>();
         try {
-            while (true) {
-                byte[] line = line();
+            for (long bytes = 0; page.size() < ServerRemote.PAGE && bytes < PAGE_BYTES; ) {
+                byte[] line = lines.isPresent() ? lines.get().next() : new byte[0];
                 if (line.length > 0) {
-                    List<Delta> page = Delta.page(Untrusted.parse(line));
-                    hasPosition |= page.stream().anyMatch(each -> each.commit().equals(position));
-                    List<Delta> later =
-                            page.stream().filter(each -> each.commit().isAfter(position)).toList();
-                    if (!later.isEmpty() && !hasPosition) {
-                        throw HedgerowException.of(Failure.COMMIT_NOT_FOUND);
+                    downloads.reserve(bytes + line.length);
+                    Delta next = Delta.of(Untrusted.parse(line));
+                    hasPosition |= next.commit().equals(position);
+                    if (next.commit().isAfter(position)) {
+                        page.add(next);
+                        bytes += line.length;
                     }
-                    if (!later.isEmpty()) {
-                        return later;
-                    }
-                } else if (unread.hasNext()) {
-                    close();
-                    Manifest.File file = unread.next().file();
-                    Path copy = download("", file);
-                    file.verify(copy);
-                    // If the header is invalid, close() still finds the file.
-                    lines = Files.newInputStream(copy);
-                    lines = new GZIPInputStream(lines);
+                } else if (page.isEmpty() && unread.hasNext()) {
+                    open(unread.next().file());
                 } else {
-                    return List.of();
+                    break;
                 }
             }
         } catch (IOException e) {
             throw Downloads.unreachable(e);
         }
+        if (!page.isEmpty() && !hasPosition) {
+            throw HedgerowException.of(Failure.COMMIT_NOT_FOUND);
+        }
+        return page;
     }
 
-    /** The next line of the open file, with its line end; empty at the end. */
-    private byte[] line() throws IOException {
-        var line = new ByteArrayOutputStream();
-        boolean isComplete = false;
-        while (!isComplete && (buffer.hasRemaining() || refill())) {
-            int start = buffer.position();
-            while (!isComplete && buffer.hasRemaining()) {
-                isComplete = buffer.get() == '\n';
-            }
-            line.write(buffer.array(), start, buffer.position() - start);
-            downloads.reserve(line.size());
-        }
-        return line.toByteArray();
-    }
-
-    /** Returns false at the end of the open file. */
-    private boolean refill() throws IOException {
-        int count = lines.readNBytes(buffer.array(), 0, buffer.capacity());
-        buffer.position(0).limit(count);
-        expanded += count;
-        if (expanded > LOG_BYTES_MAX) {
-            throw Untrusted.damaged("a log file expands to more than 1 GiB");
-        }
-        return count > 0;
+    private void open(Manifest.File file) throws IOException {
+        close();
+        Path copy = download("", file);
+        file.verify(copy);
+        InputStream compressed = Files.newInputStream(copy);
+        // If the header is invalid, close() still finds the file.
+        lines = Optional.of(new Lines(compressed, downloads));
+        lines = Optional.of(new Lines(new GZIPInputStream(compressed), downloads));
     }
 
     /** A cut connection repeats only its own file. */
@@ -196,14 +171,7 @@ final class PublishedRemote implements Remote {
 
     @Override
     public void close() {
-        try {
-            lines.close();
-        } catch (IOException e) {
-            throw HedgerowException.ofFile(
-                    e, "Cannot close a change log file downloaded from the origin");
-        }
-        lines = InputStream.nullInputStream();
-        buffer.limit(0);
-        expanded = 0;
+        lines.ifPresent(Lines::close);
+        lines = Optional.empty();
     }
 }

@@ -3,6 +3,7 @@ package dev.hedgerow.sources.clone;
 import dev.hedgerow.api.Source;
 import dev.hedgerow.core.Core;
 import dev.hedgerow.core.access.Authorizer;
+import dev.hedgerow.core.catalog.GraphSettings;
 import dev.hedgerow.core.catalog.GraphViews;
 import dev.hedgerow.core.route.Progress;
 import dev.hedgerow.exports.ExportReader;
@@ -41,9 +42,6 @@ import java.util.function.Function;
 final class Pull {
     /** The prefix of temporary branches. */
     static final String STAGED = Authorizer.SOURCE_BRANCHES + "pull-";
-
-    /** The pages of one commit, which is 200 million rows. */
-    private static final int PARTS_MAX = 20_000;
 
     private static final int REPORTED_COMMITS = 100;
 
@@ -97,6 +95,11 @@ final class Pull {
         return graph;
     }
 
+    /** Stores the origin's settings, which belong to no commit. */
+    void adoptSettings(Transaction tx) {
+        GraphSettings.putOfOrigin(tx, graph.id(), remote.state().settings());
+    }
+
     Checkpoint checkpoint() {
         return checkpoint.orElseThrow();
     }
@@ -134,6 +137,7 @@ final class Pull {
         repairing(() -> {
             commit(
                     at,
+                    Optional.empty(),
                     policy ->
                             writer(policy, Branch.MAIN)
                                     .load(
@@ -142,6 +146,17 @@ final class Pull {
                                             Delta.ORIGIN,
                                             "snapshot of the origin",
                                             snapshot.manifest().rows()));
+            commit(
+                    at,
+                    Optional.empty(),
+                    policy -> {
+                        graph.replaceMigrations(
+                                policy,
+                                Branch.MAIN,
+                                snapshot.manifest().migrations(),
+                                Delta.ORIGIN);
+                        return Counts.NONE;
+                    });
             replay();
         });
     }
@@ -150,7 +165,7 @@ final class Pull {
     void follow() {
         repairing(this::replay);
         if (!checkpoint().publication().equals(remote.state().publication())) {
-            commit(checkpoint().commit(), _ -> Counts.NONE);
+            commit(checkpoint().commit(), Optional.empty(), _ -> Counts.NONE);
         }
     }
 
@@ -181,7 +196,8 @@ final class Pull {
                 Delta.ORIGIN,
                 "snapshot of the origin",
                 branch -> {
-                    branch.synchronize(snapshot);
+                    writer(CommitPolicy.ofPull(remote.state().head(), Optional.empty()), branch)
+                            .synchronize(snapshot);
                     applyAll(branch, commit(snapshot));
                 });
     }
@@ -206,18 +222,25 @@ final class Pull {
                 return;
             }
             Delta next = next(checkpoint().commit(), Branch.MAIN);
-            if (next.schema().isPresent()) {
-                staged(next.commit(), next.actor(), next.message(), branch -> apply(branch, next));
+            if (next.patch().hasOnlyRows()) {
+                commit(
+                        next.commit(),
+                        next.author(),
+                        policy -> apply(writer(policy, Branch.MAIN), next));
             } else {
-                commit(next.commit(), policy -> apply(writer(policy, Branch.MAIN), next));
+                staged(
+                        next.commit(),
+                        next.actor(),
+                        next.patch().message(),
+                        branch -> apply(branch, next));
             }
         }
     }
 
-    private void applyAll(BranchWriter branch, CommitTimestamp after) {
+    private void applyAll(String branch, CommitTimestamp after) {
         for (CommitTimestamp at = after; !at.equals(remote.state().head()); ) {
-            Delta next = next(at, branch.branch());
-            var _ = apply(branch, next);
+            Delta next = next(at, branch);
+            apply(branch, next);
             at = next.commit();
         }
     }
@@ -264,47 +287,33 @@ final class Pull {
         return unread.remove();
     }
 
+    /** Repeats a commit on a temporary branch, where blame finds its author. */
+    private void apply(String branch, Delta first) {
+        var _ = apply(writer(CommitPolicy.ofPull(first.commit(), first.author()), branch), first);
+    }
+
     private Counts apply(BranchWriter branch, Delta first) {
-        first.schema()
+        Patch patch = first.patch();
+        patch.schema()
                 .ifPresent(text ->
                         branch.changeSchema(
                                 Schemas.parse("the origin's schema", text), first.actor()));
+        patch.migrations().ifPresent(all -> branch.replaceMigrations(all, first.actor()));
+        Iterator<Row> rows =
+                patch.rows(() -> {
+                    Delta next = take();
+                    if (!next.commit().equals(first.commit())) {
+                        throw Untrusted.damaged(
+                                "the commit %s is incomplete".formatted(first.commit()));
+                    }
+                    return next.patch();
+                });
         return branch.load(
-                List.of(RowSource.of("feed", new Rows(first))),
+                List.of(RowSource.of("feed", rows)),
                 LoadRequest.Mode.MERGE,
                 first.actor(),
-                first.message(),
+                patch.message(),
                 0);
-    }
-
-    /** The rows of all parts of a commit, which are downloaded on demand. */
-    private final class Rows implements Iterator<Row> {
-        private Delta part;
-        private Iterator<Row> rows;
-        private int parts;
-
-        Rows(Delta first) {
-            part = first;
-            rows = first.rows().iterator();
-        }
-
-        @Override
-        public boolean hasNext() {
-            while (!rows.hasNext() && !part.isLast()) {
-                Delta next = take();
-                if (!next.commit().equals(part.commit()) || ++parts > PARTS_MAX) {
-                    throw Untrusted.damaged("the commit %s is incomplete".formatted(part.commit()));
-                }
-                part = next;
-                rows = next.rows().iterator();
-            }
-            return rows.hasNext();
-        }
-
-        @Override
-        public Row next() {
-            return rows.next();
-        }
     }
 
     /**
@@ -312,7 +321,10 @@ final class Pull {
      *
      * @param writes receives the policy for main
      */
-    private void commit(CommitTimestamp origin, Function<CommitPolicy, Counts> writes) {
+    private void commit(
+            CommitTimestamp origin,
+            Optional<String> author,
+            Function<CommitPolicy, Counts> writes) {
         Remote.State state = remote.state();
         boolean hasErasedData =
                 checkpoint
@@ -337,7 +349,7 @@ final class Pull {
                     ClonedGraphs.reached(tx, graph.id(), origin);
                     isRecorded.set(true);
                 };
-        counts = counts.plus(writes.apply(CommitPolicy.ofPull(origin).and(record)));
+        counts = counts.plus(writes.apply(CommitPolicy.ofPull(origin, author).and(record)));
         if (!isRecorded.get()) {
             // Nothing has changed, so there was no commit to join.
             core.store()
@@ -352,14 +364,15 @@ final class Pull {
 
     /** Shows several writes to readers as one commit. */
     private void staged(
-            CommitTimestamp origin, String actor, String message, Consumer<BranchWriter> writes) {
+            CommitTimestamp origin, String actor, String message, Consumer<String> writes) {
         String branch = STAGED + new Ids(core.environment()).body().toLowerCase(Locale.ROOT);
         var _ = graph.createBranch(CreateBranch.of(branch, Delta.ORIGIN));
         try {
             commit(
                     origin,
+                    Optional.empty(),
                     policy -> {
-                        writes.accept(writer(CommitPolicy.ofPull(origin), branch));
+                        writes.accept(branch);
                         return switch (graph.merge(
                                 policy,
                                 MergeRequest.of(branch, Branch.MAIN, actor).message(message),

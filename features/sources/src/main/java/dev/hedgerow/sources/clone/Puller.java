@@ -137,7 +137,7 @@ final class Puller {
         // An empty snapshot makes no commit, but a push needs one that names the origin's.
         CommitPolicy policy =
                 snapshot.manifest().rows() == 0
-                        ? CommitPolicy.ofPull(Pull.commit(snapshot))
+                        ? CommitPolicy.ofPull(Pull.commit(snapshot), Optional.empty())
                         : CommitPolicy.TRUSTED;
         Graph graph =
                 core.graphs()
@@ -167,6 +167,7 @@ final class Puller {
                         built.graph(),
                         tx -> {
                             Clone.ALL.put(tx, id, settings);
+                            built.adoptSettings(tx);
                             Clone.ANSWERS.put(
                                     tx,
                                     id,
@@ -254,7 +255,15 @@ final class Puller {
                 catchUp(pull, remote, from);
             }
             core.store()
-                    .transact(tx -> delayedErasure(tx, graph))
+                    .transact(tx -> {
+                        Checkpoint now = checkpoint(tx, graph);
+                        // A cache can have served an older manifest.
+                        if (now.commit().equals(remote.state().head())) {
+                            request.guard().accept(tx);
+                            pull.adoptSettings(tx);
+                        }
+                        return delayedErasure(tx, graph);
+                    })
                     .ifPresent(reason -> notes.add("The clone is not clean: " + reason + "."));
             pull.warm();
             return pull.report(downloads.bytes(), notes);

@@ -18,7 +18,7 @@ import java.util.Set;
  * @param branch the local name
  * @param sources the creation timestamps of the local branches whose commits it has
  * @param name in the origin
- * @param pending stored before its first request, so that the next push finishes it
+ * @param pending stored before its request, so that the next push finishes it
  */
 record PushedBranch(
         String branch,
@@ -38,30 +38,23 @@ record PushedBranch(
     /**
      * @param base the commit of the local main from which the review starts
      * @param commit the local one to push
-     * @param key the prefix of its idempotency keys
+     * @param key its idempotency key
+     * @param replaces whether it starts over instead of adding to the last round
      */
-    record Attempt(CommitTimestamp base, CommitTimestamp commit, String key, String message) {
-        /** The same with keys of its own. */
-        Attempt step(String name) {
-            return new Attempt(base, commit, key + "-" + name, message);
-        }
-    }
+    record Attempt(
+            CommitTimestamp base,
+            CommitTimestamp commit,
+            String key,
+            String message,
+            boolean replaces) {}
 
     /**
      * A push that has reached its review.
      *
      * @param copy the origin's commit with the rows of {@code commit}
-     * @param side the origin's branch that keeps {@code copy}, once others have changed the
-     *     review's
-     * @param createdAt tells the review's branch from a later one of that name
      */
     record Round(
-            CommitTimestamp base,
-            CommitTimestamp commit,
-            CommitTimestamp copy,
-            Optional<String> side,
-            String createdAt,
-            String review) {}
+            CommitTimestamp base, CommitTimestamp commit, CommitTimestamp copy, String review) {}
 
     PushedBranch with(Optional<Round> round, Optional<Attempt> attempt) {
         return new PushedBranch(branch, sources, graphId, name, round, attempt);

@@ -1,9 +1,13 @@
 package dev.hedgerow.sources.clone;
 
 import dev.hedgerow.exports.ExportReader;
+import dev.hedgerow.exports.Manifest;
+import dev.hedgerow.files.JsonTree;
 import dev.hedgerow.kernel.CommitTimestamp;
+import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /** An origin as one pull sees it. One thread uses it. */
 interface Remote extends AutoCloseable {
@@ -22,7 +26,31 @@ interface Remote extends AutoCloseable {
             boolean isRelease,
             Optional<String> seed,
             String publication,
-            long sequence) {}
+            long sequence,
+            Manifest.Settings settings) {
+        private static final int SETTINGS_MAX = 10_000;
+        private static final int NAME_MAX = 1_024;
+
+        public State {
+            List<String> names =
+                    Stream.of(
+                                    settings.captions().keySet(),
+                                    settings.captions().values(),
+                                    settings.datasets())
+                            .flatMap(Collection::stream)
+                            .toList();
+            if (names.size() > SETTINGS_MAX
+                    || !names.stream()
+                            .allMatch(each ->
+                                    each != null
+                                            && each.length() <= NAME_MAX
+                                            && JsonTree.isWellFormed(each))) {
+                throw Untrusted.damaged(
+                        "its captions and datasets must have at most %,d names of at most %,d characters"
+                                .formatted(SETTINGS_MAX, NAME_MAX));
+            }
+        }
+    }
 
     /** How a clone gets from its checkpoint to the head. */
     enum Way {

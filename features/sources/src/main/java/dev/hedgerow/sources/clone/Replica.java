@@ -4,6 +4,7 @@ import dev.hedgerow.api.Source;
 import dev.hedgerow.core.Core;
 import dev.hedgerow.core.access.Principal;
 import dev.hedgerow.core.access.Privilege;
+import dev.hedgerow.core.catalog.GraphSettings;
 import dev.hedgerow.core.route.Progress;
 import dev.hedgerow.core.route.ResponseFormats;
 import dev.hedgerow.graph.Graph;
@@ -125,7 +126,12 @@ final class Replica {
             boolean isBehind =
                     !state.head().equals(at.commit())
                             || state.epoch() != at.epoch()
-                            || !state.graphId().equals(at.graphId());
+                            || !state.graphId().equals(at.graphId())
+                            || !state.settings()
+                                    .equals(
+                                            core.store()
+                                                    .transact(
+                                                            tx -> GraphSettings.ofOrigin(tx, id)));
             if (!isBehind
                     && remote instanceof PublishedRemote published
                     && published.renewBy().filter(core.store().time()::isAfter).isPresent()) {

@@ -1,5 +1,10 @@
 package dev.hedgerow.sources.clone;
 
+import dev.hedgerow.api.Endpoint;
+import dev.hedgerow.api.RequestFormat;
+import dev.hedgerow.api.Source;
+import dev.hedgerow.api.SourceEndpoints;
+import dev.hedgerow.api.SourceEndpoints.ReceivePushRequest;
 import dev.hedgerow.egress.Location;
 import dev.hedgerow.egress.OutboundCall;
 import dev.hedgerow.exports.ExportReader;
@@ -26,7 +31,6 @@ import java.util.TreeMap;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipInputStream;
 import org.jspecify.annotations.Nullable;
-import tools.jackson.databind.json.JsonMapper;
 
 /** An origin on another server, read through its feed and its export. */
 final class ServerRemote implements Remote {
@@ -72,50 +76,32 @@ final class ServerRemote implements Remote {
     }
 
     /**
-     * Sends a request of a push.
+     * Sends the patches of a push.
      *
-     * @param path relative to the graph
-     * @param body JSON, or bytes of NDJSON
-     * @return empty if the object of a request without a body does not exist
+     * @param key makes a repetition return the first response
      */
-    Optional<Untrusted> send(
-            String method, String path, Optional<String> key, @Nullable Object body) {
-        URI url = URI.create(base).resolve(path);
-        var headers =
-                new TreeMap<>(
-                        Map.of(
-                                "Content-Type",
-                                body instanceof byte[]
-                                        ? "application/x-ndjson"
-                                        : "application/json"));
+    Source.Received push(ReceivePushRequest request, String key, byte[] patches) {
+        var endpoint = SourceEndpoints.RECEIVE_PUSH;
+        URI url = URI.create(base).resolve(new RequestFormat<>(endpoint).encode(request).target());
+        var headers = new TreeMap<>(Map.of("Content-Type", Endpoint.LINES, "Idempotency-Key", key));
         token.ifPresent(each -> headers.put("Authorization", "Bearer " + each));
-        key.ifPresent(each -> headers.put("Idempotency-Key", each));
         try (OutboundCall call = downloads.call(url, WRITE_MAX)) {
-            int status =
-                    call.send(
-                            method,
-                            url,
-                            headers,
-                            body == null
-                                    ? new byte[0]
-                                    : body instanceof byte[] lines
-                                            ? lines
-                                            : JsonMapper.shared().writeValueAsBytes(body));
+            int status = call.send(endpoint.method(), url, headers, patches);
             Untrusted answer = downloads.json(call.body());
-            if (status == 404 && body == null) {
-                return Optional.empty();
-            }
             if (status >= 300) {
                 throw rejection(status, answer);
             }
-            return Optional.of(answer);
+            return new Source.Received(
+                    answer.get("review").word(),
+                    answer.get("state").word(),
+                    answer.find("commit").map(each -> each.commit().toString()));
         } catch (IOException e) {
             throw Downloads.unreachable(e);
         }
     }
 
     /** Quotes the origin's problem, which has answered as a Hedgerow server before. */
-    static HedgerowException rejection(int status, Untrusted problem) {
+    private static HedgerowException rejection(int status, Untrusted problem) {
         String code = problem.get("code").text(40);
         var reasons = new ArrayList<String>();
         problem.find("detail")
@@ -128,7 +114,11 @@ final class ServerRemote implements Remote {
                                 .limit(3)
                                 .forEach(each -> reasons.add(each.get(text).as(String.class))));
         Failure failure =
-                status == 401 || status == 408 || status == 429 || status >= 500
+                status == 401
+                                || code.equals(Failure.LOCKED.code())
+                                || status == 408
+                                || status == 429
+                                || status >= 500
                         ? Failure.INPUT_OUTPUT
                         : REJECTIONS.stream()
                                 .filter(each -> each.code().equals(code))
@@ -159,7 +149,7 @@ final class ServerRemote implements Remote {
         return base.replaceFirst("/v1/graphs/", "/g/") + "reviews/" + review;
     }
 
-    Untrusted get(String path) {
+    private Untrusted get(String path) {
         try (InputStream body = downloads.get(URI.create(base + path), token)) {
             return downloads.json(body);
         } catch (IOException e) {
@@ -182,13 +172,25 @@ final class ServerRemote implements Remote {
                         release.isPresent(),
                         page.find("seed").map(each -> each.text(200)),
                         "",
-                        0);
+                        0,
+                        settings(page));
         if (state == null) {
             state = seen;
         } else if (!seen.graphId().equals(state.graphId()) || seen.epoch() != state.epoch()) {
             throw changed();
         }
         return page;
+    }
+
+    private static Manifest.Settings settings(Untrusted page) {
+        var captions = new TreeMap<String, String>();
+        page.get("captions")
+                .members()
+                .forEach((label, property) ->
+                        captions.put(label, new Untrusted(property).as(String.class)));
+        return new Manifest.Settings(
+                captions,
+                page.get("datasets").items().stream().map(each -> each.as(String.class)).toList());
     }
 
     private static HedgerowException changed() {
@@ -250,7 +252,7 @@ final class ServerRemote implements Remote {
                         "limit=%d&after=%s"
                                 .formatted(
                                         PAGE, URLEncoder.encode(position, StandardCharsets.UTF_8)));
-        List<Delta> commits = Delta.page(page.get("commits"));
+        List<Delta> commits = page.get("commits").items().stream().map(Delta::of).toList();
         String next = page.get("next").text(100);
         if (!commits.isEmpty() && next.equals(position)) {
             throw Untrusted.damaged("its feed does not advance");

@@ -12,8 +12,8 @@
  *       constraints.
  * </ol>
  *
- * <p>{@code Clones} has the routes, {@code Pull} and {@code Push} the protocols, and {@code Clone}
- * the stored row.
+ * <p>{@code Clones} has the routes, {@code Pull}, {@code Push} and {@code PushReceiver} the
+ * protocols, {@code Patch} the format of changes that they share, and {@code Clone} the stored row.
  */
 @NullMarked
 package dev.hedgerow.sources.clone;

@@ -37,6 +37,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.function.Consumer;
 
 /** Creates, lists and deletes the branches of a graph. */
 public final class Branches {
@@ -79,7 +80,7 @@ public final class Branches {
         new RowMapper(schema).all().forEach(type -> IndexBackfill.begin(tx, space, type));
     }
 
-    public Branch create(CreateBranch request, Branch.Quota quota) {
+    public Branch create(CreateBranch request, Branch.Quota quota, Consumer<Transaction> joined) {
         BranchName.checked(request.name());
         var options = graphContext.options(request.idempotencyKey());
         Outcome<BranchRecord> outcome =
@@ -89,6 +90,7 @@ public final class Branches {
                                 options,
                                 tx -> {
                                     admit(tx, request, quota);
+                                    joined.accept(tx);
                                     return create(tx, request);
                                 });
         return switch (outcome) {

@@ -15,10 +15,12 @@ import dev.hedgerow.graph.storage.CommitCodec.Chunk;
 import dev.hedgerow.graph.storage.ErasedRows;
 import dev.hedgerow.graph.storage.GraphContext;
 import dev.hedgerow.graph.storage.Layer;
+import dev.hedgerow.graph.storage.MigrationRecords;
 import dev.hedgerow.graph.storage.Ref.EdgeRef;
 import dev.hedgerow.graph.storage.Ref.NodeRef;
 import dev.hedgerow.graph.storage.RowMapper;
 import dev.hedgerow.graph.storage.Sizes;
+import dev.hedgerow.kernel.AppliedMigration;
 import dev.hedgerow.kernel.CommitTimestamp;
 import dev.hedgerow.kernel.Failure;
 import dev.hedgerow.kernel.HeapBudget;
@@ -47,6 +49,9 @@ public final class FeedReader {
      * token's share of the response memory as JSON, where a float takes five times as many bytes.
      */
     private static final long PAGE_BYTES = Math.min(4 << 20, HeapBudget.BODIES.bytes() / 32);
+
+    /** A migration record without its file name. */
+    private static final int RECORD_BYTES = 150;
 
     private final GraphContext context;
     private final BranchSnapshot view;
@@ -107,7 +112,7 @@ public final class FeedReader {
                             .formatted(commit));
         }
         Segment segment = view.layers().lineage().asOf(commit);
-        add(segment.name(), view.layers().space(segment), entry, from);
+        add(segment.name(), view.layers().space(segment), entry, from, false);
     }
 
     /** Inherited commits are older than the branch's own, so the logs are read in turn. */
@@ -124,7 +129,7 @@ public final class FeedReader {
                 if (isFull()) {
                     return;
                 }
-                add(segment.name(), layer.space(), entry, new Offset(epoch, 0, 0));
+                add(segment.name(), layer.space(), entry, new Offset(epoch, 0, 0), true);
             }
         }
     }
@@ -137,7 +142,7 @@ public final class FeedReader {
         return rows < rowsMax && bytes < PAGE_BYTES;
     }
 
-    private void add(String branch, BranchKeys space, Entry entry, Offset from) {
+    private void add(String branch, BranchKeys space, Entry entry, Offset from, boolean isFirst) {
         Commit commit = CommitCodec.decode(branch, entry);
         RowMapper mapper = context.rows(commit.schemaVersion());
         Optional<Feed.Migration> migration = migration(mapper.schema());
@@ -165,9 +170,27 @@ public final class FeedReader {
             }
         }
         charge(commit.message().length() + migration.map(each -> each.text().length()).orElse(0));
-        parts.add(new Feed.Part(commit, mapper.schema(), migration, changes, rest.isEmpty()));
+        parts.add(
+                new Feed.Part(
+                        commit,
+                        mapper.schema(),
+                        migration,
+                        isFirst ? records(commit) : Optional.empty(),
+                        changes,
+                        rest.isEmpty()));
         next = new Position(commit.id(), rest);
         schema = mapper.schema();
+    }
+
+    private Optional<List<AppliedMigration>> records(Commit commit) {
+        if (commit.counts().of(Schema.MIGRATION.name()).total() == 0) {
+            return Optional.empty();
+        }
+        try (var then = BranchSnapshot.open(context, new ViewAddress.AtCommit(commit.id()))) {
+            List<AppliedMigration> records = MigrationRecords.applied(then.layers());
+            records.forEach(each -> charge(RECORD_BYTES + each.file().length()));
+            return Optional.of(records);
+        }
     }
 
     private void charge(long size) {

@@ -270,7 +270,7 @@ public final class ValueOrigins implements AutoCloseable {
                                 merge.message(),
                                 merge.counts(),
                                 merge.schemaVersion(),
-                                merge.provenance()));
+                                merge.provenance().withAuthor(Optional.of(actor))));
     }
 
     private static Optional<CommitTimestamp> source(Commit commit) {

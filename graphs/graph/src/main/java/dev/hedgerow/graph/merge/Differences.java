@@ -51,7 +51,7 @@ public final class Differences {
             ViewAddress first, ViewAddress second, Difference.Selection selection) {
         try (var from = BranchSnapshot.open(graphContext, first);
                 var to = BranchSnapshot.open(graphContext, second)) {
-            var pair = new Pair(from, to, false);
+            var pair = new Pair(from, to, false, false);
             var page = new ChangePage(selection);
             var tally = new Counts.Tally();
             Ref ref = pair.nextRef(_ -> {});
@@ -80,11 +80,12 @@ public final class Differences {
         }
     }
 
-    /** See {@link dev.hedgerow.graph.Graph#candidates}. */
-    public Change.Cursor candidates(ViewAddress first, ViewAddress second) {
+    /** See {@code Graph.candidates} and {@code Graph.storedChanges}. */
+    public Change.Cursor candidates(
+            ViewAddress first, ViewAddress second, boolean showsRecreation) {
         var from = BranchSnapshot.open(graphContext, first);
         try {
-            return new Pair(from, BranchSnapshot.open(graphContext, second), true);
+            return new Pair(from, BranchSnapshot.open(graphContext, second), true, showsRecreation);
         } catch (RuntimeException | Error e) {
             from.close();
             throw e;
@@ -103,7 +104,10 @@ public final class Differences {
         /** Whether names count, so that rows with equal stored values can differ. */
         private final boolean byName;
 
-        Pair(BranchSnapshot from, BranchSnapshot to, boolean byName) {
+        private final boolean showsRecreation;
+
+        Pair(BranchSnapshot from, BranchSnapshot to, boolean byName, boolean showsRecreation) {
+            this.showsRecreation = showsRecreation;
             this.from = from;
             this.to = to;
             this.byName = byName;
@@ -160,10 +164,28 @@ public final class Differences {
 
         @Nullable Change compare(Ref ref) {
             Side old = side(from, before, ref);
-            Side now = side(to, after, ref).aligned(ref, old);
+            Side stored = side(to, after, ref);
+            Side now =
+                    showsRecreation && isRecreated(ref, old, stored)
+                            ? stored
+                            : stored.aligned(ref, old);
             return Objects.equals(old.values(), now.values()) && (!byName || old.values() == null)
                     ? null
                     : change(ref, old, now);
+        }
+
+        private boolean isRecreated(Ref ref, Side old, Side now) {
+            return old.values() != null
+                    && now.values() != null
+                    && after.of(ref).isOpen()
+                    && !new Incarnations(
+                                    _ -> null,
+                                    from.layers(),
+                                    to.layers(),
+                                    after,
+                                    Optional.empty(),
+                                    ref)
+                            .continues(now.values(), old.values());
         }
 
         @Override

@@ -156,7 +156,7 @@ final class Incarnations {
     /**
      * Whether a side still has the entity of the base. A row can be loaded without an incarnation.
      */
-    private boolean continues(Map<Integer, Object> side, Map<Integer, Object> base) {
+    boolean continues(Map<Integer, Object> side, Map<Integer, Object> base) {
         return incarnation(side).isEmpty() || isUnsettled(base) || areOne(base, side);
     }
 

@@ -12,11 +12,13 @@ import dev.hedgerow.graph.storage.IdempotencyRecord;
 import dev.hedgerow.kernel.CommitTimestamp;
 import dev.hedgerow.kernel.Failure;
 import dev.hedgerow.kernel.HedgerowException;
+import dev.hedgerow.schema.LabelRule;
 import dev.hedgerow.schema.Property.MergePolicy;
 import dev.hedgerow.schema.Schema;
 import dev.hedgerow.store.Store.Outcome;
 import dev.hedgerow.store.Transaction;
 import dev.hedgerow.store.TransactionOptions;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
@@ -128,6 +130,12 @@ final class MergeCommit {
             CommitTimestamp merged,
             SchemaMerge.Result schema,
             boolean keepsRows) {
+        List<String> authors = base.authors();
+        // A resolution or a policy can write values that no commit of the branch has.
+        Optional<String> author =
+                authors.size() == 1 && !settlesValues(request, schema.before())
+                        ? Optional.of(authors.getFirst())
+                        : Optional.empty();
         return new CommitCodec.Head(
                 request.actor(),
                 request.message().isEmpty() ? "merge " + request.from() : request.message(),
@@ -136,8 +144,8 @@ final class MergeCommit {
                 base.bringsThirdBranches()
                         || request.part().filter(part -> !part.without().isEmpty()).isPresent()
                         || (keepsRows && canKeepRows(request, schema.before())),
-                base.authors(),
-                request.provenance().withResolvers(resolvers(request)));
+                authors,
+                request.provenance().withResolvers(resolvers(request)).withAuthor(author));
     }
 
     /** Blame finds the value of a side on that side, so only the other choices need a record. */
@@ -166,8 +174,13 @@ final class MergeCommit {
 
     /** Whether resolutions or the schema can settle a conflict in favour of the branch. */
     private static boolean canKeepRows(MergeRequest request, Schema schema) {
+        return schema.isOpen() || settlesValues(request, schema);
+    }
+
+    private static boolean settlesValues(MergeRequest request, Schema schema) {
         return request.otherwise().isPresent()
-                || schema.isOpen()
+                || schema.labelRules().stream()
+                        .anyMatch(rule -> rule.kind() == LabelRule.Kind.MERGE_POLICY)
                 || !request.resolutions().isEmpty()
                 || Stream.concat(schema.nodes().stream(), schema.edges().stream())
                         .flatMap(type -> type.properties().stream())

@@ -180,11 +180,8 @@ public final class Merger {
                                 request.actor(),
                                 request.idempotencyKey())
                         .provenance(
-                                new Commit.Provenance(
-                                        Optional.empty(),
-                                        request.part().map(_ -> earlier.head()),
-                                        Map.of(),
-                                        Optional.empty()));
+                                Commit.Provenance.ofRestored(
+                                        request.part().map(_ -> earlier.head())));
         return new Task(
                 merge,
                 target ->

@@ -136,6 +136,15 @@ public final class BranchOverlay {
         return lineage.depth() > 0;
     }
 
+    /** Deletes an entry of the branch in a transaction. */
+    public void remove(Transaction tx, Key key) {
+        if (hasAncestors()) {
+            tx.put(key, TOMBSTONE);
+        } else {
+            tx.delete(key);
+        }
+    }
+
     public Optional<Entry> get(Function<BranchKeys, Key> key) {
         return topmost(key).filter(Layer::isRow);
     }

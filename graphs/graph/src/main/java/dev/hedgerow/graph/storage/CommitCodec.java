@@ -27,10 +27,10 @@ import org.jspecify.annotations.Nullable;
 /**
  * Encodes the log entries of commits. The value is {@code (actor, message, merge parent or null,
  * schema version, counts, changes, settled, authors)}, followed by {@code (review, restored commit,
- * origin's commit, (conflict, resolver)…)} if the commit has a {@link Provenance}. The changes are
- * bytes, which need not be decoded to list commits; or null, if they are in separate chunks; or the
- * timestamp at which the bulk load began that contains them. All forms are {@code (node or edge,
- * kind, type, key, key, …)…}.
+ * origin's commit, (conflict, resolver)…, author if known)} if the commit has a {@link Provenance}.
+ * The changes are bytes, which need not be decoded to list commits; or null, if they are in
+ * separate chunks; or the timestamp at which the bulk load began that contains them. All forms are
+ * {@code (node or edge, kind, type, key, key, …)…}.
  */
 public final class CommitCodec {
     /**
@@ -117,6 +117,7 @@ public final class CommitCodec {
             provenance
                     .resolvers()
                     .forEach((conflict, actor) -> parts.add(Tuple.of(conflict, actor)));
+            provenance.author().ifPresent(parts::add);
             fields.add(Tuple.ofAll(parts));
         }
         return Tuple.ofAll(fields);
@@ -124,14 +125,20 @@ public final class CommitCodec {
 
     private static Provenance provenance(Tuple parts) {
         var resolvers = new TreeMap<String, String>();
+        Optional<String> author = Optional.empty();
         for (int i = 3; i < parts.size(); i++) {
-            resolvers.put(parts.tuple(i).string(0), parts.tuple(i).string(1));
+            if (parts.get(i) instanceof Tuple each) {
+                resolvers.put(each.string(0), each.string(1));
+            } else {
+                author = Optional.of(parts.string(i));
+            }
         }
         return new Provenance(
                 parts.isNull(0) ? Optional.empty() : Optional.of(parts.string(0)),
                 parts.isNull(1) ? Optional.empty() : Optional.of(parts.stamp(1)),
                 resolvers,
-                parts.isNull(2) ? Optional.empty() : Optional.of(parts.stamp(2)));
+                parts.isNull(2) ? Optional.empty() : Optional.of(parts.stamp(2)),
+                author);
     }
 
     /** The actor of a commit, and those of the commits that it merges. */

@@ -1,7 +1,6 @@
 package dev.hedgerow.graph.storage;
 
 import dev.hedgerow.graph.Change;
-import dev.hedgerow.graph.Commit.Provenance;
 import dev.hedgerow.graph.CommitPolicy;
 import dev.hedgerow.graph.Counts;
 import dev.hedgerow.graph.storage.CommitCodec.ChangedKey;
@@ -64,7 +63,7 @@ public record CommitWriter(GraphContext context, Transaction tx, BranchKeys spac
                 GraphKeys.GRAPH,
                 space.commitTuple(),
                 CommitCodec.entry(
-                        policy.origin().map(Provenance::ofOrigin).map(head::with).orElse(head),
+                        policy.origin().map(head::with).orElse(head),
                         policy.migration().isEmpty() ? counts : counts.plus(ONE_MIGRATION),
                         changes));
         tx.putVersionstamped(GraphKeys.GRAPH, space.headTuple(), Tuple.of(Tuple.COMMIT_STAMP));

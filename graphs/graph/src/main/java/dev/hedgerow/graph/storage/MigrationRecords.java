@@ -1,8 +1,11 @@
 package dev.hedgerow.graph.storage;
 
+import dev.hedgerow.graph.Change;
 import dev.hedgerow.graph.CommitPolicy;
 import dev.hedgerow.graph.Counts;
 import dev.hedgerow.graph.Migration;
+import dev.hedgerow.graph.storage.CommitCodec.ChangedKey;
+import dev.hedgerow.kernel.AppliedMigration;
 import dev.hedgerow.kernel.Failure;
 import dev.hedgerow.kernel.HedgerowException;
 import dev.hedgerow.kernel.Ids;
@@ -14,6 +17,8 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
 
 /**
  * The migrations that a branch has had, as rows of a hidden type (decision 0162). {@link
@@ -35,6 +40,22 @@ public final class MigrationRecords {
         var all = new ArrayList<Migration>();
         for (Reader.Entry row : state.scan(space -> space.rows(Schema.MIGRATION))) {
             all.add(decode(GraphKeys.node(row.key()), CODEC.decode(row.value())));
+        }
+        return all;
+    }
+
+    /** The same with all that is stored of them. */
+    public static List<AppliedMigration> applied(BranchOverlay state) {
+        var all = new ArrayList<AppliedMigration>();
+        for (Reader.Entry row : state.scan(space -> space.rows(Schema.MIGRATION))) {
+            Map<Integer, Object> values = CODEC.decode(row.value());
+            Migration each = decode(GraphKeys.node(row.key()), values);
+            all.add(
+                    new AppliedMigration(
+                            each.number(),
+                            each.file(),
+                            each.checksum(),
+                            Optional.ofNullable((String) values.get(EXECUTION))));
         }
         return all;
     }
@@ -64,16 +85,79 @@ public final class MigrationRecords {
                     "Another commit has changed the applied migrations of '%s' concurrently: apply the directory again"
                             .formatted(now.name()));
         }
+        // Two branches that have both executed it must conflict, or their merge has its rows twice.
+        Optional<String> execution =
+                Optional.of(counts)
+                        .filter(each -> each.total() > 0)
+                        .map(_ -> new Ids(context.environment()).body());
+        tx.add(space.count(Schema.MIGRATION.number()), 1);
+        return put(tx, space, next, execution);
+    }
+
+    private static Ref put(
+            Transaction tx, BranchKeys space, Migration migration, Optional<String> execution) {
         var values =
-                new HashMap<Integer, Object>(Map.of(FILE, next.file(), CHECKSUM, next.checksum()));
-        if (counts.total() > 0) {
-            // Two branches that have both executed it must conflict, or their merge has its rows
-            // twice.
-            values.put(EXECUTION, new Ids(context.environment()).body());
+                new HashMap<Integer, Object>(
+                        Map.of(FILE, migration.file(), CHECKSUM, migration.checksum()));
+        execution.ifPresent(id -> values.put(EXECUTION, id));
+        tx.put(space.row(ref(migration.number())), CODEC.encode(values));
+        return ref(migration.number());
+    }
+
+    private static Ref ref(long number) {
+        return new Ref.NodeRef(Schema.MIGRATION.number(), Tuple.of(number));
+    }
+
+    /** See {@code Graph.replaceMigrations}. Returns whether they were different. */
+    public static boolean replace(
+            Transaction tx,
+            GraphContext context,
+            String branch,
+            List<AppliedMigration> records,
+            String actor) {
+        if (records.size() > AppliedMigration.MAX
+                || records.stream().map(AppliedMigration::number).distinct().count()
+                        < records.size()) {
+            throw HedgerowException.of(
+                    Failure.INVALID_REQUEST,
+                    "A branch must have at most %,d migration records, each with its own number, got %,d"
+                            .formatted(AppliedMigration.MAX, records.size()));
         }
-        var ref = new Ref.NodeRef(Schema.MIGRATION.number(), Tuple.of(next.number()));
-        tx.put(space.row(ref), CODEC.encode(values));
-        tx.add(space.count(ref.type()), 1);
-        return ref;
+        BranchRecord now = BranchRecord.read(tx, context.id(), branch);
+        BranchOverlay state = BranchOverlay.of(context, now, tx);
+        var stale = new TreeMap<Long, AppliedMigration>();
+        applied(state).forEach(each -> stale.put(each.number(), each));
+        tx.add(state.space().count(Schema.MIGRATION.number()), records.size() - stale.size());
+        var changed = new ArrayList<ChangedKey>();
+        for (AppliedMigration each : records) {
+            AppliedMigration old = stale.remove(each.number());
+            if (!each.equals(old)) {
+                Ref ref =
+                        put(
+                                tx,
+                                state.space(),
+                                new Migration(each.number(), each.file(), each.checksum()),
+                                each.execution());
+                changed.add(
+                        new ChangedKey(
+                                old == null ? Change.Kind.INSERTED : Change.Kind.UPDATED, ref));
+            }
+        }
+        for (long number : stale.keySet()) {
+            state.remove(tx, state.space().row(ref(number)));
+            changed.add(new ChangedKey(Change.Kind.DELETED, ref(number)));
+        }
+        if (!changed.isEmpty()) {
+            var tally = new Counts.Tally();
+            changed.forEach(each -> tally.add(Schema.MIGRATION.name(), each.kind()));
+            var head =
+                    new CommitCodec.Head(
+                            actor,
+                            "record applied migrations",
+                            Optional.empty(),
+                            now.schemaVersion());
+            new CommitWriter(context, tx, state.space()).write(head, tally.counts(), changed);
+        }
+        return !changed.isEmpty();
     }
 }

@@ -48,7 +48,7 @@ final class ChangeSetWriter {
                 if (entry.isNew()) {
                     tx.put(branchOverlay.space().incoming(edge), BranchOverlay.PRESENT);
                 } else if (entry.isGone()) {
-                    remove(tx, branchOverlay, branchOverlay.space().incoming(edge));
+                    branchOverlay.remove(tx, branchOverlay.space().incoming(edge));
                 }
             }
         }
@@ -58,7 +58,7 @@ final class ChangeSetWriter {
     private void put(StagedEntity entry, Key key) {
         var after = entry.after();
         if (after == null) {
-            remove(tx, branchOverlay, key);
+            branchOverlay.remove(tx, key);
         } else {
             tx.put(key, stored(entry, after));
         }
@@ -87,7 +87,7 @@ final class ChangeSetWriter {
             Optional<Tuple> after = type.indexEntry(index, ref, entry.after());
             if (!before.equals(after)) {
                 before.ifPresent(place ->
-                        remove(tx, branchOverlay, branchOverlay.space().index(ref.type(), place)));
+                        branchOverlay.remove(tx, branchOverlay.space().index(ref.type(), place)));
                 after.ifPresent(place ->
                         tx.put(
                                 branchOverlay.space().index(ref.type(), place),
@@ -102,14 +102,5 @@ final class ChangeSetWriter {
 
     Counts counts() {
         return tally.counts();
-    }
-
-    /** Deletes an entry. On a branch with ancestors, a lower layer can still have it. */
-    static void remove(Transaction tx, BranchOverlay branchOverlay, Key key) {
-        if (branchOverlay.hasAncestors()) {
-            tx.put(key, BranchOverlay.TOMBSTONE);
-        } else {
-            tx.delete(key);
-        }
     }
 }

@@ -164,7 +164,7 @@ public final class Uniqueness {
     void write(Transaction tx) {
         released.forEach((key, _) -> {
             if (!claimed.containsKey(key)) {
-                ChangeSetWriter.remove(tx, branchOverlay, key);
+                branchOverlay.remove(tx, key);
             }
         });
         claimed.forEach((key, claim) -> tx.put(key, claim.entry().ref().tuple()));

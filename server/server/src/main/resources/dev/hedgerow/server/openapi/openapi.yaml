@@ -362,7 +362,6 @@ paths:
         - {name: mode, in: query, schema: {type: string, enum: [merge, replace, insert, sync], default: merge}}
         - {name: dryRun, in: query, schema: {type: boolean, default: false}}
         - {name: timeZone, in: query, description: "The time zone of the times without an offset, such as `Europe/Berlin` or `UTC`. Default: such times are rejected.", schema: {type: string}}
-        - {name: fromClone, in: query, description: "Whether the ids in the NDJSON rows are those of a clone. One that the caller cannot choose is replaced with a hash, the same one in each load.", schema: {type: boolean, default: false}}
         - {$ref: "#/components/parameters/idempotencyKey"}
       requestBody: {required: true, content: {"multipart/form-data": {schema: {$ref: "#/components/schemas/LoadForm"}}, "application/x-ndjson": {schema: {$ref: "#/components/schemas/Row"}}}}
       responses:
@@ -1558,6 +1557,23 @@ paths:
       responses:
         "200": {description: "With `Accept: text/event-stream` the response is a stream of `progress` events. The last event has the result (`written`) or is a `problem`.", content: {"application/json": {schema: {$ref: "#/components/schemas/Pushed"}}, "text/event-stream": {schema: {$ref: "#/components/schemas/Progress"}}}}
         default: {$ref: "#/components/responses/problem"}
+  /v1/graphs/{graph}/pushes:
+    post:
+      tags: [Source]
+      operationId: receivePush
+      x-stability: preview
+      description: "What the server of a clone sends to the origin for a push. Creates a branch, commits the patches as the caller and opens a review, or adds them to the review of an earlier push. It needs the rights for these steps, and leaves no branch behind if it fails. An id that the caller cannot choose is replaced with a hash, the same one in each push."
+      parameters:
+        - {name: graph, in: path, required: true, description: "The name or id of a graph", schema: {type: string}}
+        - {name: branch, in: query, required: true, schema: {type: string}}
+        - {name: base, in: query, required: true, description: "The commit to which the patches apply: for a further push to a review, the `commit` of the previous response", schema: {type: string}}
+        - {name: review, in: query, description: "The review of the earlier pushes", schema: {type: string}}
+        - {name: replace, in: query, description: "Whether to close that review, delete its branch, and start over", schema: {type: boolean, default: false}}
+        - {$ref: "#/components/parameters/idempotencyKey"}
+      requestBody: {required: true, content: {"application/x-ndjson": {schema: {$ref: "#/components/schemas/Patch"}}}}
+      responses:
+        "200": {description: Success, content: {"application/json": {schema: {$ref: "#/components/schemas/ReceivedPush"}}}}
+        default: {$ref: "#/components/responses/problem"}
   /v1/graphs/{graph}/storage:
     get:
       tags: [Storage]
@@ -1670,6 +1686,29 @@ paths:
         - {name: graph, in: path, required: true, description: "The name or id of a graph", schema: {type: string}}
         - {$ref: "#/components/parameters/idempotencyKey"}
       requestBody: {required: true, content: {"application/json": {schema: {$ref: "#/components/schemas/Publish"}}}}
+      responses:
+        "202": {description: "An operation does the work", content: {"application/json": {schema: {$ref: "#/components/schemas/Operation"}}}}
+        default: {$ref: "#/components/responses/problem"}
+  /v1/graphs/{graph}/publications:
+    get:
+      tags: [Archive]
+      operationId: listPublications
+      x-stability: preview
+      description: "The locations to which the graph was published. Requires the right to administer."
+      parameters:
+        - {name: graph, in: path, required: true, description: "The name or id of a graph", schema: {type: string}}
+      responses:
+        "200": {description: Success, content: {"application/json": {schema: {$ref: "#/components/schemas/Publications"}}}}
+        default: {$ref: "#/components/responses/problem"}
+    delete:
+      tags: [Archive]
+      operationId: removePublication
+      x-stability: preview
+      description: "Removes the schedule of a publication, and starts an operation that deletes the files that it has written. Requires the right to administer. Its output has `to`, the number of deleted `files`, and a `note` if it has left them to another publisher."
+      parameters:
+        - {name: graph, in: path, required: true, description: "The name or id of a graph", schema: {type: string}}
+        - {name: location, in: query, required: true, schema: {type: string}}
+        - {$ref: "#/components/parameters/idempotencyKey"}
       responses:
         "202": {description: "An operation does the work", content: {"application/json": {schema: {$ref: "#/components/schemas/Operation"}}}}
         default: {$ref: "#/components/responses/problem"}
@@ -2643,6 +2682,16 @@ components:
         allowProtected: {type: boolean, description: "Whether it may commit to a protected main"}
         replace: {type: boolean, description: "Whether it replaces a source, and the rows of existing types"}
       additionalProperties: false
+    AppliedMigration:
+      description: "The record that a branch has had a migration, so that `apply` skips its file."
+      type: object
+      required: [number, file, checksum]
+      properties:
+        number: {type: integer}
+        file: {type: string, description: "The name of the migration's file"}
+        checksum: {type: string, description: "The SHA-256 of its text, in hexadecimal"}
+        execution: {type: string, description: "A random id, if it has changed rows. Branches that have executed it separately conflict in a merge."}
+      additionalProperties: false
     ApplyPolicy:
       description: "A request to replace the policy."
       type: object
@@ -3375,9 +3424,11 @@ components:
         commit: {type: string}
         at: {type: string, format: date-time}
         actor: {type: string}
+        author: {type: string, description: "Who wrote all its values. It differs from the actor in a merge, and is absent if several did or it is unknown."}
         message: {type: string}
         schema: {type: string, description: "The text of the new schema, with `@rename_from` for what the commit renames. Only the first part of a commit that creates the graph or changes its schema has it."}
         needsSnapshot: {type: boolean, description: "True in the first part of a commit that changes values which neither its schema nor its changes express, as a conversion does. Export this or a later commit, and continue after that one."}
+        migrations: {type: array, items: {$ref: "#/components/schemas/AppliedMigration"}, description: "All migration records after the commit. Only the first part of a commit that changes them has them."}
         changes: {type: array, items: {$ref: "#/components/schemas/Row"}, description: "Rows as a load reads them, with the `op` `insert`, `upsert` for a changed row with all its values, or `delete`"}
         last: {type: boolean, description: "False if the commit continues on the next page"}
     Diff:
@@ -3490,7 +3541,7 @@ components:
     Feed:
       description: "A page of the change feed. Take a new snapshot if `graphId` or `epoch` differs from the previous page."
       type: object
-      required: [graph, graphId, branch, epoch, head, commits, next]
+      required: [graph, graphId, branch, epoch, head, commits, next, captions, datasets]
       properties:
         graph: {type: string}
         graphId: {type: string, description: "The id of the graph, which differs if another graph has taken its name"}
@@ -3501,6 +3552,8 @@ components:
         commits: {type: array, items: {$ref: "#/components/schemas/Delta"}, description: "Oldest first; empty if there is no commit after the position"}
         next: {type: string, description: "The `after` of the next request"}
         seed: {type: string, description: "The seed from which an open graph derives ids; only for callers who may write"}
+        captions: {type: object, additionalProperties: {type: string}, description: "By label, the property that names its nodes now. They belong to no commit."}
+        datasets: {type: array, items: {type: string}, description: "The names of the branch's datasets now. Their baselines are not in the feed."}
     FileChoice:
       description: "Import options for a file."
       type: object
@@ -4252,6 +4305,17 @@ components:
         property: {type: string}
         text: {type: string}
         matches: {type: array, items: {type: array, items: {type: integer}}, description: "The start and the end of each matching word in `text`, in UTF-16 units"}
+    Patch:
+      description: "A `Delta` without the fields that only an origin can state, as a push sends it. Its author is the caller."
+      type: object
+      required: [message, changes, last]
+      properties:
+        message: {type: string, description: "That of the first patch is the message for the review"}
+        schema: {type: string}
+        migrations: {type: array, items: {$ref: "#/components/schemas/AppliedMigration"}}
+        changes: {type: array, items: {$ref: "#/components/schemas/Row"}, description: "Strict rows: `insert`, `delete`, or `update` with the changed values. New nodes come before their relationships."}
+        last: {type: boolean, description: "False if the commit continues in the next patch"}
+      additionalProperties: false
     Pick:
       description: "A request to revert or to cherry-pick one commit. In conflicts, `ours` is the branch, and `theirs` what the request would set."
       type: object
@@ -4450,6 +4514,21 @@ components:
         cell: {type: string}
         snapshots: {type: array, items: {$ref: "#/components/schemas/VolumeSnapshot"}}
         lastOperation: {$ref: "#/components/schemas/Operation"}
+    Publication:
+      description: "A location to which a graph was published."
+      type: object
+      required: [location]
+      properties:
+        location: {type: string}
+        commit: {type: string, description: "The one that was published last; absent before the first run has succeeded, and after a withdrawal"}
+        everyMs: {type: integer, description: "The interval of its schedule, if it has one"}
+        withdrawn: {type: string, description: "Why an erasure has deleted its files. Publishing again restores it."}
+    Publications:
+      description: "At most 10 publications, ordered by location."
+      type: object
+      required: [publications]
+      properties:
+        publications: {type: array, items: {$ref: "#/components/schemas/Publication"}}
     Publish:
       description: "A request to publish a graph."
       type: object
@@ -4493,14 +4572,13 @@ components:
     Pushed:
       description: "The origin's review after a push."
       type: object
-      required: [branch, review, state, url, rows, notes]
+      required: [branch, review, state, url, rows]
       properties:
         branch: {type: string, description: "Its name in the origin"}
         review: {type: string}
         state: {type: string, description: "`merged` if a rule has merged it at once"}
         url: {type: string, description: "Its page in the origin's console"}
         rows: {type: integer, description: "The number of changes that this push has sent"}
-        notes: {type: array, items: {type: string}}
     PutSchedule:
       description: "A request to run an action regularly, with either an interval or a cron expression."
       type: object
@@ -4655,6 +4733,14 @@ components:
         moreLinks: {type: integer, description: "A lower bound of the number of others"}
         notices: {type: array, items: {$ref: "#/components/schemas/ReviewEvent"}}
         warnings: {type: array, items: {type: string}}
+    ReceivedPush:
+      description: "The origin's response to a push."
+      type: object
+      required: [review, state]
+      properties:
+        review: {type: string}
+        state: {type: string, enum: [open, changes_requested, merged, closed], description: "That of the review; `merged` if a rule has merged it at once"}
+        commit: {type: string, description: "The `base` of the next push. It is absent if the review had ended, so that nothing was written."}
     Reconcile:
       description: "A request to compare registry, cells and volumes."
       type: object

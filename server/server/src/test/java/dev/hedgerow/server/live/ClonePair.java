@@ -150,6 +150,15 @@ public record ClonePair(LiveServer origin, LiveServer local, String name, Kind k
         }
     }
 
+    /** Applies a directory whose only migration multiplies a property by 100. */
+    public void migrate(LiveServer server, String branch) {
+        var files = Map.of("1_cents.cypher", "MATCH (i:Item) SET i.n = i.n * 100");
+        done(
+                server,
+                server.post(
+                        "/v1/schema/apply", Map.of("graphs", name, "files", files, "on", branch)));
+    }
+
     /** Erases an item in the origin. */
     public void erase(int k) {
         JsonNode key =

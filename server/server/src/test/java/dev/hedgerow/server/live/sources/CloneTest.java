@@ -21,6 +21,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterAll;
@@ -311,6 +312,137 @@ final class CloneTest {
                 origin.post("/v1/tokens", Map.of("name", "r", "right", "read")).text("token");
         assertThat(ok(origin.ask(reader, "GET", pair.path("/feed"), null)).json().has("seed"))
                 .isFalse();
+    }
+
+    @ParameterizedTest
+    @EnumSource
+    void migrationRecordsArriveBySnapshotAndLogAndLeaveByARevert(Kind kind) {
+        ClonePair pair = cloned(kind);
+        String before = pair.write("MATCH (i:Item) SET i.n = 4");
+        pair.migrate(origin, "main");
+        pair.pulled();
+        assertThat(priceAfterMigration(pair, "by-log")).isEqualTo("[[400]]");
+
+        ok(origin.post(pair.path("/revert-to"), Map.of("at", before)));
+        pair.pulled();
+        assertThat(pair.rows("main", "MATCH (i:Item {k: 1}) RETURN i.n")).isEqualTo("[[4]]");
+        assertThat(priceAfterMigration(pair, "reverted")).isEqualTo("[[400]]");
+
+        pair.migrate(origin, "main");
+        ok(pair.pull(Map.of("reset", true)));
+        assertThat(priceAfterMigration(pair, "by-reset")).isEqualTo("[[400]]");
+
+        done(local, local.delete(pair.path("")));
+        ok(pair.cloneWith(kind.isPublished() ? Map.of() : Map.of("depth", 0)));
+        ok(local.delete(pair.path("/source")));
+        pair.migrate(local, "main");
+        assertThat(pair.rows("main", "MATCH (i:Item {k: 1}) RETURN i.n")).isEqualTo("[[400]]");
+    }
+
+    private static String priceAfterMigration(ClonePair pair, String branch) {
+        ok(local.post(pair.path("/branches"), Map.of("name", branch)));
+        pair.migrate(local, branch);
+        return pair.rows(branch, "MATCH (i:Item {k: 1}) RETURN i.n");
+    }
+
+    @ParameterizedTest
+    @EnumSource
+    void blameNamesTheAuthorOfAMergedValueOrNobody(Kind kind) {
+        ClonePair pair = cloned(kind);
+        String query = "MATCH (i:Item {k: %d}) SET i.name = 'by %s'";
+        Map<String, String> tokens = new TreeMap<>();
+        for (String user : List.of("ada", "ben")) {
+            tokens.put(
+                    user,
+                    origin.post("/v1/tokens", Map.of("name", user, "right", "write"))
+                            .text("token"));
+        }
+        for (String branch : List.of("one", "both")) {
+            ok(origin.post(pair.path("/branches"), Map.of("name", branch)));
+        }
+        ok(
+                origin.cypher(
+                        tokens.getOrDefault("ada", ""),
+                        pair.name(),
+                        "one",
+                        query.formatted(1, "ada")));
+        ok(
+                origin.cypher(
+                        tokens.getOrDefault("ada", ""),
+                        pair.name(),
+                        "both",
+                        query.formatted(2, "ada")));
+        ok(
+                origin.cypher(
+                        tokens.getOrDefault("ben", ""),
+                        pair.name(),
+                        "both",
+                        query.formatted(3, "ben")));
+        for (String branch : List.of("one", "both")) {
+            ok(origin.post(pair.path("/merge"), Map.of("from", branch)));
+        }
+        pair.pulled();
+
+        String authors =
+                "MATCH (i:Item) CALL (i) { CALL hedgerow.history(i) YIELD blame RETURN blame.name.author AS author LIMIT 1 } RETURN author ORDER BY i.k";
+        assertThat(pair.rows("main", authors)).isEqualTo("[[\"origin:ada\"],[null],[null]]");
+    }
+
+    @ParameterizedTest
+    @EnumSource(names = {"TYPED", "OPEN_PUBLISHED"})
+    void captionsFollowTheOriginAlsoWithoutACommit(Kind kind) {
+        ClonePair pair = ClonePair.create(origin, local, kind);
+        ok(origin.post(pair.path("/rules"), Map.of("captions", Map.of("Item", "n"))));
+        ok(pair.cloneWith(Map.of()));
+        assertThat(local.get(pair.path("/rules")).json().get("captions"))
+                .hasToString("{\"Item\":\"n\"}");
+
+        ok(
+                origin.post(
+                        pair.path("/rules"),
+                        "{\"captions\": {\"Item\": null, \"Note\": \"text\"}}"));
+        pair.pulled();
+
+        assertThat(local.get(pair.path("/rules")).json().get("captions"))
+                .hasToString("{\"Note\":\"text\"}");
+        assertThat(local.post(pair.path("/rules"), Map.of("captions", Map.of("Item", "k"))).code())
+                .isEqualTo("wrong_state");
+    }
+
+    @Test
+    void importThatNeedsTheOriginsBaselineIsRejected() {
+        ClonePair pair = ClonePair.create(origin, local, Kind.OPEN);
+        ok(imported(origin, pair, "main", false));
+        pair.write("MATCH (t:Town {town_id: 2}) DELETE t");
+        ok(pair.cloneWith(Map.of()));
+        ok(local.post(pair.path("/branches"), Map.of("name", "mine")));
+        assertThat(imported(local, pair, "mine", false).body()).contains("Import into the origin");
+
+        ok(local.delete(pair.path("/source")));
+
+        assertThat(imported(local, pair, "main", false).body())
+                .contains("lacks the dataset's baseline");
+        assertThat(pair.rows("main", "MATCH (t:Town) RETURN count(t)")).isEqualTo("[[1]]");
+        ok(imported(local, pair, "main", true));
+        ok(imported(local, pair, "main", false));
+    }
+
+    private static Answer imported(
+            LiveServer server, ClonePair pair, String branch, boolean overwrites) {
+        String path = "/v1/imports/of-" + pair.name();
+        ok(
+                server.ask(
+                        server.token(),
+                        "PUT",
+                        path + "/files/towns.csv",
+                        "town_id,name\n1,Ulm\n2,Hof\n"));
+        ok(server.post(path + "/proposal", Map.of("graph", pair.name(), "on", branch)));
+        Answer answer =
+                server.post(
+                        path + "/load",
+                        Map.of("graph", pair.name(), "on", branch, "overwrite", overwrites));
+        ok(server.delete(path));
+        return answer;
     }
 
     @LongTier

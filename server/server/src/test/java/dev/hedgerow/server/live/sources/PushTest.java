@@ -1,5 +1,6 @@
 package dev.hedgerow.server.live.sources;
 
+import static dev.hedgerow.server.live.GraphTour.await;
 import static dev.hedgerow.server.live.GraphTour.ok;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -24,7 +25,10 @@ import java.util.Optional;
 import java.util.Random;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -33,6 +37,7 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.ValueSource;
 import tools.jackson.databind.JsonNode;
 
 /** Pushes with a token that is restricted to some branches. */
@@ -268,7 +273,7 @@ final class PushTest {
 
     @ParameterizedTest
     @EnumSource(names = {"TYPED", "OPEN"})
-    void lostAnswerOfEachWriteGivesEachChangeOnceAndOneReview(Kind kind, @TempDir Path own)
+    void lostAnswerGivesEachChangeOnceAndOneReview(Kind kind, @TempDir Path own)
             throws IOException {
         Set<String> seen = ConcurrentHashMap.newKeySet();
         String token = String.valueOf(as("mia").get("token"));
@@ -334,7 +339,7 @@ final class PushTest {
                 assertThat(rows(origin, pair.name(), "mia/a"))
                         .isEqualTo(rows(reader, pair.name(), "mia/a"));
             }
-            assertThat(seen).hasSize(kind.isOpen() ? 8 : 7);
+            assertThat(seen).hasSize(2);
             assertThat(origin.get(pair.path("/branches")).json().get("branches")).hasSize(2);
         } finally {
             proxy.stop(0);
@@ -409,5 +414,121 @@ final class PushTest {
         assertThat(rows(origin, pair.name(), "main").toString())
                 .contains("better")
                 .doesNotContain("unwanted");
+    }
+
+    private static Answer receive(LiveServer server, ClonePair pair, String patches) {
+        String base = server.get(pair.path("/branches/main")).text("commit");
+        return server.post(
+                pair.path("/pushes?branch=raw&base=" + base),
+                patches.replace('\'', '"'),
+                "Content-Type",
+                "application/x-ndjson");
+    }
+
+    private static String insertion(int k, boolean isLast) {
+        return "{'message': '', 'last': %s, 'changes': [{'op': 'insert', 'type': 'Item', 'data': {'k': %d}}]}\n"
+                .formatted(isLast, k);
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "{'message': '', 'last': true, 'changes': [], 'actor': 'boss'}",
+                "{'message': '', 'last': true, 'changes': [], 'captions': {'Item': 'n'}}",
+                "{'message': '', 'last': true, 'changes': [], 'migrations': [{'number': 1, 'file': 'a b', 'checksum': ''}]}",
+                "{'message': '', 'last': false, 'changes': []}",
+                "{'message': '', 'last': tr"
+            })
+    void originRejectsAnIncompleteOrPresumptuousPushAndKeepsNoBranch(String second) {
+        ClonePair pair = ClonePair.create(origin, local, Kind.TYPED);
+
+        assertThat(receive(origin, pair, insertion(7, true) + second).code())
+                .isEqualTo("invalid_request");
+
+        assertThat(origin.get(pair.path("/branches")).json().get("branches")).hasSize(1);
+        assertThat(
+                        ok(receive(origin, pair, insertion(7, false) + insertion(8, true)))
+                                .text("review"))
+                .isEqualTo("1");
+    }
+
+    @Test
+    void originThatStopsDuringAPushDeletesItsBranchAfterTheRestart(@TempDir Path own)
+            throws IOException {
+        ClonePair pair;
+        try (var first = new LiveServer(own)) {
+            pair = ClonePair.create(first, local, Kind.TYPED);
+            String patches =
+                    IntStream.range(10, 110)
+                            .mapToObj(k -> insertion(k, true))
+                            .collect(Collectors.joining());
+            var push = CompletableFuture.supplyAsync(() -> receive(first, pair, patches));
+            await(
+                    first,
+                    () -> push.isDone() || first.get(pair.path("/branches/raw")).status() == 200);
+            // Without its store, the request cannot clean up, as after a crash.
+            first.runtime().core().store().close();
+        }
+        try (var second = new LiveServer(own)) {
+            boolean hasFinished = second.get(pair.path("/reviews/1")).status() == 200;
+            await(
+                    second,
+                    () ->
+                            second.get(pair.path("/branches/raw")).status()
+                                    == (hasFinished ? 200 : 404));
+        }
+    }
+
+    @ParameterizedTest
+    @EnumSource(names = {"TYPED", "OPEN"})
+    void pushedMigrationIsReviewedByAPersonAndDoesNotRunAgain(Kind kind) {
+        ClonePair pair = cloned(kind);
+        ok(
+                origin.ask(
+                        origin.token(),
+                        "PUT",
+                        pair.path("/branches/main"),
+                        Map.of("protected", true)));
+        ok(origin.post(pair.path("/rules"), Map.of("merges", Map.of("main", Map.of("rows", 9)))));
+        pair.branch("mia/a", "MATCH (i:Item {k: 1}) SET i.n = 4");
+        pair.migrate(local, "mia/a");
+
+        assertThat(ok(pair.push("mia/a", as("mia"))).text("state")).isEqualTo("open");
+
+        assertThat(origin.get(pair.path("/reviews/1")).body())
+                .contains("1_cents.cypher counts as applied");
+        ok(merge(pair, "1"));
+        pair.migrate(origin, "main");
+        pair.pulled();
+        assertThat(pair.rows("main", "MATCH (i:Item {k: 1}) RETURN i.n")).isEqualTo("[[400]]");
+    }
+
+    @Test
+    void cloneWithoutTheSeedPushesNoDerivedEntity() {
+        ClonePair pair = ClonePair.create(origin, local, Kind.OPEN);
+        String reader =
+                origin.post("/v1/tokens", Map.of("name", "seedless", "right", "read"))
+                        .text("token");
+        ok(pair.cloneWith(Map.of("token", reader)));
+        pair.branch("a", "MERGE (:Item {k: 9})");
+        pair.branch("b", "MATCH (i:Item {k: 1}) SET i.n = 5 CREATE (:Note {text: 'new'})");
+
+        assertThat(pair.push("a", Map.of()).body()).contains("lacks the seed");
+        ok(pair.push("b", Map.of()));
+    }
+
+    @Test
+    void largePushArrivesInPartsAsOneCommitAndNeedsItsFirstPusher() {
+        ClonePair pair = cloned(Kind.OPEN);
+        pair.branch(
+                "mia/a",
+                "UNWIND range(10, 49) AS k MERGE (i:Item {k: k}) SET i.v = [x IN range(1, 1536) | x / 7.0] CREATE (:Note {text: 'x'})-[:About]->(i)");
+
+        assertThat(ok(pair.push("mia/a", as("mia"))).text("rows")).isEqualTo("120");
+
+        assertThat(rows(origin, pair.name(), "mia/a")).isEqualTo(rows(local, pair.name(), "mia/a"));
+        assertThat(origin.get(pair.path("/branches/mia%2Fa")).text("ahead")).isEqualTo("1");
+        ok(pair.query("mia/a", "MATCH (n:Note) SET n.text = 'y'"));
+        assertThat(pair.push("mia/a", Map.of()).body()).contains("same user or token name");
     }
 }

@@ -1,0 +1,443 @@
+package dev.hedgerow.sources.clone;
+
+import dev.hedgerow.api.Operation;
+import dev.hedgerow.api.Source;
+import dev.hedgerow.api.SourceEndpoints.ReceivePushRequest;
+import dev.hedgerow.core.Core;
+import dev.hedgerow.core.access.CommitGuard;
+import dev.hedgerow.core.access.Principal;
+import dev.hedgerow.core.access.Privilege;
+import dev.hedgerow.core.catalog.SchemaResource;
+import dev.hedgerow.core.route.Call;
+import dev.hedgerow.core.route.Parameters;
+import dev.hedgerow.core.row.LoadResource;
+import dev.hedgerow.database.host.RequestOperation;
+import dev.hedgerow.files.RowSource;
+import dev.hedgerow.graph.Branch;
+import dev.hedgerow.graph.CommitPolicy;
+import dev.hedgerow.graph.Graph;
+import dev.hedgerow.graph.LoadRequest;
+import dev.hedgerow.graph.MergeRequest;
+import dev.hedgerow.graph.ViewAddress;
+import dev.hedgerow.kernel.CommitTimestamp;
+import dev.hedgerow.kernel.Digests;
+import dev.hedgerow.kernel.Failure;
+import dev.hedgerow.kernel.HedgerowException;
+import dev.hedgerow.kernel.Ids;
+import dev.hedgerow.kernel.OperationId;
+import dev.hedgerow.reviews.ConflictViews;
+import dev.hedgerow.reviews.ReviewResource;
+import dev.hedgerow.reviews.Reviews;
+import dev.hedgerow.store.NamedFields;
+import dev.hedgerow.store.Transaction;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.HexFormat;
+import java.util.List;
+import java.util.Optional;
+import java.util.TreeSet;
+import java.util.function.BiConsumer;
+import java.util.function.Function;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
+
+/**
+ * The origin's side of one push (decision 0174). It trusts nothing in it: each step is one that the
+ * caller could request by itself, with the same checks. One thread uses it, once.
+ *
+ * <p>The first push creates a branch at the base, commits the patches and opens a review. A later
+ * one commits them to a side branch, which starts at the previous push, and merges that. So what
+ * others have changed in the review survives or conflicts. One transaction makes either count, and
+ * until then its branch is {@linkplain StagedBranches staged}.
+ */
+final class PushReceiver {
+    static final String RECEIVE = "receive a push";
+
+    private static final int COMMITS_MAX = 100;
+
+    private final Core core;
+    private final Reviews reviews;
+    private final Principal caller;
+    private final Graph graph;
+    private final ReceivePushRequest request;
+    private final RequestOperation operation;
+    private final Downloads downloads;
+    private final Path body;
+    private final String name;
+    private final String requestKey;
+    private final String key;
+
+    /**
+     * @param body a copy of the request's, so that a slow or cut upload starts nothing
+     */
+    private PushReceiver(
+            Core core,
+            Reviews reviews,
+            Call call,
+            Graph graph,
+            ReceivePushRequest request,
+            RequestOperation operation,
+            Downloads downloads,
+            Path body) {
+        this.core = core;
+        this.reviews = reviews;
+        this.graph = graph;
+        this.request = request;
+        this.operation = operation;
+        this.downloads = downloads;
+        this.body = body;
+        caller = call.principal();
+        name = request.branch();
+        requestKey = call.key().orElseGet(new Ids(core.environment())::body);
+        key = HexFormat.of().formatHex(Digests.sha256(caller.actor() + "\n" + requestKey));
+    }
+
+    static Source.Received receive(
+            Core core, Reviews reviews, Call call, ReceivePushRequest request) {
+        if (request.replace() && request.review().isEmpty()) {
+            throw Call.invalid("A push with 'replace' must name the 'review' that it replaces");
+        }
+        Graph graph =
+                core.authorizer()
+                        .graph(call.principal(), Privilege.WRITE, RECEIVE, request.graph());
+        core.authorizer()
+                .checkBranch(
+                        call.principal(),
+                        Privilege.WRITE,
+                        RECEIVE,
+                        graph.entry(),
+                        request.branch());
+        var staged = new StagedBranches(core);
+        try (var downloads = new Downloads(core, false, (_, _, _, _) -> {})) {
+            Path body = downloads.save(call.stream(), Long.MAX_VALUE);
+            var _ = staged.sweep(StagedBranches.keys(graph.id()), Optional.empty());
+            return RequestOperation.run(
+                    core.operations(),
+                    call.principal().origin(),
+                    "receive-push",
+                    graph,
+                    request.branch(),
+                    operation -> {
+                        try {
+                            return new PushReceiver(
+                                            core, reviews, call, graph, request, operation,
+                                            downloads, body)
+                                    .run();
+                        } finally {
+                            var _ =
+                                    staged.sweep(
+                                            StagedBranches.keys(graph.id()),
+                                            Optional.of(operation.id()));
+                        }
+                    });
+        } catch (IOException e) {
+            throw HedgerowException.ofFile(e, "Cannot receive the push");
+        }
+    }
+
+    private Optional<ReceivedPush> last() {
+        return core.store().transact(tx -> ReceivedPush.find(tx, graph.id(), name));
+    }
+
+    private ReviewResource.Status status(String review) {
+        return core.store().transact(tx -> reviews.reviews().status(tx, graph, review));
+    }
+
+    private Source.Received run() {
+        String message =
+                read(lines ->
+                        next(lines)
+                                .orElseThrow(
+                                        () -> Call.invalid("A push must have at least one patch"))
+                                .message());
+        Optional<ReceivedPush> last = last();
+        if (last.filter(each -> each.key().equals(key)).isPresent()) {
+            return finish(message, true);
+        }
+        Optional<ReviewResource.Status> earlier = request.review().map(this::status);
+        if (earlier.filter(each -> each.isMerged() || !(each.isOpen() || request.replace()))
+                .isPresent()) {
+            return new Source.Received(
+                    request.review().orElseThrow(),
+                    earlier.orElseThrow().state(),
+                    Optional.empty());
+        }
+        Optional<ReceivedPush> own =
+                last.filter(each ->
+                        graph.findBranch(name)
+                                .filter(branch ->
+                                        branch.created().equals(each.created())
+                                                && branch.actor().equals(caller.actor()))
+                                .isPresent());
+        Optional<ReceivedPush> named =
+                own.filter(each -> request.review().equals(Optional.of(each.review())));
+        if (request.review().isPresent() && !request.replace()) {
+            return finish(message, add(named, message) || !message.isEmpty());
+        }
+        if (named.isPresent()) {
+            // The old review stays if the new one is rejected.
+            var _ = stage(side());
+            var _ =
+                    new StagedBranches(core)
+                            .sweep(StagedBranches.keys(graph.id()), Optional.of(operation.id()));
+        }
+        named.or(() -> own.filter(this::isMerged)).ifPresent(this::deleteBranches);
+        begin(message);
+        return finish(message, false);
+    }
+
+    /** Whether all commits of its branch are merged, which frees the name. */
+    private boolean isMerged(ReceivedPush push) {
+        ReviewResource.Status review = status(push.review());
+        return review.isMerged() && review.commit().equals(graph.head(name));
+    }
+
+    private void deleteBranches(ReceivedPush push) {
+        Stream.concat(keptSide(push).stream(), Stream.of(name))
+                .forEach(branch ->
+                        core.branches()
+                                .delete(caller, graph.id().value(), branch, Optional.empty()));
+    }
+
+    private Optional<String> keptSide(ReceivedPush push) {
+        return push.side()
+                .filter(side ->
+                        graph.findBranch(side).isPresent() && graph.head(side).equals(push.copy()));
+    }
+
+    private String side() {
+        return "%.85s.push-%.8s".formatted(name, key);
+    }
+
+    private void begin(String message) {
+        CommitTimestamp copy =
+                stage(name)
+                        .orElseThrow(() ->
+                                Call.invalid("The first push of a branch must change something"));
+        CommitTimestamp created = graph.branch(name).created();
+        propose(
+                message,
+                (tx, review) -> {
+                    StagedBranches.keep(tx, graph.id(), name, operation.id());
+                    new ReceivedPush(key, review, created, copy, Optional.empty())
+                            .put(tx, graph.id(), name);
+                });
+    }
+
+    private void propose(String message, BiConsumer<Transaction, String> joined) {
+        var review = new ReviewResource.OpenRequest(name, Branch.MAIN, Optional.empty(), message);
+        var _ =
+                reviews.automatic()
+                        .propose(
+                                caller,
+                                graph.id().value(),
+                                review,
+                                Optional.of(requestKey),
+                                joined);
+    }
+
+    /** Merges a further push into the review's branch. Returns whether it has changes. */
+    private boolean add(Optional<ReceivedPush> named, String message) {
+        ReceivedPush previous =
+                named.filter(each -> each.copy().equals(Parameters.commit(request.base())))
+                        .orElseThrow(() ->
+                                HedgerowException.of(
+                                        Failure.WRONG_STATE,
+                                        "Review %s does not continue a push of %s to '%s' at %s: push with the same user or token name as before, or start over with --replace"
+                                                .formatted(
+                                                        request.review().orElseThrow(),
+                                                        caller.actor(),
+                                                        name,
+                                                        request.base())));
+        String side = side();
+        Optional<CommitTimestamp> copy = stage(side);
+        if (copy.isEmpty()) {
+            return false;
+        }
+        // If nobody else has changed the branch, the merge has exactly the pushed rows.
+        boolean isExact = graph.head(name).equals(previous.copy());
+        var next =
+                new ReceivedPush(
+                        key,
+                        previous.review(),
+                        previous.created(),
+                        isExact ? NamedFields.THIS_COMMIT : copy.get(),
+                        Optional.of(side).filter(_ -> !isExact));
+        Optional<String> obsolete = keptSide(previous);
+        CommitGuard guard = core.authorizer().guard(caller, graph, name);
+        CommitPolicy policy =
+                guard.ofMerge()
+                        .and(guard.unreviewed("merge", "from " + side))
+                        .and(tx -> {
+                            if (!reviews.reviews().status(tx, graph, previous.review()).isOpen()
+                                    || !ReceivedPush.find(tx, graph.id(), name).equals(named)) {
+                                throw HedgerowException.of(
+                                        Failure.TRANSACTION_CONFLICT,
+                                        "Review %s has ended or got another push meanwhile: push again"
+                                                .formatted(previous.review()));
+                            }
+                            next.side()
+                                    .ifPresent(_ ->
+                                            StagedBranches.keep(
+                                                    tx, graph.id(), side, operation.id()));
+                            obsolete.ifPresent(
+                                    old -> StagedBranches.add(tx, graph.id(), old, operation.id()));
+                            next.put(tx, graph.id(), name);
+                        });
+        MergeRequest merge =
+                MergeRequest.of(side, name, caller.actor())
+                        .message(message)
+                        .ifHeads(
+                                new MergeRequest.Heads(
+                                        copy, Optional.of(previous.copy()).filter(_ -> isExact)));
+        var _ =
+                ConflictViews.written(
+                        graph, name, core.merge(policy, caller, graph, merge, operation::progress));
+        return true;
+    }
+
+    /**
+     * @param resubmits whether the review must still learn of the push
+     */
+    private Source.Received finish(String message, boolean resubmits) {
+        ReceivedPush push = last().orElseThrow();
+        if (resubmits && status(push.review()).isOpen()) {
+            propose(message, (_, _) -> {});
+        }
+        return new Source.Received(
+                push.review(), status(push.review()).state(), Optional.of(push.copy().toString()));
+    }
+
+    /** Commits the patches to a new branch at the base. Returns its head, if they change it. */
+    private Optional<CommitTimestamp> stage(String branch) {
+        if (core.store()
+                .transact(tx -> tx.get(StagedBranches.key(graph.id(), branch)))
+                .isPresent()) {
+            throw HedgerowException.of(
+                    Failure.LOCKED,
+                    "An earlier push to '%s' is still running: push again when it has ended"
+                            .formatted(name));
+        }
+        OperationId id = operation.id();
+        var base = new ViewAddress.AtCommit(Parameters.commit(request.base()));
+        var _ =
+                core.branches()
+                        .create(
+                                caller,
+                                graph.id().value(),
+                                branch,
+                                base,
+                                tx -> StagedBranches.add(tx, graph.id(), branch, id));
+        CommitTimestamp before = graph.head(branch);
+        return read(lines -> {
+            int commits = 0;
+            for (Optional<Patch> first = next(lines); first.isPresent(); first = next(lines)) {
+                if (++commits > COMMITS_MAX) {
+                    throw Call.invalid(
+                            "A push must have at most %d commits: join them"
+                                    .formatted(COMMITS_MAX));
+                }
+                commit(
+                        branch,
+                        first.get(),
+                        () ->
+                                next(lines)
+                                        .orElseThrow(() ->
+                                                Call.invalid(
+                                                        "The last patch of a push must have 'last': true")));
+            }
+            return Optional.of(graph.head(branch)).filter(head -> !head.equals(before));
+        });
+    }
+
+    private void commit(String branch, Patch first, Supplier<Patch> rest) {
+        String id = graph.id().value();
+        first.schema().ifPresent(text -> applySchema(branch, text));
+        var rows = List.of(RowSource.of("push", first.rows(rest)));
+        if (!first.rows().isEmpty() || !first.isLast()) {
+            var _ =
+                    core.loads()
+                            .load(
+                                    caller,
+                                    id,
+                                    new LoadResource.Load(
+                                            branch,
+                                            rows,
+                                            Push.headline(first.message()),
+                                            Optional.empty(),
+                                            (read, _) -> operation.progress(read),
+                                            LoadRequest.Mode.MERGE,
+                                            Optional.empty(),
+                                            true));
+        }
+        first.migrations()
+                .ifPresent(records -> {
+                    var _ =
+                            core.authorizer()
+                                    .change(
+                                            caller,
+                                            Privilege.SCHEMA,
+                                            "record a migration",
+                                            id,
+                                            branch);
+                    graph.replaceMigrations(
+                            core.authorizer().guard(caller, graph, branch).ofRows(),
+                            branch,
+                            records,
+                            caller.actor());
+                });
+    }
+
+    private void applySchema(String branch, String text) {
+        var change = new SchemaResource.Change(branch, text, "the pushed schema");
+        Optional<Operation> ended =
+                core.schemas()
+                        .apply(caller, graph.id().value(), change, Optional.empty())
+                        .operation()
+                        .map(each ->
+                                core.operationResource()
+                                        .await(
+                                                caller,
+                                                new OperationId(each.id()),
+                                                () -> operation.progress(0)));
+        if (ended.filter(each -> !each.succeeded()).isPresent()) {
+            throw HedgerowException.of(
+                    Failure.SCHEMA_INVALID,
+                    "The pushed schema change has not succeeded: see the operation %s"
+                            .formatted(ended.orElseThrow().id()));
+        }
+    }
+
+    private <T> T read(Function<Lines, T> work) {
+        try (var lines = new Lines(Files.newInputStream(body), downloads)) {
+            return work.apply(lines);
+        } catch (IOException e) {
+            throw HedgerowException.ofFile(e, "Cannot read the received push");
+        }
+    }
+
+    private Optional<Patch> next(Lines lines) {
+        try {
+            byte[] line = lines.next();
+            Optional<Untrusted> json =
+                    Optional.of(line).filter(each -> each.length > 0).map(Untrusted::parse);
+            if (json.filter(each -> !Patch.FIELDS.containsAll(each.members().keySet()))
+                    .isPresent()) {
+                throw malformed();
+            }
+            return json.map(each -> Patch.of(each, "push"));
+        } catch (IOException e) {
+            throw HedgerowException.ofFile(e, "Cannot read the received push");
+        } catch (HedgerowException e) {
+            // Its message would blame an origin.
+            throw e.failure() == Failure.INPUT_OUTPUT ? malformed() : e;
+        }
+    }
+
+    private static HedgerowException malformed() {
+        return Call.invalid(
+                "Each line of a push must be a patch of at most %d MiB, with only the fields %s"
+                        .formatted(Downloads.PAGE_BYTES_MAX >> 20, new TreeSet<>(Patch.FIELDS)));
+    }
+}
