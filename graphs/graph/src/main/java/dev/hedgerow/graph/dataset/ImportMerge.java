@@ -8,6 +8,7 @@ import dev.hedgerow.graph.ImportRequest;
 import dev.hedgerow.graph.ImportRequest.Identity;
 import dev.hedgerow.graph.ImportRequest.Kind;
 import dev.hedgerow.graph.LoadRequest;
+import dev.hedgerow.graph.MergeRequest.Resolution;
 import dev.hedgerow.graph.baseline.Baseline;
 import dev.hedgerow.graph.baseline.Datasets;
 import dev.hedgerow.graph.baseline.PlannedRows;
@@ -19,6 +20,7 @@ import dev.hedgerow.graph.load.PeekingCursor;
 import dev.hedgerow.graph.load.SortedRecords;
 import dev.hedgerow.graph.load.SourceLocations;
 import dev.hedgerow.graph.merge.ImportConflicts;
+import dev.hedgerow.graph.merge.ToOneRelationships.Version;
 import dev.hedgerow.graph.storage.BranchOverlay;
 import dev.hedgerow.graph.storage.Ref;
 import dev.hedgerow.graph.storage.RowMapper;
@@ -35,15 +37,18 @@ import dev.hedgerow.store.Tuple;
 import java.util.Arrays;
 import java.util.Collections;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.Iterator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import java.util.function.LongConsumer;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -522,31 +527,24 @@ final class ImportMerge implements AutoCloseable {
         }
     }
 
-    /**
-     * Merges a relationship of the files, and returns whether the graph has it afterwards.
-     *
-     * @param objection why adding it is a conflict, if it is one
-     */
-    private boolean mergeRelationship(MergedRow row, Optional<String> objection) {
+    /** Merges a relationship of the files, and returns whether the graph has it afterwards. */
+    private boolean mergeRelationship(MergedRow row) {
         Map<Integer, Object> theirs = row.theirs();
         Map<Integer, Object> result = merged(row, theirs);
         if (theirs.equals(row.base()) && returnsWithEnd(row)) {
             result = theirs;
         }
-        if (row.imported == null && !row.isInGraph() && (lacksEnd(row) || objection.isPresent())) {
+        if (row.imported == null && !row.isInGraph() && lacksEnd(row)) {
             result =
                     conflicts.choose(
                             row.ref(),
                             null,
                             null,
                             theirs,
-                            "the files add it from %s to %s, and %s"
+                            "the files add it from %s to %s, and one of these nodes was deleted in the graph"
                                     .formatted(
                                             caption(read(ends(row).getFirst())),
-                                            caption(read(ends(row).getLast())),
-                                            lacksEnd(row)
-                                                    ? "one of these nodes was deleted in the graph"
-                                                    : objection.orElseThrow()));
+                                            caption(read(ends(row).getLast()))));
         }
         if (result != null && lacksEnd(row)) {
             for (Ref end : ends(row)) {
@@ -602,6 +600,9 @@ final class ImportMerge implements AutoCloseable {
         /** By table, the single reference that the current source had in the baseline. */
         private final Map<String, MergedRow> removed = new HashMap<>();
 
+        /** The tables whose reference for the current source is in both the files and the graph. */
+        private final Set<String> agreed = new HashSet<>();
+
         private byte[] source = {};
         private Tuple lastMissing = Tuple.of();
         private @Nullable MergedRow lastAdded;
@@ -636,7 +637,10 @@ final class ImportMerge implements AutoCloseable {
                                 && Objects.requireNonNull(inFiles.peek()).value().length > 0
                                 && !row.isInGraph();
                 if (!canClash || added.putIfAbsent(tableName(row), row) != null) {
-                    var _ = mergeRelationship(row, Optional.empty());
+                    var _ = mergeRelationship(row);
+                }
+                if (isReplaced && row.isInGraph()) {
+                    agreed.add(tableName(row));
                 }
             } else if (isReplaced || (syncs && kind != Kind.MOVABLE)) {
                 removed.put(isReplaced ? tableName(row) : "", row);
@@ -665,28 +669,76 @@ final class ImportMerge implements AutoCloseable {
             forget(row, null);
         }
 
-        /** Decides the new single references of a node. The graph may have moved them elsewhere. */
+        /**
+         * Decides the changed single references of a node. The graph may have moved them elsewhere.
+         */
         void endSource() {
-            added.forEach((table, row) -> {
-                MergedRow old = removed.get(table);
-                // Beside the imported relationship, another one is an addition and no move.
-                boolean isIntact = old != null && mayReplace(old);
-                Optional<MergedRow> rival = isIntact ? Optional.empty() : rivals(row).findFirst();
-                Optional<String> objection =
-                        rival.map(each -> "the graph has %s instead".formatted(caption(each)))
-                                .or(() ->
-                                        Optional.of(
-                                                        "the earlier reference was deleted in the graph")
-                                                .filter(_ ->
-                                                        old != null
-                                                                && !old.isInGraph()
-                                                                && !hasEnd(old, Fate.RESTORED)));
-                if (mergeRelationship(row, objection) && rival.isPresent()) {
-                    rivals(row).forEach(each -> write(each, null));
+            added.forEach((table, row) -> setReference(removed.remove(table), row));
+            removed.forEach((table, old) -> {
+                if (!table.isEmpty() && !old.isInGraph() && !agreed.contains(table)) {
+                    clearReference(old);
                 }
             });
             added.clear();
             removed.clear();
+            agreed.clear();
+        }
+
+        private void setReference(@Nullable MergedRow old, MergedRow row) {
+            // Beside the imported relationship, another one is an addition and no move.
+            boolean isIntact = old != null && mayReplace(old);
+            MergedRow rival = isIntact ? null : rivals(row).findFirst().orElse(null);
+            boolean isDeleted = old != null && !old.isInGraph() && !hasEnd(old, Fate.RESTORED);
+            if (row.imported == null
+                    && (rival != null || isDeleted)
+                    && !filesWin(old, rival, row)) {
+                advance(row, row.theirs(), null);
+            } else if (mergeRelationship(row) && rival != null) {
+                rivals(row).forEach(each -> write(each, null));
+            }
+        }
+
+        /** The files have emptied a reference whose relationship the graph no longer has. */
+        private void clearReference(MergedRow old) {
+            MergedRow rival = rivals(old).findFirst().orElse(null);
+            if (rival == null
+                    || Objects.requireNonNull(table(old)).kind() != Kind.REFERENCE
+                    || rivals(old).anyMatch(each -> each.imported != null)) {
+                return;
+            }
+            if (filesWin(old, rival, null)) {
+                rivals(old).forEach(each -> write(each, null));
+            } else {
+                keptEdits++;
+            }
+        }
+
+        /** Settles the conflict of a reference, and restores the old one if the base wins. */
+        private boolean filesWin(
+                @Nullable MergedRow old, @Nullable MergedRow rival, @Nullable MergedRow next) {
+            MergedRow any = Objects.requireNonNull(next == null ? old : next);
+            Resolution.Choice choice =
+                    conflicts.chooseReference(
+                            ends(any).getFirst(),
+                            version(old, MergedRow::base),
+                            version(rival, MergedRow::ours),
+                            version(next, MergedRow::theirs));
+            if (choice instanceof Resolution.Base) {
+                rivals(any)
+                        .filter(each -> old == null || !each.ref().equals(old.ref()))
+                        .forEach(each -> write(each, null));
+                if (old != null) {
+                    write(old, old.base());
+                }
+            }
+            return choice instanceof Resolution.Theirs;
+        }
+
+        private static @Nullable Version version(
+                @Nullable MergedRow row, Function<MergedRow, @Nullable Map<Integer, Object>> side) {
+            return row == null
+                    ? null
+                    : new Version((Ref.EdgeRef) row.ref(), Objects.requireNonNull(side.apply(row)));
         }
 
         /** The stored relationships with the same source and type. */

@@ -6,6 +6,8 @@ import dev.hedgerow.graph.MergeOutcome;
 import dev.hedgerow.graph.MergePreview;
 import dev.hedgerow.graph.MergeRequest;
 import dev.hedgerow.graph.branch.ValueOrigins;
+import dev.hedgerow.graph.merge.ToOneRelationships.Dispute;
+import dev.hedgerow.graph.merge.ToOneRelationships.Version;
 import dev.hedgerow.graph.migration.MergeSchemas;
 import dev.hedgerow.graph.storage.BranchOverlay;
 import dev.hedgerow.graph.storage.BranchSnapshot;
@@ -27,6 +29,7 @@ public final class ImportConflicts {
     private final GraphContext context;
     private final BranchSnapshot target;
     private final ThreeWayMerge merge;
+    private final MergeSides sides;
 
     public ImportConflicts(
             GraphContext context,
@@ -41,15 +44,17 @@ public final class ImportConflicts {
                         context, target.branch(), ours, ours, context.rows(target.branch()));
         MergeRequest resolving =
                 MergeRequest.of("", target.branch().name(), "").resolving(request.resolutions());
+        sides =
+                new MergeSides(
+                        MergeBase.State.of(ours),
+                        ours,
+                        ours,
+                        schemas,
+                        Optional.empty(),
+                        new SkippedRows(Set.of(), ours, ours, schemas.rows()));
         merge =
                 new ThreeWayMerge(
-                        new MergeSides(
-                                MergeBase.State.of(ours),
-                                ours,
-                                ours,
-                                schemas,
-                                Optional.empty(),
-                                new SkippedRows(Set.of(), ours, ours, schemas.rows())),
+                        sides,
                         request.overwrites()
                                 ? resolving.otherwise(new MergeRequest.Resolution.Theirs())
                                 : request.otherwise().map(resolving::otherwise).orElse(resolving),
@@ -98,6 +103,13 @@ public final class ImportConflicts {
             case MergeRequest.Resolution.Base _ -> base;
             case null, default -> ours;
         };
+    }
+
+    /** The side that wins the conflict of a node's single reference. Null is no relationship. */
+    public MergeRequest.Resolution.Choice chooseReference(
+            Ref source, @Nullable Version base, @Nullable Version ours, @Nullable Version theirs) {
+        return new ToOneRelationships(sides, merge)
+                .settle(new Dispute(sides.stored(source), base, ours, theirs, false), merge);
     }
 
     /**

@@ -40,13 +40,13 @@ import org.jspecify.annotations.Nullable;
  * them, from before the limit, has no such value: its rows merge one by one, and the limit is
  * checked afterwards.
  */
-final class ToOneRelationships {
+public final class ToOneRelationships {
     private final MergeSides sides;
     private final RowMapper rows;
     private final ThreeWayMerge threeWay;
 
     /** The relationship that one state has. */
-    record Version(EdgeRef edge, Map<Integer, Object> values) {}
+    public record Version(EdgeRef edge, Map<Integer, Object> values) {}
 
     /**
      * The relationships of a node in the three states; null for none.

@@ -10,7 +10,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.IntFunction;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -99,6 +101,111 @@ final class ImportAgreesWithMergeTest {
                         .as(side)
                         .containsExactlyInAnyOrderElementsOf(state(merged));
             }
+        }
+    }
+
+    /** The empty text is no reference. */
+    private static final List<String> REGIONS = List.of("", "N", "S", "E");
+
+    /**
+     * The digits of a town's id are its region in the first files, the graph and the next files.
+     */
+    private static String region(int town, int digit) {
+        return REGIONS.get(town >> (2 * digit) & 3);
+    }
+
+    private static String[] references(int digit) {
+        String towns =
+                IntStream.range(0, 64)
+                        .mapToObj(n -> "%d,t%d,%s\n".formatted(n, n, region(n, digit)))
+                        .collect(Collectors.joining("", "town_id,name,region_id\n", ""));
+        return new String[] {
+            "towns.csv", towns, "regions.csv", "region_id,name\nN,North\nS,South\nE,East\n"
+        };
+    }
+
+    private static List<String> described(JsonNode conflicts) {
+        return conflicts
+                .valueStream()
+                .map(each ->
+                        Stream.of("/id", "/kind", "/base/text", "/ours/text", "/theirs/text")
+                                .map(field -> each.at(field).asString())
+                                .collect(Collectors.joining(" ")))
+                .toList();
+    }
+
+    @ParameterizedTest
+    @EnumSource(names = {"TYPED", "OPEN"})
+    void everyChangeOfAReferenceHasTheConflictAndResultOfAMerge(
+            ImportedGraph.Kind kind, @TempDir Path folder) throws IOException {
+        try (var server = new LiveServer(folder)) {
+            ImportedGraph main = ImportedGraph.create(server, "g", kind, references(0));
+            ok(main.fork("release").load(Map.of(), references(2)));
+            for (String region : REGIONS) {
+                String match =
+                        "MATCH (t:Town) WHERE t.town_id IN %s "
+                                .formatted(
+                                        IntStream.range(0, 64)
+                                                .filter(n ->
+                                                        region(n, 1).equals(region)
+                                                                && !region(n, 0).equals(region))
+                                                .boxed()
+                                                .toList());
+                main.rows(match + "MATCH (t)-[r]->() DELETE r");
+                main.rows(
+                        match
+                                + "MATCH (r:Region {region_id: '%s'}) CREATE (t)-[:HasRegion]->(r)"
+                                        .formatted(region));
+            }
+            JsonNode conflicts =
+                    main.post("/merge/dry-run", Map.of("from", "release")).get("conflicts");
+            assertThat(described(main.load(Map.of(), references(2)).json().get("conflicts")))
+                    .hasSize(4 * 3 * 2)
+                    .containsExactlyInAnyOrderElementsOf(described(conflicts));
+
+            String state =
+                    "MATCH (t:Town) OPTIONAL MATCH (t)-->(r) RETURN t.town_id, r.region_id ORDER BY t.town_id";
+            for (String side : List.of("ours", "theirs", "base")) {
+                var resolutions =
+                        conflicts
+                                .valueStream()
+                                .map(each ->
+                                        Map.of(
+                                                "entity",
+                                                each.get("entity"),
+                                                "property",
+                                                ":HasRegion",
+                                                "take",
+                                                side))
+                                .toList();
+                ImportedGraph imported = main.fork("imported-" + side);
+                ImportedGraph merged = main.fork("merged-" + side);
+                ok(imported.load(Map.of("resolutions", resolutions), references(2)));
+                main.post(
+                        "/merge",
+                        Map.of(
+                                "from",
+                                "release",
+                                "into",
+                                merged.branch(),
+                                "resolutions",
+                                resolutions));
+
+                assertThat(imported.query(state)).as(side).isEqualTo(merged.query(state));
+            }
+
+            // An import does not know a reference that no release had.
+            ok(main.load(Map.of("overwrite", true), references(2)));
+            assertThat(main.rows(state).valueStream().map(row -> row.get(1).asString("")))
+                    .containsExactlyElementsOf(
+                            IntStream.range(0, 64)
+                                    .mapToObj(n ->
+                                            region(
+                                                    n,
+                                                    (region(n, 0) + region(n, 2)).isEmpty()
+                                                            ? 1
+                                                            : 2))
+                                    .toList());
         }
     }
 }
