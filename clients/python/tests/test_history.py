@@ -8,7 +8,7 @@ import pytest
 import hedgerow
 from hedgerow import Counts, Graph, operation
 from hedgerow._transport import Call
-from hedgerow.models import Progress
+from hedgerow.models import Conflict, Progress, Side
 from hedgerow.progress import ProgressBar
 
 
@@ -39,6 +39,12 @@ def test_branch_is_merged_after_a_preview(shop: Graph) -> None:
     shop.delete_branch("draft")
     with pytest.raises(hedgerow.NotFoundError, match="draft"):
         _visits(shop, "draft")
+
+
+def test_conflict_names_a_missing_value() -> None:
+    conflict = Conflict("Town[1]", "to-one", theirs=Side("Region[E]"), base=Side("Region[N]"))
+
+    assert str(conflict) == "Town[1]: to-one (ours null, theirs Region[E], base Region[N])"
 
 
 def test_merge_conflict_is_settled(shop: Graph) -> None:

@@ -176,9 +176,12 @@ def conflict_set(self: models.Conflict, value: Any) -> models.Resolution:
 
 
 def conflict_str(self: models.Conflict) -> str:
-    sides = f"ours {value_text(self.ours.value)}, theirs {value_text(self.theirs.value)}"
+    ours, theirs, base = (
+        "null" if side.value is None else value_text(side.value)
+        for side in (self.ours, self.theirs, self.base)
+    )
     what = self.problem or f"{self.entity}: {self.kind}"
-    return plain(f"{what} ({sides}, base {value_text(self.base.value)})")
+    return plain(f"{what} (ours {ours}, theirs {theirs}, base {base})")
 
 
 def merge_preview_repr(self: models.MergePreview) -> str:

@@ -1,5 +1,6 @@
 package dev.hedgerow.reviews;
 
+import dev.hedgerow.api.Excerpts;
 import dev.hedgerow.api.History;
 import dev.hedgerow.api.WriteResult;
 import dev.hedgerow.core.catalog.GraphViews;
@@ -35,7 +36,7 @@ public final class ConflictViews {
     private ConflictViews() {}
 
     public static History.Conflict conflict(MergeConflict conflict) {
-        boolean isOpen = conflict.row().isPresent();
+
         return new History.Conflict(
                 conflict.id(),
                 conflict.kind() == MergeConflict.Kind.DUPLICATE
@@ -46,9 +47,9 @@ public final class ConflictViews {
                 conflict.row().map(OpenRow::caption).map(ValueTexts::escaped),
                 conflict.kind().name().toLowerCase(Locale.ROOT).replace('_', '-'),
                 conflict.property().orElse(""),
-                side(conflict.base(), null, isOpen),
-                side(conflict.ours(), conflict.base().value(), isOpen),
-                side(conflict.theirs(), conflict.base().value(), isOpen),
+                side(conflict, conflict.base(), null),
+                side(conflict, conflict.ours(), conflict.base().value()),
+                side(conflict, conflict.theirs(), conflict.base().value()),
                 conflict.digest(),
                 conflict.problem());
     }
@@ -66,10 +67,13 @@ public final class ConflictViews {
     }
 
     private static History.Side side(
-            MergeConflict.Side side, @Nullable Object base, boolean isOpen) {
+            MergeConflict conflict, MergeConflict.Side side, @Nullable Object base) {
         return new History.Side(
-                value(side.value(), isOpen),
-                ChangeViews.side(base, side.value()),
+                value(side.value(), conflict.row().isPresent()),
+                conflict.kind() == MergeConflict.Kind.TO_ONE
+                                && side.value() instanceof String target
+                        ? Excerpts.cut(ValueTexts.escaped(target), ChangeViews.VALUE_MAX)
+                        : ChangeViews.side(base, side.value()),
                 side.commit().map(commit -> commit.id().toString()),
                 side.commit().flatMap(Commit::author),
                 side.commit().map(commit -> ResponseFormats.time(commit.time())),

@@ -156,7 +156,7 @@ final class TrimmedMerge {
                 if (isComparable && !known.contains(conflict.id())) {
                     throw HedgerowException.of(
                             Failure.WRONG_STATE,
-                            "Cannot leave these rows out: the merge would get a new conflict (%s). Change the resolutions, or request changes from the author"
+                            "Cannot leave these rows out: the merge would get a new conflict (%s). To keep the rows as they are, resolve their conflict with 'ours', or request changes from the author"
                                     .formatted(conflict.problem()));
                 }
             }

@@ -26,7 +26,7 @@ public final class ChangeViews {
             List.of("row", "text", "value", "vector", "identifier");
 
     /** Characters of a value in a line. */
-    private static final int VALUE_MAX = 300;
+    public static final int VALUE_MAX = 300;
 
     /** After so many fields, a line has only the short values, and the names of the others. */
     private static final int FIELDS_MAX = 12;

@@ -7,6 +7,7 @@ import dev.hedgerow.graph.storage.Ref;
 import dev.hedgerow.graph.storage.Ref.EdgeRef;
 import dev.hedgerow.graph.storage.Ref.NodeRef;
 import dev.hedgerow.graph.storage.TypeRowCodec;
+import dev.hedgerow.graph.write.Constraints;
 import dev.hedgerow.graph.write.TypedRow;
 import dev.hedgerow.kernel.CommitTimestamp;
 import dev.hedgerow.schema.EdgeType;
@@ -58,11 +59,8 @@ public final class LoadedRow {
     private static final int REFUSED = 64;
     private static final int VALIDATED = 128;
 
-    /** The location of a row that comes from a merge, in violations. */
-    public static final String MERGE_LOCATION = "merge";
-
     private static final byte[] ENCODED_MERGE_LOCATION =
-            MERGE_LOCATION.getBytes(StandardCharsets.UTF_8);
+            Constraints.MERGE_LOCATION.getBytes(StandardCharsets.UTF_8);
 
     private final LoadedType type;
     private final byte[] key;
@@ -74,7 +72,7 @@ public final class LoadedRow {
         this.value = value;
     }
 
-    /** {@link #MERGE_LOCATION}, encoded. The caller must not modify it. */
+    /** {@link Constraints#MERGE_LOCATION}, encoded. The caller must not modify it. */
     public static byte[] mergeLocation() {
         return ENCODED_MERGE_LOCATION;
     }

@@ -2,7 +2,6 @@ package dev.hedgerow.graph.merge;
 
 import dev.hedgerow.graph.MergeOutcome;
 import dev.hedgerow.graph.MergePreview;
-import dev.hedgerow.graph.load.LoadedRow;
 import dev.hedgerow.graph.storage.BranchOverlay;
 import dev.hedgerow.graph.storage.GraphContext;
 import dev.hedgerow.graph.storage.Ref;
@@ -13,6 +12,7 @@ import dev.hedgerow.graph.write.ChangeSet;
 import dev.hedgerow.graph.write.ChangeSet.StagedEntity;
 import dev.hedgerow.graph.write.ChangeSetCommit;
 import dev.hedgerow.graph.write.ChangeSetReader;
+import dev.hedgerow.graph.write.Constraints;
 import dev.hedgerow.kernel.CommitTimestamp;
 import dev.hedgerow.kernel.HeapBudget;
 import dev.hedgerow.kernel.MemoryReservation;
@@ -181,7 +181,7 @@ final class StagedMerge implements MergeResolver.Rows, AutoCloseable {
     }
 
     private StagedEntity take(Ref ref) {
-        return ours.take(ref, LoadedRow.MERGE_LOCATION);
+        return ours.take(ref, Constraints.MERGE_LOCATION);
     }
 
     @Override

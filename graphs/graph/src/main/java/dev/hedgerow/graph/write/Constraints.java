@@ -23,6 +23,9 @@ import java.util.Objects;
  * other.
  */
 public final class Constraints {
+    /** The location of a row that comes from a merge, in violations. */
+    public static final String MERGE_LOCATION = "merge";
+
     private final ChangeSet changeSet;
     private final ChangeSetReader reader;
     private final RowMapper rowMapper;
@@ -163,10 +166,12 @@ public final class Constraints {
                 "%s: the node %s ('%s') does not exist"
                         .formatted(
                                 rowMapper.key(edge), rowMapper.key(node), source ? "from" : "to"),
-                type.hasGeneratedId()
-                        ? "%s has no @key, so relationships refer to its nodes by id: load them with @id=COLUMN"
-                                        .formatted(type.name())
-                                + ", or create the graph with a @key"
-                        : "add the node in the same request, or correct the key");
+                place.equals(MERGE_LOCATION)
+                        ? "a branch has deleted that node: resolve the conflict with another side, such as 'ours', or restore the node first"
+                        : type.hasGeneratedId()
+                                ? "%s has no @key, so relationships refer to its nodes by id: load them with @id=COLUMN"
+                                                .formatted(type.name())
+                                        + ", or create the graph with a @key"
+                                : "add the node in the same request, or correct the key");
     }
 }

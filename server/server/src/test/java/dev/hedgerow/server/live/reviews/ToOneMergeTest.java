@@ -187,11 +187,7 @@ final class ToOneMergeTest {
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
     void twoMovesAreOneConflictThatNamesTheTargets(boolean isOpen) {
-        LiveGraph graph = create(isOpen);
-        run(graph, "main", "MATCH (n:Region {name: 'west'}) CREATE (:Town {id: 1})-[:In]->(n)");
-        String move = "MATCH (t:Town)-[r:In]->(), (n:%s) DELETE r CREATE (t)-[:In]->(n)";
-        graph.branch(server.token(), "dev", move.formatted("City"));
-        run(graph, "main", move.formatted("Region {name: 'north'}"));
+        LiveGraph graph = movedTwice(isOpen);
 
         JsonNode conflicts =
                 ok(graph.post(server.token(), "/merge/dry-run", Map.of("from", "dev")))
@@ -204,7 +200,9 @@ final class ToOneMergeTest {
         assertThat(conflict.get("property").asString()).isEqualTo(":In");
         Map.of("base", "west", "ours", "north", "theirs", "bonn")
                 .forEach((side, target) -> {
-                    assertThat(conflict.get(side).get("text").asString()).contains(target);
+                    assertThat(conflict.get(side).get("text").asString())
+                            .contains(target)
+                            .isEqualTo(conflict.get(side).get("value").asString());
                     assertThat(conflict.get(side).has("commit")).as(side).isTrue();
                 });
     }
@@ -230,11 +228,7 @@ final class ToOneMergeTest {
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
     void crissCrossMergesThatKeptBothMovesConflictAgain(boolean isOpen) {
-        LiveGraph graph = create(isOpen);
-        run(graph, "main", "MATCH (n:Region {name: 'west'}) CREATE (:Town {id: 1})-[:In]->(n)");
-        String move = "MATCH (t:Town)-[r:In]->(), (n:%s) DELETE r CREATE (t)-[:In]->(n)";
-        graph.branch(server.token(), "dev", move.formatted("City"));
-        run(graph, "main", move.formatted("Region {name: 'north'}"));
+        LiveGraph graph = movedTwice(isOpen);
         graph.branch(server.token(), "copy");
         ok(graph.post(server.token(), "/merge", Map.of("from", "dev", "take", "ours")));
         ok(
@@ -260,6 +254,14 @@ final class ToOneMergeTest {
                 "MATCH (n:Region {name: 'west'}) DETACH DELETE n",
                 "MATCH (t:Town), (n:City) CREATE (t)-[:In]->(n)");
         run(graph, "main", "MATCH (n:Region {name: 'west'}) SET n.size = 1");
+
+        JsonNode answer = ok(leaveOutInserts(resolvedReview(graph, "ours"))).json();
+
+        assertThat(answer.get("dependents").asInt()).isEqualTo(1);
+    }
+
+    /** Opens a review of dev, resolves its only conflict, and returns its path. */
+    private String resolvedReview(LiveGraph graph, String side) {
         String review = graph.path() + "/reviews/" + graph.review(server.token(), "dev").text("id");
         JsonNode conflict = server.get(review + "/conflicts").json().at("/conflicts/0/conflict");
         var decision =
@@ -269,13 +271,17 @@ final class ToOneMergeTest {
                         "digest",
                         conflict.get("digest"),
                         "take",
-                        "ours");
+                        side);
         ok(
                 server.ask(
                         server.token(),
                         "PUT",
                         review + "/resolutions",
                         Map.of("resolutions", List.of(decision))));
+        return review;
+    }
+
+    private LiveServer.Answer leaveOutInserts(String review) {
         List<JsonNode> added =
                 server.get(review + "/changes")
                         .json()
@@ -285,18 +291,58 @@ final class ToOneMergeTest {
                         .map(row -> row.at("/view/id"))
                         .toList();
 
-        JsonNode answer =
-                ok(server.post(
-                                review + "/leave-out",
-                                Map.of(
-                                        "ids",
-                                        added,
-                                        "splitMoves",
-                                        true,
-                                        "ifFrom",
-                                        server.get(review).json().at("/effect/fromCommit"))))
-                        .json();
+        return server.post(
+                review + "/leave-out",
+                Map.of(
+                        "ids",
+                        added,
+                        "splitMoves",
+                        true,
+                        "ifFrom",
+                        server.get(review).json().at("/effect/fromCommit")));
+    }
 
-        assertThat(answer.get("dependents").asInt()).isEqualTo(1);
+    /** The town moves to Bonn on the branch dev, and to the north on main. */
+    private LiveGraph movedTwice(boolean isOpen) {
+        LiveGraph graph = create(isOpen);
+        run(graph, "main", "MATCH (n:Region {name: 'west'}) CREATE (:Town {id: 1})-[:In]->(n)");
+        String move = "MATCH (t:Town)-[r:In]->(), (n:%s) DELETE r CREATE (t)-[:In]->(n)";
+        graph.branch(server.token(), "dev", move.formatted("City"));
+        run(graph, "main", move.formatted("Region {name: 'north'}"));
+        return graph;
+    }
+
+    @ParameterizedTest
+    @CsvSource({"false, false", "false, true", "true, false", "true, true"})
+    void moveToADeletedTargetIsRejectedWithAdviceForAMerge(boolean isOpen, boolean isLarge) {
+        LiveGraph graph = movedTwice(isOpen);
+        run(graph, "main", "MATCH (n:City) DELETE n");
+        if (isLarge) {
+            String schema = isOpen ? OPEN.formatted("@unique(code)") : TYPED.formatted("@unique");
+            done(
+                    server,
+                    graph.post(
+                            server.token(),
+                            "/schema/apply",
+                            Map.of("on", "dev", "schema", schema)));
+        }
+
+        assertThat(
+                        graph.post(
+                                        server.token(),
+                                        "/merge",
+                                        Map.of("from", "dev", "take", "theirs"))
+                                .body())
+                .contains("does not exist", "resolve the conflict with another side");
+        ok(graph.post(server.token(), "/merge", Map.of("from", "dev", "take", "ours")));
+    }
+
+    @Test
+    void leavingOutAMoveThatWonItsConflictSuggestsOurs() {
+        LiveGraph graph = movedTwice(false);
+        String review = resolvedReview(graph, "theirs");
+
+        assertThat(leaveOutInserts(review).body())
+                .contains("new conflict", "resolve their conflict with 'ours'");
     }
 }
