@@ -49,6 +49,8 @@ public final class DatasetChanges implements AutoCloseable {
         OWNED("takes ownership of %s. A later sync deletes those that its files lack"),
         FORGOTTEN(
                 "stops tracking or owning %s. A later sync keeps them, and an import can bring deleted ones back"),
+        DELETED(
+                "stops tracking %s, already deleted on the target branch. A later import can bring such rows back"),
         EDITED(
                 "replaces manual edits with imported values in %s. A later import changes these without a conflict"),
         RECORDED(
@@ -132,7 +134,12 @@ public final class DatasetChanges implements AutoCloseable {
             Visible row) {
         if (now == null) {
             boolean isDeleted = row.base() != null && row.ours() != null && row.theirs() == null;
-            return old == null || isDeleted ? Optional.empty() : Optional.of(Kind.FORGOTTEN);
+            return old == null || isDeleted
+                    ? Optional.empty()
+                    : Optional.of(
+                            row.ours() == null && row.theirs() == null
+                                    ? Kind.DELETED
+                                    : Kind.FORGOTTEN);
         }
         boolean isInserted = row.base() == null && row.ours() == null && row.theirs() != null;
         boolean wasOwned = old != null && old.isOwned();

@@ -326,6 +326,29 @@ final class ToOneTest {
         }
     }
 
+    @ParameterizedTest
+    @EnumSource(names = {"TYPED", "OPEN"})
+    void reviewOfAMoveWarnsOnlyIfTheTargetHasDeletedTheOldReference(Kind kind) {
+        ImportedGraph main = imported(kind);
+        ok(main.fork("next").load(Map.of(), release("S")));
+        String review =
+                main.path(
+                        "/reviews/"
+                                + main.post("/reviews", Map.of("from", "next"))
+                                        .get("id")
+                                        .asString());
+        assertThat(small.get(review).json().at("/effect/datasets").toString())
+                .contains("as imported")
+                .doesNotContain("stops tracking");
+
+        main.rows("MATCH (:Town {id: 1})-[r]->() DELETE r");
+        main.rows(SECOND_REGION.replace("'W'", "'S'"));
+
+        assertThat(small.get(review).json().at("/effect/datasets").toString())
+                .contains("already deleted on the target branch")
+                .doesNotContain("sync keeps");
+    }
+
     @Test
     void tokenForSomeBranchesWithdrawsTheLimitThere() {
         String town = "{\"id\": 1, \"name\": \"Bon\", \"region_code\": %s}\n";
