@@ -85,6 +85,20 @@ class GraphWriteTest {
     }
 
     @EveryStore
+    void violationOfAValueNamesItsProperty(StoreKind kind) {
+        try (var test = new TestGraph(kind, folder)) {
+            test.commit(test.person("ann", "mail", "a@b"));
+
+            for (Object mail : List.of("a@b", List.of(7))) {
+                var rejected = (Rejected) test.write(test.person("bob", "mail", mail));
+                assertThat(rejected.violations())
+                        .extracting(Violation::property)
+                        .containsExactly(Optional.of("mail"));
+            }
+        }
+    }
+
+    @EveryStore
     void idThatContradictsTheKeyIsRefused(StoreKind kind) {
         try (var test = new TestGraph(kind, folder)) {
             test.commit(test.person("ann"));
