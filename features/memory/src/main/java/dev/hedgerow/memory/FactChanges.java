@@ -1,5 +1,6 @@
 package dev.hedgerow.memory;
 
+import dev.hedgerow.api.Excerpts;
 import dev.hedgerow.core.change.ChangedRow;
 import dev.hedgerow.core.change.ChangedRow.State;
 import dev.hedgerow.core.row.RowViews;
@@ -7,6 +8,8 @@ import dev.hedgerow.graph.Change;
 import dev.hedgerow.graph.EntityKey;
 import dev.hedgerow.graph.EntityKey.NodeKey;
 import dev.hedgerow.graph.GraphView;
+import dev.hedgerow.kernel.HeapSize;
+import dev.hedgerow.kernel.ResourceAccount;
 import dev.hedgerow.reviews.ChangeInterpreter;
 import dev.hedgerow.reviews.ChangeInterpreter.Interpretation;
 import dev.hedgerow.schema.EdgeType;
@@ -14,8 +17,11 @@ import dev.hedgerow.schema.OpenRow;
 import dev.hedgerow.schema.Schema;
 import dev.hedgerow.search.CaseFolder;
 import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.IdentityHashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -36,6 +42,9 @@ import java.util.stream.StreamSupport;
  *   <li>A link is an entry.
  *   <li>An entity is one only if it is more than a name that comes or goes with other entries.
  * </ul>
+ *
+ * <p>Any number of entries can name one entity, so they share its name, which is cut where {@link
+ * Recall} cuts it. A new or deleted entity with a longer name is an entry that has all of it.
  */
 final class FactChanges implements ChangeInterpreter {
     /** The entities of a fact that are read from the target. */
@@ -84,10 +93,13 @@ final class FactChanges implements ChangeInterpreter {
                         .forEach(name -> uses.merge(CaseFolder.caseless(name), 1, Integer::sum)));
         Set<String> earlier =
                 refused.stream().map(PendingEntry::comparable).collect(Collectors.toSet());
+        Set<String> counted = Collections.newSetFromMap(new IdentityHashMap<>());
         return new Interpretation(
                 entries.stream()
-                        .map(entry -> entry.finish(uses, earlier))
-                        .sorted(PendingEntry.ORDER)
+                        .map(entry -> entry.finish(uses, earlier, counted))
+                        .sorted(
+                                Comparator.comparing(
+                                        entry -> (EntryTexts) entry.texts(), EntryTexts.ORDER))
                         .toList(),
                 interpreter.implied);
     }
@@ -108,6 +120,7 @@ final class FactChanges implements ChangeInterpreter {
         private final GraphView target;
         private final Map<NodeKey, ChangedRow> nodes = new LinkedHashMap<>();
         private final Map<NodeKey, Optional<State>> unchanged = new HashMap<>();
+        private final Map<NodeKey, String> names = new HashMap<>();
         private final Map<NodeKey, PendingEntry> facts = new LinkedHashMap<>();
         private final List<PendingEntry> others = new ArrayList<>();
         private final Set<EntityKey> implied = new HashSet<>();
@@ -133,7 +146,7 @@ final class FactChanges implements ChangeInterpreter {
                 if (has(row, entityLabel(row))
                         && !facts.containsKey(key)
                         && !implied.contains(key)) {
-                    others.add(PendingEntry.ofEntity(row));
+                    others.add(PendingEntry.ofEntity(row, name(key)));
                 }
             });
             return Stream.concat(withoutReplaced().stream(), others.stream()).toList();
@@ -168,6 +181,7 @@ final class FactChanges implements ChangeInterpreter {
                 ChangedRow entity = nodes.get(end);
                 if (entity != null
                         && entity.change().kind() == row.change().kind()
+                        && Excerpts.unread(name(end), Arguments.NAME_MAX).isEmpty()
                         && isOnlyAName(entity, entry.scope())
                         && implied.add(end)
                         && entity.after().isEmpty()) {
@@ -226,7 +240,25 @@ final class FactChanges implements ChangeInterpreter {
                             key,
                             _ ->
                                     RowViews.find(target, key)
-                                            .map(node -> State.of(node.type(), node.values())));
+                                            .map(node ->
+                                                    retained(
+                                                            key,
+                                                            State.of(node.type(), node.values()))));
+        }
+
+        /**
+         * Charges what the entries need of an unchanged node: all of a fact, otherwise labels and
+         * name.
+         */
+        private State retained(NodeKey key, State node) {
+            names.put(key, name(key, node));
+            State kept =
+                    node.labels().contains(MemorySchema.FACT)
+                            ? node
+                            : new State(node.labels(), List.of(), Map.of());
+            ResourceAccount.current()
+                    .reserve(HeapSize.of(List.of(key, kept.labels(), kept.properties())));
+            return kept;
         }
 
         private boolean is(NodeKey key, String label) {
@@ -238,9 +270,20 @@ final class FactChanges implements ChangeInterpreter {
         }
 
         private String name(NodeKey key) {
-            return state(key)
-                    .flatMap(state -> PendingEntry.text(state, MemorySchema.NAME))
-                    .orElse("");
+            State node = state(key).orElseThrow();
+            return names.computeIfAbsent(key, _ -> name(key, node));
+        }
+
+        /** A name that is cut says so, and has the element id, because others can start alike. */
+        private static String name(NodeKey key, State node) {
+            String whole = PendingEntry.text(node, MemorySchema.NAME).orElse("");
+            String unread = Excerpts.unread(whole, Arguments.NAME_MAX);
+            String name =
+                    unread.isEmpty()
+                            ? whole
+                            : Excerpts.cut(whole, Arguments.NAME_MAX) + unread + " " + key.key();
+            ResourceAccount.current().reserve(HeapSize.of(name));
+            return name;
         }
 
         /** The entities that a fact has in the target. */

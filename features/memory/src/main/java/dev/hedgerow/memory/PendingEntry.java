@@ -5,9 +5,10 @@ import dev.hedgerow.api.Excerpts;
 import dev.hedgerow.core.change.ChangedRow;
 import dev.hedgerow.core.change.ChangedRow.State;
 import dev.hedgerow.core.change.ValueTexts;
-import dev.hedgerow.core.row.RowViews;
 import dev.hedgerow.graph.Change;
 import dev.hedgerow.graph.EntityKey;
+import dev.hedgerow.kernel.HeapSize;
+import dev.hedgerow.kernel.ResourceAccount;
 import dev.hedgerow.reviews.ChangeInterpreter;
 import dev.hedgerow.search.CaseFolder;
 import java.util.ArrayList;
@@ -19,7 +20,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
@@ -27,27 +27,13 @@ import java.util.stream.Stream;
  * escaped yet.
  */
 final class PendingEntry {
-    /**
-     * Marked entries come first, and those without an entity last. Under a heading, similar texts
-     * meet, so that repetitions are seen.
-     */
-    static final Comparator<ChangeInterpreter.Entry> ORDER =
-            Comparator.comparing(
-                            (ChangeInterpreter.Entry entry) -> entry.view().warnings().isEmpty())
-                    .thenComparing(entry ->
-                            entry.view().about().isEmpty() && entry.view().kind().equals("fact"))
-                    .thenComparing(entry -> CaseFolder.unaccented(entry.view().heading()))
-                    .thenComparing(entry -> entry.view().heading())
-                    .thenComparing(entry -> entry.view().kind())
-                    .thenComparing(entry -> entry.view().before().isEmpty())
-                    .thenComparing(entry -> !entry.view().pinned())
-                    .thenComparing(entry -> entry.view().scope().orElse(""))
-                    .thenComparing(entry -> entry.view().when().orElse(""))
-                    .thenComparing(entry -> entry.view().text().orElse(""));
-
     private static final String FACT = "fact";
     private static final String LINK = "link";
-    private static final int LINE_TEXT_MAX = 180;
+    static final int LINE_TEXT_MAX = 180;
+
+    /** An element of a set. */
+    private static final int MEMBER_BYTES = 64;
+
     private static final Set<String> OF_FACTS =
             Set.of(
                     MemorySchema.TEXT,
@@ -70,6 +56,9 @@ final class PendingEntry {
     private final List<String> added = new ArrayList<>();
 
     private boolean deletes;
+
+    /** See {@link EntryTexts#ends}. */
+    private List<String> ends = List.of();
 
     /** The names that it gains. Their entities can replace those of a scope that it leaves. */
     private final Set<String> attached = new HashSet<>();
@@ -122,34 +111,27 @@ final class PendingEntry {
         var entry =
                 new PendingEntry(
                         FACT, before, after, state -> text(state, MemorySchema.TEXT).orElse(""));
+        ResourceAccount.current().reserve((long) MEMBER_BYTES * about.size());
         entry.entities.addAll(about);
         return entry;
     }
 
     static PendingEntry ofLink(ChangedRow row, String from, String to) {
-        // The names are quoted, so that none can pose as a type or as another link.
         var entry =
                 new PendingEntry(
-                        LINK,
-                        row.before(),
-                        row.after(),
-                        state ->
-                                "%s -%s-> %s"
-                                        .formatted(
-                                                ValueTexts.of(from),
-                                                ValueTexts.property(state.labels().getFirst()),
-                                                ValueTexts.of(to)));
+                        LINK, row.before(), row.after(), state -> state.labels().getFirst());
+        entry.ends = List.of(from, to);
         entry.rows.add(row.change().key());
         entry.entities.add(from);
         String type = row.after().or(row::before).orElseThrow().labels().getFirst();
         entry.noteOthers(row, type, row.before().isEmpty() ? Set.of(MemorySchema.SCOPE) : Set.of());
         if (type.equals(MemorySchema.SAME_AS) && row.after().isPresent()) {
-            entry.notes.add("These two are one entity from now on.");
+            entry.note("These two are one entity from now on.");
         }
         return entry;
     }
 
-    static PendingEntry ofEntity(ChangedRow row) {
+    static PendingEntry ofEntity(ChangedRow row, String name) {
         String label = FactChanges.entityLabel(row);
         var entry =
                 new PendingEntry(
@@ -158,7 +140,7 @@ final class PendingEntry {
                         labelled(row.after(), label),
                         state -> text(state, MemorySchema.NAME).orElse(""));
         entry.rows.add(row.change().key());
-        entry.entities.add(entry.text.orElseGet(() -> entry.replaced.iterator().next()));
+        entry.entities.add(name);
         entry.noteOthers(row, label, Set.of(MemorySchema.NAME));
         return entry;
     }
@@ -173,11 +155,21 @@ final class PendingEntry {
                 .map(value -> value instanceof String text ? text : ValueTexts.of(value));
     }
 
+    private void note(String sentence) {
+        notes.add(charged(sentence));
+    }
+
+    /** Escapes and the names of other rows can make a sentence much larger than its own row. */
+    private static String charged(String sentence) {
+        ResourceAccount.current().reserve(MEMBER_BYTES + HeapSize.of(sentence));
+        return sentence;
+    }
+
     /** Notes the labels and properties of a row that the entry does not show otherwise. */
     private void noteOthers(ChangedRow row, String label, Set<String> shown) {
-        row.effectsOnRow("relabelled").forEach(effect -> notes.add("It is %s.".formatted(effect)));
+        row.effectsOnRow("relabelled").forEach(effect -> note("It is %s.".formatted(effect)));
         if (!row.after().or(row::before).orElseThrow().labels().equals(List.of(label))) {
-            notes.add("Its labels are %s.".formatted(row.label()));
+            note("Its labels are %s.".formatted(row.label()));
         }
         for (String name : row.shown()) {
             if (!shown.contains(name) && row.after().isPresent()) {
@@ -186,7 +178,7 @@ final class PendingEntry {
                                 state.map(each -> each.properties().get(name))
                                         .map(ValueTexts::of)
                                         .orElse("none");
-                notes.add(
+                note(
                         "%s: %s%s"
                                 .formatted(
                                         ValueTexts.property(name),
@@ -209,13 +201,13 @@ final class PendingEntry {
             attached.add(name);
             boolean moves = notes.remove(noLongerAbout(name));
             if (entities.add(name) && stays && !moves) {
-                notes.add("It is now also about %s.".formatted(ValueTexts.of(name)));
+                note("It is now also about %s.".formatted(ValueTexts.of(name)));
             }
         } else if (stays) {
             deletes = true;
             if (!attached.contains(name)) {
                 entities.remove(name);
-                notes.add(noLongerAbout(name));
+                note(noLongerAbout(name));
             }
         }
     }
@@ -226,13 +218,18 @@ final class PendingEntry {
 
     /** This fact is deleted for a replacement that a conflict keeps out. */
     void warnOfLost(PendingEntry rival) {
+        String replacement = rival.text.orElseThrow();
         warnings.add(
-                "It was replaced by %s, which a conflict keeps out of the merge. Leave this out to keep it."
-                        .formatted(ValueTexts.of(rival.text.orElseThrow())));
+                charged(
+                        "It was replaced by %s%s, which a conflict keeps out of the merge. Leave this out to keep it."
+                                .formatted(
+                                        ValueTexts.of(
+                                                Excerpts.cut(replacement, Arguments.TEXT_MAX)),
+                                        Excerpts.unread(replacement, Arguments.TEXT_MAX))));
     }
 
     void noteDeleted(String entity) {
-        notes.add("The entity %s is deleted too.".formatted(ValueTexts.of(entity)));
+        note("The entity %s is deleted too.".formatted(ValueTexts.of(entity)));
     }
 
     Set<String> entities() {
@@ -249,14 +246,14 @@ final class PendingEntry {
      * this one.
      */
     List<String> replacedTexts() {
+        var known = new HashSet<>(earlier(before));
         return after.isEmpty()
                 ? List.of()
                 : Stream.of(
                                 replaced.stream(),
                                 text.stream()
                                         .filter(_ -> before.isPresent() && !before.equals(after)),
-                                earlier(after).stream()
-                                        .filter(each -> !earlier(before).contains(each)))
+                                earlier(after).stream().filter(each -> !known.contains(each)))
                         .flatMap(texts -> texts)
                         .map(StoredFact::normalized)
                         .toList();
@@ -294,7 +291,7 @@ final class PendingEntry {
         Optional<String> when = deleted.property(MemorySchema.WHEN);
         if (!scope.equals(property(MemorySchema.SCOPE))
                 || (when.isPresent() && !when.equals(property(MemorySchema.WHEN)))) {
-            notes.add(
+            note(
                     "%s%s is deleted in %s."
                             .formatted(
                                     ValueTexts.of(deleted.replaced.iterator().next()),
@@ -342,38 +339,22 @@ final class PendingEntry {
                         : Change.Kind.UPDATED;
     }
 
-    /** The change with its texts, each cut to a length. */
-    private String line(int textMax) {
-        Function<String, String> shown =
-                each -> kind.equals(LINK) ? each : ValueTexts.of(Excerpts.cut(each, textMax));
-        String old =
-                replaced.stream()
-                        .limit(textMax == Excerpts.WHOLE ? textMax : 2)
-                        .map(shown)
-                        .collect(Collectors.joining(", "));
-        return "%s %s%s%s%s"
-                .formatted(
-                        ChangeView.sign(RowViews.op(change())),
-                        kind.equals("entity") ? "entity " : "",
-                        old,
-                        old.isEmpty() || text.isEmpty() ? "" : " → ",
-                        text.map(shown).orElse(""));
-    }
-
     /**
      * @param uses by caseless name, the number of entries about an entity
      * @param refused the {@link #comparable} texts that reviewers have refused
+     * @param counted the names whose bytes are in other entries, compared by identity
      */
-    ChangeInterpreter.Entry finish(Map<String, Integer> uses, Set<String> refused) {
+    ChangeInterpreter.Entry finish(
+            Map<String, Integer> uses, Set<String> refused, Set<String> counted) {
+        ResourceAccount.current().checkpoint();
         boolean isForeign = hasForeignEarlier();
         if (isForeign) {
-            notes.add(
+            note(
                     "It brings former texts that the target does not have: "
                             + property(MemorySchema.EARLIER).orElseThrow());
         }
-        String line = line(LINE_TEXT_MAX);
-        Function<String, String> escaped = kind.equals(LINK) ? each -> each : ValueTexts::escaped;
-        mark(text.map(escaped).map(PendingEntry::comparable).filter(refused::contains).isPresent());
+        Optional<String> start = text.map(each -> EntryTexts.escaped(each, ends, LINE_TEXT_MAX));
+        mark(start.map(PendingEntry::comparable).filter(refused::contains).isPresent());
         boolean isPinned =
                 after.or(() -> before)
                         .filter(state ->
@@ -388,31 +369,34 @@ final class PendingEntry {
                                                         -uses.getOrDefault(
                                                                 CaseFolder.caseless(name), 0))
                                                 .thenComparing(name -> name))
-                                .map(name ->
-                                        ValueTexts.escaped(Excerpts.cut(name, Arguments.NAME_MAX)))
                                 .orElse("About no entity");
 
         var view =
                 new ChangeView.Entry(
                         kind,
                         heading,
-                        text.map(escaped),
-                        replaced.stream().map(escaped).toList(),
-                        kind.equals(FACT)
-                                ? entities.stream().sorted().map(ValueTexts::escaped).toList()
-                                : List.of(),
-                        property(MemorySchema.SCOPE).map(ValueTexts::escaped),
-                        property(MemorySchema.WHEN).map(ValueTexts::escaped),
+                        text,
+                        List.copyOf(replaced),
+                        kind.equals(FACT) ? entities.stream().sorted().toList() : List.of(),
+                        property(MemorySchema.SCOPE),
+                        property(MemorySchema.WHEN),
                         isPinned,
                         List.copyOf(notes),
                         warnings,
                         kind.equals(FACT) && change() == Change.Kind.INSERTED);
+        long bytes =
+                Stream.of(List.of(heading), view.about(), ends)
+                        .flatMap(List::stream)
+                        .mapToLong(name -> Long.BYTES + (counted.add(name) ? HeapSize.of(name) : 0))
+                        .sum();
+        bytes += HeapSize.of(List.of(text.orElse(""), view.before(), view.notes(), warnings));
+        bytes += HeapSize.of(List.of(view.scope().orElse(""), view.when().orElse("")));
         return new ChangeInterpreter.Entry(
                 rows,
                 change(),
-                view,
-                line,
-                terminalText(view),
+                new EntryTexts(change(), view, ends),
+                bytes,
+                view.erasable(),
                 objection(view, isForeign),
                 attachesFreely());
     }
@@ -431,6 +415,7 @@ final class PendingEntry {
     private void mark(boolean wasRefused) {
         Stream.of(
                         added.stream(),
+                        ends.stream().filter(_ -> !added.isEmpty()),
                         notes.stream(),
                         property(MemorySchema.SCOPE).stream(),
                         property(MemorySchema.WHEN).stream())
@@ -441,31 +426,6 @@ final class PendingEntry {
         if (wasRefused && text.filter(added::contains).isPresent()) {
             warnings.add("An earlier review has left it out or rejected it.");
         }
-    }
-
-    private String terminalText(ChangeView.Entry view) {
-        var details = new ArrayList<String>();
-        if (!view.about().isEmpty() && !view.about().equals(List.of(view.heading()))) {
-            details.add(
-                    view.about().stream()
-                            .map(ValueTexts::quoted)
-                            .collect(Collectors.joining(", ", "about ", "")));
-        }
-        view.scope().ifPresent(scope -> details.add("scope " + ValueTexts.quoted(scope)));
-        view.when().ifPresent(when -> details.add("when " + ValueTexts.quoted(when)));
-        if (view.pinned()) {
-            details.add("pinned");
-        }
-        return Stream.of(
-                        Stream.of(
-                                line(Excerpts.WHOLE)
-                                        + (details.isEmpty()
-                                                ? ""
-                                                : "  (" + String.join("; ", details) + ")")),
-                        view.warnings().stream().map("! "::concat),
-                        view.notes().stream())
-                .flatMap(lines -> lines)
-                .collect(Collectors.joining("\n  "));
     }
 
     private Optional<String> objection(ChangeView.Entry view, boolean isForeign) {

@@ -64,11 +64,11 @@ record ChangeGroups(Captions captions, Function<Row, ChangedRow> reader) {
             int samples,
             FoldedRows.Summary values,
             Optional<ChangeInterpreter.Entry> entry) {
-        /** The approximate heap of its texts. Those of an entry are in its view too. */
+        /** The approximate heap of its texts. */
         long bytes() {
             return 2L * title.orElse("").length()
                     + values.bytes()
-                    + entry.map(each -> 4L * each.text().length()).orElse(0L);
+                    + entry.map(ChangeInterpreter.Entry::bytes).orElse(0L);
         }
 
         /** With an id by which no leave-out can select a larger group of the whole review. */

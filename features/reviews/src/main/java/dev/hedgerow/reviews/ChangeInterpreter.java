@@ -1,6 +1,7 @@
 package dev.hedgerow.reviews;
 
 import dev.hedgerow.api.ChangeView;
+import dev.hedgerow.api.Excerpts;
 import dev.hedgerow.core.change.ChangedRow;
 import dev.hedgerow.graph.Change;
 import dev.hedgerow.graph.EntityKey;
@@ -63,8 +64,9 @@ public interface ChangeInterpreter {
      * One change that a person accepts or refuses.
      *
      * @param rows the first gives the entry its id, and is the node that an erasure takes
-     * @param line a short form, for the record of what was left out
-     * @param text all of the view, for a terminal
+     * @param bytes the approximate heap of its texts. A string that entries share counts in one of
+     *     them.
+     * @param isErasable see {@link ChangeView.Entry#erasable}
      * @param objection why no rule may merge it, as a sentence without values
      * @param attachesFreely whether every rule allows its relationships. Otherwise a rule must name
      *     their types, also between new nodes, which can stand for existing ones.
@@ -72,9 +74,27 @@ public interface ChangeInterpreter {
     record Entry(
             List<EntityKey> rows,
             Change.Kind kind,
-            ChangeView.Entry view,
-            String line,
-            String text,
+            Texts texts,
+            long bytes,
+            boolean isErasable,
             Optional<String> objection,
             boolean attachesFreely) {}
+
+    /**
+     * Renders an entry on demand, because its output can be much larger than its rows. Immutable.
+     */
+    interface Texts {
+        /**
+         * Charges each string to the current account, also for its copy in {@link #text}.
+         *
+         * @param max the code points of a text. Entities and notes need {@link Excerpts#WHOLE}.
+         */
+        ChangeView.Entry view(int max);
+
+        /** All of the whole view, for a terminal. */
+        String text(ChangeView.Entry view);
+
+        /** A short form, for the record of what was left out. */
+        String line();
+    }
 }

@@ -7,7 +7,6 @@ import dev.hedgerow.api.ChangeView.Quote;
 import dev.hedgerow.api.Excerpts;
 import dev.hedgerow.api.History;
 import dev.hedgerow.core.row.RowViews;
-import dev.hedgerow.graph.Change;
 import dev.hedgerow.store.NamedFields;
 import dev.hedgerow.store.Tuple;
 import java.util.List;
@@ -47,13 +46,14 @@ final class ChangeQuotes {
                 Math.max(0, fields.size() - FIELDS_MAX));
     }
 
-    static Quote of(Change.Kind kind, ChangeView.Entry entry) {
+    static Quote of(ChangeInterpreter.Entry change) {
+        ChangeView.Entry entry = change.texts().view(TEXT_MAX);
         Optional<String> before =
                 entry.before().stream().findFirst().map(text -> Excerpts.cut(text, TEXT_MAX));
         Optional<String> after = entry.text().map(text -> Excerpts.cut(text, TEXT_MAX));
 
         return new Quote(
-                Optional.of(RowViews.op(kind)),
+                Optional.of(RowViews.op(change.kind())),
                 entry.kind(),
                 List.of(),
                 List.of(field("text", "text", before, after)),

@@ -511,7 +511,7 @@ final class LeaveOuts {
                     index.groups().stream()
                             .filter(group -> group.id().equals(id))
                             .flatMap(group -> group.entry().stream())
-                            .filter(entry -> entry.view().erasable() && review.isStanding())
+                            .filter(entry -> entry.isErasable() && review.isStanding())
                             .map(entry -> (EntityKey.NodeKey) entry.rows().getFirst())
                             .filter(node ->
                                     graph.history(Branch.MAIN, node, Optional.empty(), 1).isEmpty())

@@ -3,6 +3,7 @@ package dev.hedgerow.reviews;
 import com.github.benmanes.caffeine.cache.Cache;
 import com.github.benmanes.caffeine.cache.Caffeine;
 import dev.hedgerow.api.ChangeView;
+import dev.hedgerow.api.Excerpts;
 import dev.hedgerow.api.History;
 import dev.hedgerow.api.ReviewEndpoints;
 import dev.hedgerow.api.ReviewEndpoints.ListReviewChangesRequest;
@@ -496,6 +497,9 @@ final class ReviewChanges {
                                         .orElseGet(() -> view(opened, next)));
                         bytes +=
                                 2 * next.bytes()
+                                        + (next.entry().isPresent()
+                                                ? 8L * groups.getLast().text().length()
+                                                : 0)
                                         + groups.getLast().samples().stream()
                                                 .mapToLong(RowViews::heapBytes)
                                                 .sum();
@@ -546,6 +550,7 @@ final class ReviewChanges {
 
     private static ChangeView.Group view(
             ChangeGroups.Group group, ChangeInterpreter.Entry entry, boolean offersErasure) {
+        ChangeView.Entry view = entry.texts().view(Excerpts.WHOLE);
         return new ChangeView.Group(
                 group.id(),
                 RowViews.op(group.kind()),
@@ -557,8 +562,8 @@ final class ReviewChanges {
                 List.of(),
                 List.of(),
                 0,
-                entry.text(),
-                Optional.of(offersErasure ? entry.view() : entry.view().unerasable()));
+                entry.texts().text(view),
+                Optional.of(offersErasure ? view : view.unerasable()));
     }
 
     private static ChangeView.Group view(Opened opened, ChangeGroups.Group group) {

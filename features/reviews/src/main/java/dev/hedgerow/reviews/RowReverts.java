@@ -22,7 +22,9 @@ import dev.hedgerow.graph.ViewAddress;
 import dev.hedgerow.graph.WriteOutcome;
 import dev.hedgerow.kernel.CommitTimestamp;
 import dev.hedgerow.kernel.Failure;
+import dev.hedgerow.kernel.HeapBudget;
 import dev.hedgerow.kernel.HedgerowException;
+import dev.hedgerow.kernel.ResourceAccount;
 import dev.hedgerow.schema.OpenRow;
 import dev.hedgerow.store.Transaction;
 import java.util.Collection;
@@ -30,6 +32,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -54,6 +57,7 @@ record RowReverts(
         String message) {
     private static final int LINES_MAX = 100;
     private static final int INTERPRETED_MAX = 1_000;
+    private static final long DESCRIBED_BYTES = Math.min(8 << 20, HeapBudget.buffer(32));
     private static final int LINE_MAX = 400;
     private static final int ATTEMPTS = 10;
     private static final int SCOPES_MAX = 1_000;
@@ -233,23 +237,20 @@ record RowReverts(
         boolean isInterpreted =
                 interpreter.appliesTo(before.schema()) || interpreter.appliesTo(after.schema());
         List<ChangedRow> all =
-                keys.limit(isInterpreted ? INTERPRETED_MAX : LINES_MAX)
-                        .flatMap(key -> ReviewIndex.between(key, before, after).stream())
-                        .map(ChangedRow::of)
-                        .toList();
+                first(keys.limit(isInterpreted ? INTERPRETED_MAX : LINES_MAX), before, after);
         // An interpreter needs the new ends of the relationships, also those that stay.
-        Stream<ChangedRow> ends =
+        Stream<EntityKey.NodeKey> ends =
                 all.stream()
                         .flatMap(row -> row.nodes().stream())
-                        .filter(node -> isInterpreted && RowViews.find(before, node).isEmpty())
-                        .flatMap(node -> ReviewIndex.between(node, before, after).stream())
-                        .map(ChangedRow::of);
+                        .distinct()
+                        .filter(node -> isInterpreted && RowViews.find(before, node).isEmpty());
         Set<EntityKey> wanted =
                 all.stream().map(row -> row.change().key()).collect(Collectors.toSet());
         ChangeInterpreter.Interpretation meaning =
                 isInterpreted
                         ? interpreter.interpret(
-                                Stream.concat(all.stream(), ends).toList(),
+                                Stream.concat(all.stream(), first(ends, before, after).stream())
+                                        .toList(),
                                 List.of(),
                                 before,
                                 List.of())
@@ -262,8 +263,8 @@ record RowReverts(
                                 .filter(entry -> entry.rows().stream().anyMatch(wanted::contains))
                                 .map(entry ->
                                         new ReviewEvent.Line(
-                                                entry.line(),
-                                                ChangeQuotes.of(entry.kind(), entry.view()),
+                                                entry.texts().line(),
+                                                ChangeQuotes.of(entry),
                                                 ReviewEvent.scope(
                                                         entry.rows().stream()
                                                                 .flatMap(key ->
@@ -281,6 +282,19 @@ record RowReverts(
                                                 ChangeQuotes.of(row),
                                                 ReviewEvent.EVERYWHERE)))
                 .limit(LINES_MAX)
+                .toList();
+    }
+
+    /**
+     * Reads rows until they have {@link #DESCRIBED_BYTES}, so that large ones cannot prevent a
+     * rejection.
+     */
+    private static List<ChangedRow> first(
+            Stream<? extends EntityKey> keys, GraphView before, GraphView after) {
+        var bytes = new AtomicLong();
+        return keys.flatMap(key -> ReviewIndex.between(key, before, after).stream())
+                .takeWhile(change -> bytes.getAndAdd(change.heapBytes()) < DESCRIBED_BYTES)
+                .map(ChangedRow::of)
                 .toList();
     }
 
@@ -342,7 +356,10 @@ record RowReverts(
     /** The first of some changes between two states. */
     private static Stream<History.Change> views(
             Core core, Graph graph, Stream<ChangedRow> changes, GraphView before, GraphView after) {
-        List<ChangedRow> rows = changes.limit(LINES_MAX).toList();
+        List<ChangedRow> rows =
+                changes.limit(LINES_MAX)
+                        .peek(row -> ResourceAccount.current().reserve(row.change().heapBytes()))
+                        .toList();
         var captions = new Captions(GraphSettings.captions(core.store(), graph.id()));
         rows.forEach(captions::add);
         var _ = captions.complete(List.of(after, before));

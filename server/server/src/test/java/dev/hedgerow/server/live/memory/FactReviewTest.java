@@ -106,6 +106,65 @@ final class FactReviewTest extends MemoryFixture {
     }
 
     @Test
+    void longNameIsWholeInItsOwnEntryAndVisiblyCutInAllOthers() {
+        String name = "n".repeat(20_000);
+        robin.remember("Plain.");
+        write(
+                """
+                CREATE (a:Entity {name: '%1$sa'}), (b:Entity {name: '%1$sb'})
+                WITH a, b UNWIND range(1, 60) AS i
+                CREATE (a)-[:KNOWS]->(b), (a)<-[:ABOUT]-(:Fact {text: 'Fact ' + i})-[:ABOUT]->(b)\
+                """
+                        .formatted(name));
+        Reading review = memory.read(robin.propose());
+        String cut = name.substring(0, 200) + "… (19,801 more characters) [";
+
+        assertThat(review.texts())
+                .filteredOn(text -> text.length() > 1_000)
+                .containsExactlyInAnyOrder(
+                        "+ entity \"" + name + "a\"", "+ entity \"" + name + "b\"");
+        assertThat(review.texts()).filteredOn(text -> text.contains(cut)).hasSize(120);
+        assertThat(review.group("Fact 17").at("/entry/about")).hasSize(2);
+        ok(review.leaveOut("Fact 17", false));
+        ok(memory.read(review.id()).reject("Too long"));
+    }
+
+    @Test
+    void rejectionQuotesOnlyTheFirstOfManyLargeRows() {
+        robin.remember("Plain.");
+        for (int i = 0; i < 12; i++) {
+            write(
+                    "CREATE (:Task {name: 'Task %d', data: reduce(s = 'xxxxxxx', i IN range(1, 17) | s + s)})"
+                            .formatted(i));
+        }
+        String id = robin.propose();
+        JsonNode commit = memory.get("/reviews/" + id).at("/effect/fromCommit");
+
+        ok(memory.person("POST", "/reviews/%s/close".formatted(id), Map.of("ifFrom", commit)));
+
+        JsonNode events = memory.get("/reviews/" + id).get("timeline");
+        assertThat(events.get(events.size() - 1).get("changes")).hasSizeBetween(1, 11);
+    }
+
+    @Test
+    void warningCutsTheLongTextOfALosingRival() {
+        String date = robin.remember("3 March");
+        String place = robin.remember("In Oslo");
+        robin.publish();
+        robin.replace("Never", date, place);
+        write("MATCH (f:Fact {text: 'Never'}) SET f.text = '%s'".formatted("n".repeat(5_000)));
+        wren.replace("10 March", date);
+        wren.publish();
+        Reading review = memory.read(robin.propose());
+        review.resolve("ours");
+
+        assertThat(review.texts())
+                .singleElement()
+                .asString()
+                .contains("n…\" (3,000 more characters), which");
+    }
+
+    @Test
     void replacementOfSeveralFactsIsOneEntryThatIsLeftOutWhole() {
         wren.remember("Ida is allergic to walnuts", "Ida");
         String walnuts = robin.remember("Ida is allergic to walnuts.", "Ida");
