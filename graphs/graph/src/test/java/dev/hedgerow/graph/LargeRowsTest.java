@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import dev.hedgerow.files.Row;
 import dev.hedgerow.files.RowOperation;
 import dev.hedgerow.files.SourceLocation;
+import dev.hedgerow.graph.Commit.Difference;
 import dev.hedgerow.graph.Graphs.CreateGraph;
 import dev.hedgerow.kernel.Environment;
 import dev.hedgerow.kernel.Failure;
@@ -22,6 +23,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.Supplier;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -62,6 +64,16 @@ final class LargeRowsTest {
                 Map.of("k", k, name, value));
     }
 
+    private static Row node(String key) {
+        return new Row.NodeRow(
+                new SourceLocation("test", 1),
+                RowOperation.MERGE,
+                "Doc",
+                Optional.empty(),
+                Optional.empty(),
+                Map.of("k", key));
+    }
+
     private WriteOutcome write(List<Row> rows) {
         return graph.write(TRUSTED, WriteRequest.of("main", rows, "ann")).orThrow();
     }
@@ -94,6 +106,69 @@ final class LargeRowsTest {
 
             assertThatItExceedsItsMemory(() -> view.find(type, Map.of(), Optional.empty(), 50));
         }
+    }
+
+    private Graph create(String schema) {
+        return new Graphs(store, Environment.system())
+                .create(new CreateGraph("default", "other", schema, "other.pg", "ann"));
+    }
+
+    private static void commit(Graph into, String branch, String message, Stream<Row> rows) {
+        var request =
+                new WriteRequest(
+                        branch, rows.toList(), Optional.empty(), message, "ann", Optional.empty());
+        var _ = into.write(TRUSTED, request).orThrow();
+    }
+
+    private static Row link(Object from, Object to) {
+        return new Row.EdgeRow(
+                new SourceLocation("test", 1),
+                RowOperation.DEFAULT,
+                "Link",
+                Optional.empty(),
+                List.of(from),
+                List.of(to),
+                Optional.empty(),
+                Map.of());
+    }
+
+    @Test
+    void diffCountsTheKeysOfTheEndsOfEachRelationship() {
+        Graph links = create("node Doc { k: String @key }  edge Link: Doc -> Doc {}");
+        String hub = "k".repeat(1_000);
+        commit(
+                links,
+                "main",
+                "",
+                Stream.concat(Stream.of(hub), IntStream.range(0, 1_200).mapToObj(String::valueOf))
+                        .map(LargeRowsTest::node));
+        var before = new ViewAddress.AtCommit(links.head("main"));
+        commit(
+                links,
+                "main",
+                "",
+                IntStream.range(0, 1_200).mapToObj(k -> link(hub, String.valueOf(k))));
+
+        assertThatItExceedsItsMemory(
+                () -> links.diff(before, ViewAddress.MAIN, Difference.Selection.first(1_200)));
+    }
+
+    private static List<MergeConflict> conflicts(Graph of) {
+        var page = new MergePreview.Page(Difference.Selection.first(0), 100, Optional.empty());
+        return of.previewMerge(MergeRequest.of("b", "main", "ann"), page).conflicts();
+    }
+
+    @Test
+    void conflictsShareTheCommitOfTheirValues() {
+        graph.createBranch(CreateBranch.of("b", "ann"));
+        commit(graph, "main", "ours", Stream.of(row(0, "v", 1), row(1, "v", 1)));
+        commit(graph, "b", "theirs", Stream.of(row(0, "v", 2), row(1, "v", 2)));
+
+        List<MergeConflict> conflicts = conflicts(graph);
+
+        assertThat(conflicts).hasSize(2);
+        assertThat(conflicts.getFirst().theirs().commit())
+                .containsSame(conflicts.getLast().theirs().commit().orElseThrow());
     }
 
     /**

@@ -18,7 +18,9 @@ import dev.hedgerow.graph.storage.RowMapper;
 import dev.hedgerow.graph.storage.TypeRowCodec;
 import dev.hedgerow.kernel.CommitTimestamp;
 import dev.hedgerow.kernel.Failure;
+import dev.hedgerow.kernel.HeapSize;
 import dev.hedgerow.kernel.HedgerowException;
+import dev.hedgerow.kernel.MemoryReservation;
 import dev.hedgerow.kernel.ResourceAccount;
 import dev.hedgerow.schema.EntityType;
 import dev.hedgerow.schema.OpenRow;
@@ -54,6 +56,13 @@ public final class ValueOrigins implements AutoCloseable {
 
     private final GraphContext graphContext;
     private final Map<State, BranchSnapshot> open = new LinkedHashMap<>(16, 0.75f, true);
+
+    /**
+     * The commits in results. One commit, with its message and resolvers, can be in all of them.
+     */
+    private final Map<CommitTimestamp, Commit> shared = new HashMap<>();
+
+    private final MemoryReservation memory = new MemoryReservation();
 
     public ValueOrigins(GraphContext graphContext) {
         this.graphContext = graphContext;
@@ -219,10 +228,11 @@ public final class ValueOrigins implements AutoCloseable {
                 inSource.add(key);
                 found.put(key, through);
             } else {
+                Commit setter = shared.computeIfAbsent(commit.id(), _ -> charged(commit));
                 Optional<Commit> own =
                         source(commit).isEmpty()
-                                ? Optional.of(commit)
-                                : copied.flatMap(_ -> resolved(commit, ref, part, row));
+                                ? Optional.of(setter)
+                                : copied.flatMap(_ -> resolved(setter, ref, part, row));
                 found.put(
                         key, new ValueOrigin(own, through.merge(), through.review(), commit.id()));
             }
@@ -231,6 +241,12 @@ public final class ValueOrigins implements AutoCloseable {
                         Stream.of(new Suspect<>(parent, inParent, past)),
                         source.map(each -> new Suspect<>(each, inSource, through)).stream())
                 .toList();
+    }
+
+    private Commit charged(Commit commit) {
+        Map<String, String> resolvers = commit.provenance().resolvers();
+        memory.accept(HeapSize.of(List.of(commit.message(), resolvers, resolvers.keySet())));
+        return commit;
     }
 
     /**
@@ -375,5 +391,6 @@ public final class ValueOrigins implements AutoCloseable {
     public void close() {
         open.values().forEach(BranchSnapshot::close);
         open.clear();
+        memory.close();
     }
 }

@@ -72,6 +72,14 @@ final class Conflicts {
         ConflictRow(MergeConflict conflict, RowVersions row, int property) {
             this(conflict, row, property, row.ref(), row.ref());
         }
+
+        /** A to-one conflict also holds its own copy of the source node. */
+        long bytes() {
+            Optional<OpenRow> source =
+                    conflict.row().filter(_ -> conflict.kind() == MergeConflict.Kind.TO_ONE);
+            return row.bytes()
+                    + source.map(node -> Sizes.of(node.properties().values())).orElse(0L);
+        }
     }
 
     /** Whether a branch is merged, and not a single commit. */
@@ -113,10 +121,10 @@ final class Conflicts {
                                 || id.compareTo(conflicts.lastKey()) < 0);
         if (isListed) {
             ConflictRow listed = conflict.get();
-            Sizes.charge(listed.row().bytes());
+            Sizes.charge(listed.bytes());
             conflicts.put(id, listed);
             if (conflicts.size() > listing.conflicts()) {
-                Sizes.refund(conflicts.pollLastEntry().getValue().row().bytes());
+                Sizes.refund(conflicts.pollLastEntry().getValue().bytes());
             }
         }
     }

@@ -36,7 +36,7 @@ public final class Sizes {
                 : row instanceof ColumnView<Integer> view ? view.bytes() : of(row.values());
     }
 
-    /** The bytes of both versions of a changed row. */
+    /** The bytes of both versions of a changed row. A relationship has a copy of its ends' keys. */
     public static long of(Change change) {
         return switch (change) {
             case Change.OfNode node ->
@@ -44,7 +44,9 @@ public final class Sizes {
                             + of(node.after().map(Node::values).orElse(null));
             case Change.OfEdge edge ->
                     of(edge.before().map(Edge::values).orElse(null))
-                            + of(edge.after().map(Edge::values).orElse(null));
+                            + of(edge.after().map(Edge::values).orElse(null))
+                            + of(edge.key().from())
+                            + of(edge.key().to());
         };
     }
 
