@@ -348,7 +348,7 @@ record ImportLoad(
             String dataset = files.after().name();
             if (files.before().tables().isEmpty()
                     && !request.overwrite().orElse(false)
-                    && GraphSettings.ofOrigin(now, graph.id()).datasets().contains(dataset)) {
+                    && GraphSettings.isDatasetOfOrigin(now, graph.id(), dataset)) {
                 throw HedgerowException.of(
                         Failure.WRONG_STATE,
                         "Cannot import the dataset '%s' into '%s': the graph was a clone and lacks the dataset's baseline, so it cannot tell manual edits from changes of the files. Pass --overwrite to take the files' values, or start another dataset with --dataset"

@@ -169,6 +169,10 @@ public final class GraphSettings implements GraphPart {
                 List.copyOf(all(reader, DATASET, graph, row -> row).keySet()));
     }
 
+    public static boolean isDatasetOfOrigin(Reader reader, GraphId graph, String dataset) {
+        return reader.get(SERVICE.key(DATASET, graph.value(), dataset)).isPresent();
+    }
+
     public static void putOfOrigin(Transaction tx, GraphId graph, Manifest.Settings settings) {
         Manifest.Settings old = ofOrigin(tx, graph);
         if (!old.equals(settings)) {
