@@ -84,7 +84,10 @@ final class Scheduler implements Executor {
         }
         Thread caller = Thread.currentThread();
         if (!caller.equals(carrier) && !isSimulated(caller)) {
-            throw intruded(caller);
+            // An exception would end the caller, which can be a thread of the JDK that all others
+            // need.
+            broken = intruded(caller);
+            return;
         }
         var thread = starting == null ? byContinuation.get(continuation) : starting;
         if (thread == null) {
@@ -100,15 +103,12 @@ final class Scheduler implements Executor {
         }
     }
 
-    private SimulationFailure intruded(Thread caller) {
-        var failure =
-                new SimulationFailure(
-                        ("Thread '%s' resumed a simulated thread from outside. The cause is a contended"
-                                        + " synchronized block, a timed wait of the JDK, or a"
-                                        + " thread that the world did not start")
-                                .formatted(caller.getName()));
-        broken = failure;
-        return failure;
+    private static SimulationFailure intruded(Thread caller) {
+        return new SimulationFailure(
+                ("Thread '%s' resumed a simulated thread from outside. The cause is a contended"
+                                + " synchronized block, a timed wait of the JDK, or a"
+                                + " thread that the world did not start")
+                        .formatted(caller.getName()));
     }
 
     Thread start(String name, ProcessLifetime processLifetime, Runnable body) {

@@ -378,6 +378,30 @@ final class SimulatedWorldTest {
                 .hasMessageMatching("(?s).*(contended synchronized block|from outside).*");
     }
 
+    /** That can be the JDK's only thread for unblocking virtual threads, which later tests need. */
+    @Test
+    void threadThatResumesASimulatedOneFromOutsideSurvives() {
+        var survived = new AtomicBoolean();
+        var world = new SimulatedWorld(14);
+        assertThatThrownBy(() ->
+                        world.play(() -> {
+                            Thread parked =
+                                    world.outside().threads().start("parked", LockSupport::park);
+                            world.outside().clock().sleep(SECOND);
+                            Thread intruder =
+                                    Thread.ofPlatform()
+                                            .start(() -> {
+                                                LockSupport.unpark(parked);
+                                                survived.set(true);
+                                            });
+                            while (intruder.isAlive()) {
+                                Thread.onSpinWait();
+                            }
+                        }))
+                .hasMessageContaining("from outside");
+        assertThat(survived).isTrue();
+    }
+
     @Test
     void onlySimulatedThreadsCanWait() {
         var world = new SimulatedWorld(13);
