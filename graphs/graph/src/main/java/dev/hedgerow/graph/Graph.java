@@ -232,11 +232,11 @@ public final class Graph {
      */
     public void replaceMigrations(
             CommitPolicy policy, String branch, List<AppliedMigration> records, String actor) {
-        GraphContext context = graphContext.with(policy);
+        var recording = new Writer(graphContext.with(policy));
         var _ =
-                context.store()
-                        .transact(tx ->
-                                MigrationRecords.replace(tx, context, branch, records, actor));
+                graphContext
+                        .store()
+                        .transact(tx -> recording.replaceMigrations(tx, branch, records, actor));
     }
 
     /**

@@ -40,7 +40,13 @@ final class EndpointRules {
                     "agents use them through MCP",
                     List.of("CHECK_MERGE", "FORGET", "RECALL"),
                     "for other programs: servers, probes, Prometheus, generators, consumers of changes",
-                    List.of("JOIN_CLUSTER", "HEALTH", "METRICS", "OPENAPI", "FEED"));
+                    List.of(
+                            "JOIN_CLUSTER",
+                            "HEALTH",
+                            "METRICS",
+                            "OPENAPI",
+                            "FEED",
+                            "RECEIVE_PUSH"));
 
     @ArchTest
     static void everyEndpointHasACommandOrAReason(JavaClasses classes) {

@@ -12,7 +12,7 @@ import dev.hedgerow.api.AccessEndpoints;
 import dev.hedgerow.api.SignIn;
 import dev.hedgerow.api.Token;
 import dev.hedgerow.api.UserEndpoints;
-import dev.hedgerow.cli.session.Forwarding;
+import dev.hedgerow.cli.session.ForwardedCredential;
 import dev.hedgerow.cli.session.SavedLogin;
 import dev.hedgerow.cli.session.Session;
 import dev.hedgerow.cli.session.UsageErrors;
@@ -174,7 +174,7 @@ public final class LoginCommands {
     int forward(
             @Parameters(paramLabel = "ORIGIN") String origin,
             @Option(names = "--remove") boolean remove) {
-        Forwarding forwarding = Forwarding.of(session, origin);
+        ForwardedCredential forwarding = ForwardedCredential.of(session, origin);
         forwarding.confirm(session, !remove);
         return session.answer(
                 forwarding,

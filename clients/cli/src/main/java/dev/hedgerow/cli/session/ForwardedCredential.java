@@ -23,11 +23,11 @@ import java.util.stream.Collectors;
  * @param server its URLs, separated by commas
  * @param origin the scheme, host and port of the origin's server
  */
-public record Forwarding(String server, String origin) {
+public record ForwardedCredential(String server, String origin) {
     private static final Pattern ORIGIN = Pattern.compile("(?s)(https?://[\\w.:\\[\\]-]+)(/.*)?");
 
     /** The forwarding of an address through the server of a command. */
-    public static Forwarding of(Session session, String address) {
+    public static ForwardedCredential of(Session session, String address) {
         Matcher origin = ORIGIN.matcher(address);
         if (!origin.matches() || session.opensDirectory()) {
             throw UsageErrors.of(
@@ -35,7 +35,7 @@ public record Forwarding(String server, String origin) {
                             ? "The server of --open gets your credentials without a confirmation: name another server with --url"
                             : "The origin must be https://SERVER or https://SERVER/GRAPH, without credentials");
         }
-        return new Forwarding(
+        return new ForwardedCredential(
                 session.address().urls().stream()
                         .map(URI::toString)
                         .collect(Collectors.joining(",")),

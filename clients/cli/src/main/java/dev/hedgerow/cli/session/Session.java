@@ -167,7 +167,7 @@ public final class Session {
         Optional<String> signedInAt =
                 savedLogin().map(SavedLogin::url).filter(url -> origin.startsWith(url + "/"));
         if (options.open.isEmpty() && password.or(() -> signedInAt).isPresent()) {
-            Forwarding forwarding = Forwarding.of(this, origin);
+            ForwardedCredential forwarding = ForwardedCredential.of(this, origin);
             if (password.isPresent() || !signedInAt.equals(Optional.of(forwarding.server()))) {
                 forwarding.require(
                         this, password.isPresent() ? "HEDGEROW_SOURCE_PASSWORD" : "your sign-in");

@@ -108,13 +108,9 @@ public final class MigrationRecords {
         return new Ref.NodeRef(Schema.MIGRATION.number(), Tuple.of(number));
     }
 
-    /** See {@code Graph.replaceMigrations}. Returns whether they were different. */
-    public static boolean replace(
-            Transaction tx,
-            GraphContext context,
-            String branch,
-            List<AppliedMigration> records,
-            String actor) {
+    /** Gives a state exactly these records, and returns the changes for its commit. */
+    public static List<ChangedKey> replace(
+            Transaction tx, BranchOverlay state, List<AppliedMigration> records) {
         if (records.size() > AppliedMigration.MAX
                 || records.stream().map(AppliedMigration::number).distinct().count()
                         < records.size()) {
@@ -123,8 +119,6 @@ public final class MigrationRecords {
                     "A branch must have at most %,d migration records, each with its own number, got %,d"
                             .formatted(AppliedMigration.MAX, records.size()));
         }
-        BranchRecord now = BranchRecord.read(tx, context.id(), branch);
-        BranchOverlay state = BranchOverlay.of(context, now, tx);
         var stale = new TreeMap<Long, AppliedMigration>();
         applied(state).forEach(each -> stale.put(each.number(), each));
         tx.add(state.space().count(Schema.MIGRATION.number()), records.size() - stale.size());
@@ -147,17 +141,6 @@ public final class MigrationRecords {
             state.remove(tx, state.space().row(ref(number)));
             changed.add(new ChangedKey(Change.Kind.DELETED, ref(number)));
         }
-        if (!changed.isEmpty()) {
-            var tally = new Counts.Tally();
-            changed.forEach(each -> tally.add(Schema.MIGRATION.name(), each.kind()));
-            var head =
-                    new CommitCodec.Head(
-                            actor,
-                            "record applied migrations",
-                            Optional.empty(),
-                            now.schemaVersion());
-            new CommitWriter(context, tx, state.space()).write(head, tally.counts(), changed);
-        }
-        return !changed.isEmpty();
+        return changed;
     }
 }

@@ -18,10 +18,12 @@ import dev.hedgerow.graph.storage.GraphContext;
 import dev.hedgerow.graph.storage.IdempotencyRecord;
 import dev.hedgerow.graph.storage.MigrationRecords;
 import dev.hedgerow.graph.storage.RowMapper;
+import dev.hedgerow.kernel.AppliedMigration;
 import dev.hedgerow.kernel.CommitTimestamp;
 import dev.hedgerow.kernel.Failure;
 import dev.hedgerow.kernel.HedgerowException;
 import dev.hedgerow.kernel.Ids;
+import dev.hedgerow.schema.Schema;
 import dev.hedgerow.store.Transaction;
 import java.time.Duration;
 import java.util.List;
@@ -83,6 +85,26 @@ public final class Writer {
             new CommitWriter(graphContext, tx, state.space()).write(head, Counts.NONE, List.of());
         }
         return isMissing;
+    }
+
+    /** See {@code Graph.replaceMigrations}. Returns whether that changes the records. */
+    public boolean replaceMigrations(
+            Transaction tx, String branch, List<AppliedMigration> records, String actor) {
+        BranchRecord now = BranchRecord.read(tx, graphContext.id(), branch);
+        BranchOverlay state = BranchOverlay.of(graphContext, now, tx);
+        List<CommitCodec.ChangedKey> changed = MigrationRecords.replace(tx, state, records);
+        if (!changed.isEmpty()) {
+            var tally = new Counts.Tally();
+            changed.forEach(each -> tally.add(Schema.MIGRATION.name(), each.kind()));
+            var head =
+                    new CommitCodec.Head(
+                            actor,
+                            "record applied migrations",
+                            Optional.empty(),
+                            now.schemaVersion());
+            new CommitWriter(graphContext, tx, state.space()).write(head, tally.counts(), changed);
+        }
+        return !changed.isEmpty();
     }
 
     private static byte[] digest(WriteRequest request) {
