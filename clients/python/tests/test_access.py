@@ -76,6 +76,7 @@ def test_client_keeps_its_user_until_a_logout(
             each.graph("kept").query("CREATE ()")
             assert graph.log()[0].actor == "ada"
         (tmp_path / ".hedgerow/login.json").unlink()
+        hedgerow.login(password_server.url, user="ben", password="a long password").close()
         with pytest.raises(hedgerow.AccessError, match="sign-in has expired"):
             ada.graph("kept").query("CREATE ()")
 

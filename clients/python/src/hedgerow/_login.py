@@ -43,6 +43,17 @@ def save(file: Path, login: dict[str, Any]) -> None:
     Path(new.name).replace(file)
 
 
+def begin(file: Path, login: dict[str, Any], user: str) -> Login:
+    """Saves a new login in the place of any other."""
+    try:
+        series = read(file).get("series")
+    except ValueError:
+        series = None
+    login = {**login, "user": user, "series": series or os.urandom(16).hex()}
+    save(file, login)
+    return Login(file, login)
+
+
 class Login:
     """Gives the tokens of one user, whoever signs in later. A logout ends it."""
 
@@ -58,7 +69,9 @@ class Login:
             is_own = all(saved.get(name) == self._login.get(name) for name in ("url", "user"))
             login = saved if is_own else self._login
             has_expired = login["expires"] - _MARGIN_SECONDS <= time.time()
-            if not saved or (has_expired and not login.get("refresh")):
+            # The series changes with a logout, which must also end a login that was replaced.
+            is_signed_out = not saved or saved.get("series") != login.get("series")
+            if is_signed_out or (has_expired and not login.get("refresh")):
                 raise AccessError(_ENDED, code="unauthenticated", fix=_AGAIN.format(self.url))
             if has_expired:
                 refresh = login["refresh"]

@@ -18,7 +18,7 @@ from ._durations import milliseconds
 from ._frames import Frame
 from ._graph_base import view
 from ._json import build
-from ._login import Login, at_provider, login_file, save
+from ._login import at_provider, begin, login_file
 from ._remotes import address_of, token_for
 from ._schemas import directory_texts, schema_text
 from ._tables import write_records
@@ -620,6 +620,5 @@ def login(
                 )
             signed_in = at_provider(url, provider)
         who = send(Call("GET", path("tokens", "self"), token=signed_in["token"]))
-    signed_in["user"] = f"{who['tenant']}/{who['name']}"
-    save(login_file(), signed_in)
-    return connect(url, token=Login(login_file(), signed_in), ca=ca)
+    tokens = begin(login_file(), signed_in, f"{who['tenant']}/{who['name']}")
+    return connect(url, token=tokens, ca=ca)

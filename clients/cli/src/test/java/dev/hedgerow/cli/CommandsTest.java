@@ -83,6 +83,7 @@ class CommandsTest {
                 new SavedLogin(
                                 server.url(),
                                 Optional.of("default/mia"),
+                                Optional.empty(),
                                 "hg_old",
                                 Long.MAX_VALUE,
                                 Optional.empty())
@@ -109,6 +110,7 @@ class CommandsTest {
                 new SavedLogin(
                                 "https://db.example",
                                 Optional.of("default/mia"),
+                                Optional.empty(),
                                 "hg_secret",
                                 Long.MAX_VALUE,
                                 Optional.empty())

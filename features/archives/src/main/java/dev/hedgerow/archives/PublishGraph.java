@@ -8,6 +8,7 @@ import dev.hedgerow.core.access.Privilege;
 import dev.hedgerow.core.route.Call;
 import dev.hedgerow.core.route.Route;
 import dev.hedgerow.database.ErasureReport.Copy;
+import dev.hedgerow.database.host.Copies;
 import dev.hedgerow.database.host.GraphPart;
 import dev.hedgerow.graph.Graph.CatalogEntry;
 import dev.hedgerow.graph.Graphs;
@@ -27,6 +28,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Collectors;
 
 /** Operation that brings a publication up to date, and the routes of publications. */
 record PublishGraph(Core core, ExportGraph export)
@@ -190,6 +192,19 @@ record PublishGraph(Core core, ExportGraph export)
     @Override
     public List<KeyRange> keys(GraphId graph) {
         return List.of(KeyRange.single(Publisher.STATES.key(graph.value())));
+    }
+
+    /** The files outlast the graph, so the report of its erasure must name them. */
+    @Override
+    public void deleted(Transaction tx, GraphId graph) {
+        String locations =
+                Publisher.states(tx, graph.value()).entrySet().stream()
+                        .filter(each -> !each.getValue().manifests().isEmpty())
+                        .map(Map.Entry::getKey)
+                        .collect(Collectors.joining(", "));
+        if (!locations.isEmpty()) {
+            Copies.recordExport(tx, graph, locations);
+        }
     }
 
     /** Starts an operation for each publication, which deletes the files of the earlier epoch. */

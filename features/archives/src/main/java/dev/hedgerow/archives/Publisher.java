@@ -5,7 +5,6 @@ import dev.hedgerow.core.Core;
 import dev.hedgerow.core.catalog.GraphSettings;
 import dev.hedgerow.core.route.JsonRecords;
 import dev.hedgerow.core.row.FeedResource;
-import dev.hedgerow.database.host.Copies;
 import dev.hedgerow.egress.Location;
 import dev.hedgerow.exports.Manifest;
 import dev.hedgerow.exports.Manifest.LogFile;
@@ -426,9 +425,6 @@ final class Publisher {
         }
         boolean continues = log.isPresent() && !outgrows(log.get(), before.orElseThrow());
         String folder = continues ? last.orElseThrow().folder() : unusedName("snapshots", "/");
-        if (last.isEmpty()) {
-            steps.commit("record", tx -> Copies.recordExport(tx, graph.id(), to));
-        }
         Manifest snapshot = continues ? before.orElseThrow() : snapshot(head, folder);
         List<LogFile> files = log.filter(_ -> snapshot.epoch() == epoch).orElse(List.of());
         return snapshot.with(

@@ -65,6 +65,7 @@ public final class LoginCommands {
                     new SavedLogin(
                             url,
                             Optional.empty(),
+                            Optional.empty(),
                             given.token(),
                             given.expiresAt().getEpochSecond(),
                             Optional.empty());
@@ -84,7 +85,7 @@ public final class LoginCommands {
         Token.Self self =
                 session.connect(url, Optional.of(login.token()))
                         .call(AccessEndpoints.SHOW_OWN_TOKEN);
-        var _ = login.of(self).save(SavedLogin.file(session));
+        login.begin(session, self);
         return session.answer(
                 self, _ -> session.print("Signed in to %s as %s".formatted(url, self.name())));
     }
@@ -175,6 +176,10 @@ public final class LoginCommands {
             @Parameters(paramLabel = "ORIGIN") String origin,
             @Option(names = "--remove") boolean remove) {
         ForwardedCredential forwarding = ForwardedCredential.of(session, origin);
+        if (forwarding.server().equals(forwarding.origin()) && !session.namesServer()) {
+            throw UsageErrors.of(
+                    "The current server is the origin itself: name the server of the clone with --url or --data");
+        }
         forwarding.confirm(session, !remove);
         return session.answer(
                 forwarding,

@@ -2,12 +2,15 @@ package dev.hedgerow.cli.imports;
 
 import dev.hedgerow.api.ArchiveEndpoints;
 import dev.hedgerow.api.ArchiveEndpoints.Publication;
+import dev.hedgerow.cli.command.Confirmation;
 import dev.hedgerow.cli.command.OperationCommands;
 import dev.hedgerow.cli.session.PlainCommand;
 import dev.hedgerow.cli.session.Session;
 import dev.hedgerow.cli.terminal.Table;
+import java.io.IOException;
 import java.util.List;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
 /** The commands below {@code publication}. */
@@ -44,7 +47,16 @@ public final class PublicationCommands implements PlainCommand.Group {
     @Command(name = "remove")
     int remove(
             @Parameters(index = "0", paramLabel = "GRAPH") String graph,
-            @Parameters(index = "1", paramLabel = "LOCATION") String location) {
+            @Parameters(index = "1", paramLabel = "LOCATION") String location,
+            @Option(names = "--yes") boolean yes)
+            throws IOException {
+        if (!yes
+                && !Confirmation.given(
+                        session,
+                        location,
+                        "its schedule, but only the files that the graph has published")) {
+            return 1;
+        }
         var request =
                 new ArchiveEndpoints.RemovePublicationRequest(
                         graph, CloneCommands.absolute(location));

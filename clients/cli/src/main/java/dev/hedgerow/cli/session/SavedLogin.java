@@ -13,6 +13,7 @@ import com.nimbusds.oauth2.sdk.token.Tokens;
 import dev.hedgerow.api.Token;
 import dev.hedgerow.kernel.Failure;
 import dev.hedgerow.kernel.HedgerowException;
+import dev.hedgerow.kernel.Ids;
 import dev.hedgerow.kernel.Platform;
 import java.io.IOException;
 import java.net.URI;
@@ -29,11 +30,17 @@ import tools.jackson.core.JacksonException;
  *
  * @param url of the server
  * @param user as {@code TENANT/NAME}
+ * @param series is the same for all logins between two logouts
  * @param expires of the token, in seconds since 1970
  * @param refresh absent for the session of a password
  */
 public record SavedLogin(
-        String url, Optional<String> user, String token, long expires, Optional<Refresh> refresh) {
+        String url,
+        Optional<String> user,
+        Optional<String> series,
+        String token,
+        long expires,
+        Optional<Refresh> refresh) {
     /** A token is renewed so long before it expires. */
     private static final long MARGIN_SECONDS = 20;
 
@@ -85,18 +92,31 @@ public record SavedLogin(
         return new SavedLogin(
                 url,
                 Optional.empty(),
+                Optional.empty(),
                 tokens.getAccessToken().getValue(),
                 now.getEpochSecond() + tokens.getAccessToken().getLifetime(),
                 Optional.of(new Refresh(earlier.endpoint(), earlier.clientId(), next))
                         .filter(_ -> !next.isEmpty()));
     }
 
-    public SavedLogin of(Token.Self self) {
-        return withUser(Optional.of(self.tenant() + "/" + self.name()));
+    /** Saves a new login of this user in the place of any other. */
+    public void begin(Session session, Token.Self self) {
+        Optional<String> earlier;
+        try {
+            earlier = read(file(session)).flatMap(SavedLogin::series);
+        } catch (HedgerowException _) {
+            earlier = Optional.empty();
+        }
+        var _ =
+                with(
+                                Optional.of(self.tenant() + "/" + self.name()),
+                                earlier.or(
+                                        () -> Optional.of(new Ids(session.environment()).body())))
+                        .save(file(session));
     }
 
-    private SavedLogin withUser(Optional<String> other) {
-        return new SavedLogin(url, other, token, expires, refresh);
+    private SavedLogin with(Optional<String> otherUser, Optional<String> otherSeries) {
+        return new SavedLogin(url, otherUser, otherSeries, token, expires, refresh);
     }
 
     /**
@@ -108,6 +128,9 @@ public record SavedLogin(
     SavedLogin current(Path file, Instant now) {
         SavedLogin saved = read(file).orElseThrow(() -> ended(url));
         boolean isOwn = saved.url.equals(url) && saved.user.equals(user);
+        if (!isOwn && !saved.series.equals(series)) {
+            throw ended(url);
+        }
         SavedLogin login = isOwn ? saved : this;
         if (login.expires() - MARGIN_SECONDS > now.getEpochSecond()) {
             return login;
@@ -122,7 +145,7 @@ public record SavedLogin(
         if (!response.indicatesSuccess()) {
             throw ended(url);
         }
-        return of(url, response.toSuccessResponse().getTokens(), with, now).withUser(user);
+        return of(url, response.toSuccessResponse().getTokens(), with, now).with(user, series);
     }
 
     public static TokenResponse request(Refresh provider, AuthorizationGrant grant) {

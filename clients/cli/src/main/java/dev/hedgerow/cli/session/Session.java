@@ -363,4 +363,9 @@ public final class Session {
     public boolean opensDirectory() {
         return options.open.isPresent();
     }
+
+    /** Whether {@code --url} was given. */
+    public boolean namesServer() {
+        return options.wish().url().isPresent();
+    }
 }

@@ -21,12 +21,14 @@ class SessionTest {
     private static final String URL = "https://db.example";
 
     @TempDir Path home;
+    private String series = "before the logout";
 
     private void signIn(String user, String token) {
         var _ =
                 new SavedLogin(
                                 URL,
                                 Optional.of("default/" + user),
+                                Optional.of(series),
                                 token,
                                 Long.MAX_VALUE,
                                 Optional.empty())
@@ -55,6 +57,9 @@ class SessionTest {
 
         Files.delete(home.resolve(".hedgerow/login.json"));
         assertThat(session.isSignedIn()).isFalse();
+        assertThatThrownBy(token::get).hasMessageContaining("sign-in has expired");
+        series = "after it";
+        signIn("ben", "other");
         assertThatThrownBy(token::get).hasMessageContaining("sign-in has expired");
     }
 }

@@ -320,17 +320,20 @@ final class SourceTree {
         return pending;
     }
 
-    /** Whether a step takes away values, a rule, an index, a default or an annotation. */
+    /** Whether a step takes away values, a type, a rule, an index, a default or an annotation. */
     private static boolean removes(SchemaStep step) {
         return switch (step) {
             case SchemaStep.AllowNull _,
                     SchemaStep.RelaxConstraint _,
                     SchemaStep.RelaxCardinality _,
-                    SchemaStep.ChangeKey _ ->
+                    SchemaStep.ChangeKey _,
+                    SchemaStep.ConvertProperty _,
+                    SchemaStep.WidenProperty _,
+                    SchemaStep.NarrowProperty _ ->
                     true;
             case SchemaStep.ChangeDefault each -> each.property().defaultValue().isEmpty();
             case SchemaStep.ChangeInterfaces each -> !each.removed().isEmpty();
-            case SchemaStep.ChangeNotes each -> each.before().size() > each.after().size();
+            case SchemaStep.ChangeNotes each -> !each.before().isEmpty();
             default -> step.kind() == SchemaStep.Kind.REMOVE;
         };
     }

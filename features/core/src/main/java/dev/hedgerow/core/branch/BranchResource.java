@@ -412,6 +412,16 @@ public final class BranchResource {
     /** Deletes a branch, and closes the reviews from and into it. */
     public History.Branch delete(
             Principal principal, String graph, String name, Optional<String> key) {
+        return delete(principal, graph, name, key, _ -> {});
+    }
+
+    /** The same with a condition, which joins the transaction and throws to keep the branch. */
+    public History.Branch delete(
+            Principal principal,
+            String graph,
+            String name,
+            Optional<String> key,
+            Consumer<Transaction> condition) {
         Graph open = authorizer.graph(principal, Privilege.WRITE, DELETE_BRANCH, graph);
         AuditLog audit = authorizer.audit();
         String of = open.entry().name();
@@ -423,6 +433,7 @@ public final class BranchResource {
                                 "delete branch %s %s".formatted(open.id(), name),
                                 tx -> {
                                     checkDeletion(principal, open, name);
+                                    condition.accept(tx);
                                     String head = open.head(name).toString();
                                     reviews.ifPresent(
                                             log -> log.auditClosing(tx, principal, open, name));

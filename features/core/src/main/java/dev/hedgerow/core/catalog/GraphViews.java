@@ -216,7 +216,10 @@ public final class GraphViews {
         return new History.Commit(
                 commit.id().toString(),
                 commit.branch(),
-                commit.mergeParent().map(CommitTimestamp::toString),
+                // A pull merges only its own temporary branch.
+                commit.mergeParent()
+                        .filter(_ -> commit.provenance().origin().isEmpty())
+                        .map(CommitTimestamp::toString),
                 ResponseFormats.time(commit.time()),
                 commit.actor(),
                 commit.message(),

@@ -38,6 +38,13 @@ final class Downloads implements AutoCloseable {
     /** The heap that a byte of JSON needs as text, as a tree and as rows. */
     private static final int JSON_FACTOR = 6;
 
+    /**
+     * The heap of an object or array that becomes a row, and of any further value, however short.
+     */
+    private static final int CONTAINER_BYTES = 400;
+
+    private static final int VALUE_BYTES = 48;
+
     private static final int STEP_BYTES = 64 << 10;
 
     /** For each step, so that an origin cannot hold a pull with single bytes. */
@@ -198,7 +205,12 @@ final class Downloads implements AutoCloseable {
                             .formatted(PAGE_BYTES_MAX >> 20),
                     "The limit is fixed, so report this to the origin's owner");
         }
-        long more = Math.max(0, JSON_FACTOR * jsonBytes - reserved);
+        hold(JSON_FACTOR * jsonBytes);
+    }
+
+    /** Reserves so much memory for what is parsed, unless an earlier text has needed more. */
+    void hold(long heapBytes) {
+        long more = Math.max(0, heapBytes - reserved);
         account.reserve(more);
         reserved += more;
         account.checkpoint();
@@ -211,7 +223,28 @@ final class Downloads implements AutoCloseable {
     }
 
     Untrusted json(InputStream in) throws IOException {
-        return Untrusted.parse(read(in));
+        byte[] json = read(in);
+        hold(heapBytes(json));
+        return Untrusted.parse(json);
+    }
+
+    /** What parsing needs. Many tiny values need far more than their bytes suggest. */
+    static long heapBytes(byte[] json) {
+        long values = 0;
+        boolean isInString = false;
+        boolean isEscaped = false;
+        for (byte each : json) {
+            if (each == '"' && !isEscaped) {
+                isInString = !isInString;
+            } else if (!isInString) {
+                values +=
+                        each == '{' || each == '['
+                                ? CONTAINER_BYTES
+                                : each == ',' ? VALUE_BYTES : 0;
+            }
+            isEscaped = each == '\\' && !isEscaped;
+        }
+        return Math.max((long) JSON_FACTOR * json.length, 3L * json.length + values);
     }
 
     /** Copies a stream to a temporary file, whose name the origin does not choose. */

@@ -27,8 +27,8 @@ import java.util.zip.GZIPInputStream;
 final class PublishedRemote implements Remote {
     private static final int ATTEMPTS = 3;
 
-    /** A page ends with the commit that reaches this size. */
-    private static final int PAGE_BYTES = 1 << 20;
+    /** A page ends with the commit that reaches this size . */
+    private static final int PAGE_BYTES = 4 << 20;
 
     /** Opens the files beside a manifest. */
     interface Folder {
@@ -111,15 +111,18 @@ final class PublishedRemote implements Remote {
     public List<Delta> nextPage() {
         var page = new ArrayList<Delta>();
         try {
-            for (long bytes = 0; page.size() < ServerRemote.PAGE && bytes < PAGE_BYTES; ) {
+            for (long bytes = 0, held = 0;
+                    page.size() < ServerRemote.PAGE && bytes < PAGE_BYTES; ) {
                 byte[] line = lines.isPresent() ? lines.get().next() : new byte[0];
                 if (line.length > 0) {
-                    downloads.reserve(bytes + line.length);
+                    long needed = Downloads.heapBytes(line);
+                    downloads.hold(held + needed);
                     Delta next = Delta.of(Untrusted.parse(line));
                     hasPosition |= next.commit().equals(position);
                     if (next.commit().isAfter(position)) {
                         page.add(next);
                         bytes += line.length;
+                        held += needed;
                     }
                 } else if (page.isEmpty() && unread.hasNext()) {
                     open(unread.next().file());

@@ -122,17 +122,17 @@ final class Push {
         return "Pull, and continue on a new branch"
                 + (later.isEmpty()
                         ? ""
-                        : ". 'hedgerow cherry-pick' copies the later commits to it:\n"
-                                + listed(later));
+                        : ". 'hedgerow cherry-pick' copies the later commits to it: "
+                                + listed(later, ", "));
     }
 
-    private static String listed(List<String> lines) {
+    private static String listed(List<String> lines, String separator) {
         return lines.stream()
                         .limit(LISTED_MAX)
                         .map(Push::headline)
-                        .collect(Collectors.joining("\n"))
+                        .collect(Collectors.joining(separator))
                 + (lines.size() > LISTED_MAX
-                        ? "\nand %d more".formatted(lines.size() - LISTED_MAX)
+                        ? "%sand %d more".formatted(separator, lines.size() - LISTED_MAX)
                         : "");
     }
 
@@ -182,15 +182,10 @@ final class Push {
         String message =
                 request.message()
                         .orElseGet(() ->
-                                listed(
+                                summary(
                                         commitsAfter(
-                                                        previous.map(Round::commit)
-                                                                .orElse(CommitTimestamp.ZERO))
-                                                .stream()
-                                                .map(Commit::message)
-                                                .filter(each -> !each.isBlank())
-                                                .distinct()
-                                                .toList()));
+                                                previous.map(Round::commit)
+                                                        .orElse(CommitTimestamp.ZERO))));
         var attempt =
                 new Attempt(base, head, new Ids(core.environment()).body(), message, replaces);
         PushBody body = body(attempt);
@@ -198,6 +193,15 @@ final class Push {
             throw cannot("it has no changes");
         }
         return send(attempt, body);
+    }
+
+    /** Its first line is the message of all pushed rows, so it must not be that of only some. */
+    private String summary(List<Commit> commits) {
+        List<String> messages = commits.stream().map(Commit::message).distinct().toList();
+        return (messages.size() > 1
+                        ? "Push %d commits of %s\n\n".formatted(commits.size(), local.name())
+                        : "")
+                + listed(messages.stream().filter(each -> !each.isBlank()).toList(), "\n");
     }
 
     private PushBody body(Attempt attempt) {

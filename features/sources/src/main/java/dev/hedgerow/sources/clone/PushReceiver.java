@@ -38,7 +38,9 @@ import java.util.List;
 import java.util.Optional;
 import java.util.TreeSet;
 import java.util.function.BiConsumer;
+import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 
@@ -65,7 +67,7 @@ final class PushReceiver {
     private final Downloads downloads;
     private final Path body;
     private final String name;
-    private final String requestKey;
+
     private final String key;
 
     /**
@@ -89,8 +91,10 @@ final class PushReceiver {
         this.body = body;
         caller = call.principal();
         name = request.branch();
-        requestKey = call.key().orElseGet(new Ids(core.environment())::body);
-        key = HexFormat.of().formatHex(Digests.sha256(caller.actor() + "\n" + requestKey));
+        String given = call.key().orElseGet(new Ids(core.environment())::body);
+        key =
+                HexFormat.of()
+                        .formatHex(Digests.sha256(caller.actor() + "\n" + given + "\n" + request));
     }
 
     static Source.Received receive(
@@ -136,8 +140,8 @@ final class PushReceiver {
         }
     }
 
-    private Optional<ReceivedPush> last() {
-        return core.store().transact(tx -> ReceivedPush.find(tx, graph.id(), name));
+    private Optional<ReceivedPush> recorded() {
+        return core.store().transact(tx -> ReceivedPush.withKey(tx, graph.id(), key));
     }
 
     private ReviewResource.Status status(String review) {
@@ -151,9 +155,9 @@ final class PushReceiver {
                                 .orElseThrow(
                                         () -> Call.invalid("A push must have at least one patch"))
                                 .message());
-        Optional<ReceivedPush> last = last();
-        if (last.filter(each -> each.key().equals(key)).isPresent()) {
-            return finish(message, true);
+        Optional<ReceivedPush> repeated = recorded();
+        if (repeated.isPresent()) {
+            return finish(repeated.get(), message, true);
         }
         Optional<ReviewResource.Status> earlier = request.review().map(this::status);
         if (earlier.filter(each -> each.isMerged() || !(each.isOpen() || request.replace()))
@@ -164,16 +168,22 @@ final class PushReceiver {
                     Optional.empty());
         }
         Optional<ReceivedPush> own =
-                last.filter(each ->
-                        graph.findBranch(name)
-                                .filter(branch ->
-                                        branch.created().equals(each.created())
-                                                && branch.actor().equals(caller.actor()))
-                                .isPresent());
+                core.store()
+                        .transact(tx -> ReceivedPush.last(tx, graph.id(), name))
+                        .filter(each ->
+                                graph.findBranch(name)
+                                        .filter(branch ->
+                                                branch.created().equals(each.created())
+                                                        && branch.actor().equals(caller.actor()))
+                                        .isPresent());
         Optional<ReceivedPush> named =
                 own.filter(each -> request.review().equals(Optional.of(each.review())));
         if (request.review().isPresent() && !request.replace()) {
-            return finish(message, add(named, message) || !message.isEmpty());
+            boolean hasChanges = add(named, message);
+            return finish(
+                    (hasChanges ? recorded() : named).orElseThrow(),
+                    message,
+                    hasChanges || !message.isEmpty());
         }
         if (named.isPresent()) {
             // The old review stays if the new one is rejected.
@@ -182,9 +192,10 @@ final class PushReceiver {
                     new StagedBranches(core)
                             .sweep(StagedBranches.keys(graph.id()), Optional.of(operation.id()));
         }
-        named.or(() -> own.filter(this::isMerged)).ifPresent(this::deleteBranches);
+        named.or(() -> own.filter(this::isMerged))
+                .ifPresent(each -> deleteBranches(each, named.isEmpty()));
         begin(message);
-        return finish(message, false);
+        return finish(recorded().orElseThrow(), message, false);
     }
 
     /** Whether all commits of its branch are merged, which frees the name. */
@@ -193,11 +204,29 @@ final class PushReceiver {
         return review.isMerged() && review.commit().equals(graph.head(name));
     }
 
-    private void deleteBranches(ReceivedPush push) {
-        Stream.concat(keptSide(push).stream(), Stream.of(name))
+    private void deleteBranches(ReceivedPush push, boolean isMerged) {
+        Consumer<Transaction> unchanged =
+                tx -> requireUnchanged(tx, push, review -> review.isMerged() == isMerged);
+        Stream.concat(Stream.of(name), keptSide(push).stream())
                 .forEach(branch ->
                         core.branches()
-                                .delete(caller, graph.id().value(), branch, Optional.empty()));
+                                .delete(
+                                        caller,
+                                        graph.id().value(),
+                                        branch,
+                                        Optional.empty(),
+                                        unchanged));
+    }
+
+    private void requireUnchanged(
+            Transaction tx, ReceivedPush push, Predicate<ReviewResource.Status> isExpected) {
+        if (!isExpected.test(reviews.reviews().status(tx, graph, push.review()))
+                || !ReceivedPush.last(tx, graph.id(), name).equals(Optional.of(push))) {
+            throw HedgerowException.of(
+                    Failure.TRANSACTION_CONFLICT,
+                    "Review %s has ended or got another push meanwhile: push again"
+                            .formatted(push.review()));
+        }
     }
 
     private Optional<String> keptSide(ReceivedPush push) {
@@ -229,12 +258,7 @@ final class PushReceiver {
         var review = new ReviewResource.OpenRequest(name, Branch.MAIN, Optional.empty(), message);
         var _ =
                 reviews.automatic()
-                        .propose(
-                                caller,
-                                graph.id().value(),
-                                review,
-                                Optional.of(requestKey),
-                                joined);
+                        .propose(caller, graph.id().value(), review, Optional.of(key), joined);
     }
 
     /** Merges a further push into the review's branch. Returns whether it has changes. */
@@ -244,7 +268,7 @@ final class PushReceiver {
                         .orElseThrow(() ->
                                 HedgerowException.of(
                                         Failure.WRONG_STATE,
-                                        "Review %s does not continue a push of %s to '%s' at %s: push with the same user or token name as before, or start over with --replace"
+                                        "The branch of review %s was not last pushed by %s to '%s' at %s: push with the same user or token name as before. If that is yours, start over with --replace"
                                                 .formatted(
                                                         request.review().orElseThrow(),
                                                         caller.actor(),
@@ -270,13 +294,7 @@ final class PushReceiver {
                 guard.ofMerge()
                         .and(guard.unreviewed("merge", "from " + side))
                         .and(tx -> {
-                            if (!reviews.reviews().status(tx, graph, previous.review()).isOpen()
-                                    || !ReceivedPush.find(tx, graph.id(), name).equals(named)) {
-                                throw HedgerowException.of(
-                                        Failure.TRANSACTION_CONFLICT,
-                                        "Review %s has ended or got another push meanwhile: push again"
-                                                .formatted(previous.review()));
-                            }
+                            requireUnchanged(tx, previous, ReviewResource.Status::isOpen);
                             next.side()
                                     .ifPresent(_ ->
                                             StagedBranches.keep(
@@ -300,10 +318,18 @@ final class PushReceiver {
     /**
      * @param resubmits whether the review must still learn of the push
      */
-    private Source.Received finish(String message, boolean resubmits) {
-        ReceivedPush push = last().orElseThrow();
-        if (resubmits && status(push.review()).isOpen()) {
-            propose(message, (_, _) -> {});
+    private Source.Received finish(ReceivedPush push, String message, boolean resubmits) {
+        try {
+            if (resubmits && status(push.review()).isOpen()) {
+                propose(message, (_, _) -> {});
+            }
+        } catch (HedgerowException e) {
+            // The clone must repeat this push, and not take it for rejected.
+            throw HedgerowException.causedBy(
+                    e,
+                    Failure.OUTCOME_UNKNOWN,
+                    "The changes have arrived, but review %s was not updated (%s): push again"
+                            .formatted(push.review(), e.getMessage()));
         }
         return new Source.Received(
                 push.review(), status(push.review()).state(), Optional.of(push.copy().toString()));
@@ -420,6 +446,8 @@ final class PushReceiver {
     private Optional<Patch> next(Lines lines) {
         try {
             byte[] line = lines.next();
+            // The first patch of a commit stays in memory beside each later one.
+            downloads.hold(2 * Downloads.heapBytes(line));
             Optional<Untrusted> json =
                     Optional.of(line).filter(each -> each.length > 0).map(Untrusted::parse);
             if (json.filter(each -> !Patch.FIELDS.containsAll(each.members().keySet()))

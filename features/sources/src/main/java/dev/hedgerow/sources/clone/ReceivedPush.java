@@ -2,6 +2,7 @@ package dev.hedgerow.sources.clone;
 
 import dev.hedgerow.kernel.CommitTimestamp;
 import dev.hedgerow.kernel.GraphId;
+import dev.hedgerow.store.Key;
 import dev.hedgerow.store.KeyRange;
 import dev.hedgerow.store.NamedFields;
 import dev.hedgerow.store.Reader;
@@ -10,10 +11,10 @@ import dev.hedgerow.store.Tuple;
 import java.util.Optional;
 
 /**
- * What an origin remembers of the last push to a branch name. It outlasts the branch, which a rule
- * can merge and delete before the clone has the response.
+ * What an origin remembers of a push, under its key, and under its branch while it is the last one.
+ * It outlasts the branch, which a rule can merge and delete before the clone has the response.
  *
- * @param key the digest of the caller and its idempotency key
+ * @param key the digest of the caller, its idempotency key and its request
  * @param created tells the review's branch from a later one of that name
  * @param copy the commit with the rows that the clone has pushed, from which its next push starts;
  *     or {@link NamedFields#THIS_COMMIT}
@@ -31,8 +32,16 @@ record ReceivedPush(
         return KeyRange.prefix(Clone.SPACE, Tuple.of(NAME, graph.value()));
     }
 
-    static Optional<ReceivedPush> find(Reader reader, GraphId graph, String branch) {
-        return reader.get(Clone.SPACE.key(NAME, graph.value(), branch))
+    static Optional<ReceivedPush> last(Reader reader, GraphId graph, String branch) {
+        return find(reader, Clone.SPACE.key(NAME, graph.value(), "branch", branch));
+    }
+
+    static Optional<ReceivedPush> withKey(Reader reader, GraphId graph, String key) {
+        return find(reader, Clone.SPACE.key(NAME, graph.value(), "key", key));
+    }
+
+    private static Optional<ReceivedPush> find(Reader reader, Key place) {
+        return reader.get(place)
                 .map(row -> NamedFields.of(row.tuple()))
                 .map(row ->
                         new ReceivedPush(
@@ -44,12 +53,14 @@ record ReceivedPush(
     }
 
     void put(Transaction tx, GraphId graph, String branch) {
-        NamedFields.NONE
-                .with("key", key)
-                .with("review", review)
-                .with("created", created)
-                .with("copy", copy)
-                .with("side", side)
-                .put(tx, Clone.SPACE, Clone.SPACE.key(NAME, graph.value(), branch));
+        NamedFields row =
+                NamedFields.NONE
+                        .with("key", key)
+                        .with("review", review)
+                        .with("created", created)
+                        .with("copy", copy)
+                        .with("side", side);
+        row.put(tx, Clone.SPACE, Clone.SPACE.key(NAME, graph.value(), "branch", branch));
+        row.put(tx, Clone.SPACE, Clone.SPACE.key(NAME, graph.value(), "key", key));
     }
 }

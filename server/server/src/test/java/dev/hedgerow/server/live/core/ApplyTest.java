@@ -270,6 +270,7 @@ final class ApplyTest {
     @Test
     void bulkCommitListsItsRecord() {
         create("bulk", TYPED);
+        files.put("0_schema.pg", TYPED);
         apply("bulk");
         String start = head("bulk");
         files.put("20_key.pg", "node Item { code: String  n: I64 @key }");
@@ -416,6 +417,9 @@ final class ApplyTest {
                     node C { mail: String }                     | node C { mail: String? }
                     node C { n: I64 @range(0..9) }              | node C { n: I64 @range(0..) }
                     node C { n: I64 @default(1) }               | node C { n: I64 }
+                    node C { n: F64 }                           | node C { n: F32 }
+                    node C { n: enum(a, b) }                    | node C { n: String }
+                    node C { n: I64 @merge(max) }               | node C { n: I64 @description("x") }
                     node C { n: I64 } edge E: C -> C @card(0..1) | node C { n: I64 } edge E: C -> C
                     """)
     void firstSchemaRemovesNothingEvenAfterAStatement(String schema, String first) {

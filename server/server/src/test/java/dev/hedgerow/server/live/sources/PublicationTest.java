@@ -333,6 +333,9 @@ final class PublicationTest {
         }
 
         assertThat(manifest(pair).at("/settings/captions")).isEmpty();
+        assertThat(origin.ended(origin.newest("erase")).toString())
+                .contains("rewritten or withdrawn")
+                .doesNotContain("written to");
         pair.pulled();
     }
 

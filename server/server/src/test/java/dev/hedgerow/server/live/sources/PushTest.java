@@ -27,6 +27,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.IntFunction;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -496,7 +497,7 @@ final class PushTest {
         assertThat(ok(pair.push("mia/a", as("mia"))).text("state")).isEqualTo("open");
 
         assertThat(origin.get(pair.path("/reviews/1")).body())
-                .contains("1_cents.cypher counts as applied");
+                .contains("1_cents.cypher counts as applied", "Push 2 commits of mia/a");
         ok(merge(pair, "1"));
         pair.migrate(origin, "main");
         pair.pulled();
@@ -530,5 +531,73 @@ final class PushTest {
         assertThat(origin.get(pair.path("/branches/mia%2Fa")).text("ahead")).isEqualTo("1");
         ok(pair.query("mia/a", "MATCH (n:Note) SET n.text = 'y'"));
         assertThat(pair.push("mia/a", Map.of()).body()).contains("same user or token name");
+    }
+
+    @Test
+    void patchOfManyTinyRowsIsRefusedByItsMemory() {
+        ClonePair pair = ClonePair.create(origin, local, Kind.TYPED);
+        String rows = "{},".repeat(2_000_000);
+
+        Answer answer =
+                receive(
+                        origin,
+                        pair,
+                        "{'message': '', 'last': true, 'changes': [%s{}]}".formatted(rows));
+
+        assertThat(answer.status()).isGreaterThan(399);
+        assertThat(answer.body()).contains("memory");
+    }
+
+    @Test
+    void repeatedPushGetsItsOwnResponseAfterAnotherHasReusedTheName() {
+        ClonePair pair = ClonePair.create(origin, local, Kind.TYPED);
+        String path =
+                pair.path(
+                        "/pushes?branch=raw&base="
+                                + origin.get(pair.path("/branches/main")).text("commit"));
+        IntFunction<Answer> push =
+                k ->
+                        origin.post(
+                                path,
+                                insertion(k, true).replace('\'', '"'),
+                                "Content-Type",
+                                "application/x-ndjson",
+                                "Idempotency-Key",
+                                "push-" + k);
+        String commit = ok(push.apply(7)).text("commit");
+        ok(merge(pair, "1"));
+        assertThat(ok(push.apply(8)).text("review")).isEqualTo("2");
+
+        assertThat(ok(push.apply(7)).body())
+                .contains("\"review\":\"1\",\"state\":\"merged\"", commit);
+    }
+
+    @Test
+    void replacementThatAMergeOvertakesOpensNoSecondReview() {
+        ClonePair pair = ClonePair.create(origin, local, Kind.TYPED);
+        String base = origin.get(pair.path("/branches/main")).text("commit");
+        ok(receive(origin, pair, insertion(7, true)));
+        String patches =
+                IntStream.range(7, 107)
+                        .mapToObj(k -> insertion(k, true).replace('\'', '"'))
+                        .collect(Collectors.joining());
+        var replacement =
+                CompletableFuture.supplyAsync(() ->
+                        origin.post(
+                                pair.path("/pushes?branch=raw&review=1&replace=true&base=" + base),
+                                patches,
+                                "Content-Type",
+                                "application/x-ndjson"));
+        await(
+                origin,
+                () ->
+                        replacement.isDone()
+                                || origin.get(pair.path("/branches")).body().contains(".push-"));
+
+        boolean isMerged =
+                origin.post(pair.path("/merge"), Map.of("from", "raw")).status() == 200
+                        && origin.get(pair.path("/reviews/1")).text("state").equals("merged");
+
+        assertThat(replacement.join().status() == 200).isNotEqualTo(isMerged);
     }
 }
