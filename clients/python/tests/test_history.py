@@ -47,6 +47,12 @@ def test_conflict_names_a_missing_value() -> None:
     assert str(conflict) == "Town[1]: to-one (ours null, theirs Region[E], base Region[N])"
 
 
+def test_conflict_of_a_whole_row_is_its_sentence() -> None:
+    problem = "Road[1]->[2]: its end was deleted here"
+
+    assert str(Conflict("Road[1]->[2]", "deleted-and-changed", problem=problem)) == problem
+
+
 def test_merge_conflict_is_settled(shop: Graph) -> None:
     _set(shop, 1)
     shop.create_branch("draft")

@@ -176,6 +176,9 @@ def conflict_set(self: models.Conflict, value: Any) -> models.Resolution:
 
 
 def conflict_str(self: models.Conflict) -> str:
+    if self.problem and not self.property:
+        # The sides are whole rows or absent, and the problem says what has happened to them.
+        return plain(self.problem)
     ours, theirs, base = (
         "null" if side.value is None else value_text(side.value)
         for side in (self.ours, self.theirs, self.base)

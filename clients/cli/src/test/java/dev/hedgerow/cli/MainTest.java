@@ -189,7 +189,7 @@ class MainTest {
         assertThat(out()).startsWith("a   n\nx   1\n   22\n2 rows at co_1");
         assertThat(server.asked().getLast())
                 .startsWith(
-                        "POST /v1/graphs/g/query {\"cypher\":\"RETURN 1\",\"parameters\":"
+                        "POST /v1/graphs/g/query?values=typed {\"cypher\":\"RETURN 1\",\"parameters\":"
                                 + "{\"n\":3,\"s\":\"t\"},\"at\":\"closing\",\"id\":\"");
         server.forget();
         assertThat(run("query", "g", "RETURN 1", "-o", "json")).isZero();

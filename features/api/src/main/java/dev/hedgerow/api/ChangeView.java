@@ -14,8 +14,8 @@ import java.util.Optional;
  * @param id names the row within a review
  * @param label the labels, joined by colons, or the relationship type
  * @param nodes the node, or the source and the target of a relationship
- * @param fields the changed properties, or all of a node that the merge joins: texts first,
- *     identifiers and times last
+ * @param fields the changed properties, or all of a node that the merge joins: the key of a
+ *     relationship first, then texts, identifiers and times last
  * @param subject the label and the captions as text
  * @param details the fields on one line. It names all of them. Long values are cut, except those of
  *     checks and stored queries, and some that say little are left out.
@@ -67,7 +67,8 @@ public record ChangeView(
      * @param kind {@code row} stands for the labels, or for what the id was derived from
      * @param words the difference of two texts or long values
      * @param similarity the cosine of two vectors
-     * @param kept true for an unchanged property of a node that the merge joins; otherwise absent
+     * @param kept true for an unchanged property of a node that the merge joins, or of the key of a
+     *     changed relationship; otherwise absent
      */
     @SchemaName("ChangedField")
     public record Field(

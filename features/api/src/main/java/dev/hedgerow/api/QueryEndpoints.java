@@ -119,5 +119,6 @@ public interface QueryEndpoints {
                     Optional<String> values) {
 
         public static final ValueForm PLAIN = new ValueForm(Optional.empty(), Optional.empty());
+        public static final ValueForm TYPED = new ValueForm(Optional.empty(), Optional.of("typed"));
     }
 }

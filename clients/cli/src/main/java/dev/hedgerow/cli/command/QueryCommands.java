@@ -52,7 +52,7 @@ public final class QueryCommands {
         Query query =
                 options.cypher(
                         source.equals("-") ? InputFiles.standard() : source, address, runner);
-        return runner.run(() -> graph.query(query), () -> graph.rows(query));
+        return runner.run(address.graph(), query);
     }
 
     @Command(name = "shell")
@@ -73,7 +73,7 @@ public final class QueryCommands {
                                             .at(graphAddress.branch())
                                             .id(runner.id())
                                             .build();
-                            var _ = runner.print(() -> graph.query(query));
+                            var _ = runner.print(graphAddress.graph(), query);
                             session.terminal().out().flush();
                         },
                         failure -> session.print(String.valueOf(failure.getMessage())));

@@ -1,5 +1,7 @@
 package dev.hedgerow.cli.query;
 
+import dev.hedgerow.api.Query;
+import dev.hedgerow.api.QueryEndpoints;
 import dev.hedgerow.api.QueryResult;
 import dev.hedgerow.cli.session.Session;
 import dev.hedgerow.cli.terminal.ResultTable;
@@ -39,6 +41,24 @@ public final class QueryRunner {
     public Optional<Integer> maxRows(Optional<Integer> given) {
         boolean isRead = !isStreamed() && session.terminal().live() && !session.json();
         return given.or(() -> isRead ? Optional.of(ROWS_ON_A_TERMINAL) : Optional.empty());
+    }
+
+    /** Sends Cypher. A table names nodes by their captions, which come with typed values. */
+    public int run(String graph, Query query) throws IOException {
+        return isStreamed()
+                ? run(
+                        () -> session.server().graph(graph).query(query),
+                        () -> session.server().graph(graph).rows(query))
+                : print(graph, query);
+    }
+
+    public int print(String graph, Query query) {
+        var form = session.json() ? QueryEndpoints.ValueForm.PLAIN : QueryEndpoints.ValueForm.TYPED;
+        return print(() ->
+                session.server()
+                        .call(
+                                QueryEndpoints.QUERY,
+                                new QueryEndpoints.QueryInGraph(graph, form, query)));
     }
 
     /** Sends the request in the way that the format needs. */

@@ -63,11 +63,12 @@ public final class CellFormat {
         }
         if (map.get("nodes") instanceof List<?> nodes
                 && map.get("edges") instanceof List<?> edges) {
-            return path(nodes, edges);
+            return path(
+                    nodes.stream().<@Nullable Object>map(CellFormat::untagged).toList(),
+                    edges.stream().<@Nullable Object>map(CellFormat::untagged).toList());
         }
         if (map.containsKey("type") && map.containsKey("from") && map.containsKey("to")) {
-            return "%s -[%s]-> %s"
-                    .formatted(text(map.get("from")), text(map.get("type")), text(map.get("to")));
+            return "%s -[%s]-> %s".formatted(end(map, 0), text(map.get("type")), end(map, 1));
         }
         if (map.containsKey("type") && map.containsKey("properties")) {
             return "(%s %s)".formatted(text(map.get("type")), label(map));
@@ -75,6 +76,20 @@ public final class CellFormat {
         List<String> fields = new ArrayList<>();
         map.forEach((name, value) -> fields.add(name + ": " + text(value)));
         return "{" + String.join(", ", fields) + "}";
+    }
+
+    private static String end(Map<?, ?> edge, int index) {
+        return text(
+                edge.get("endNames") instanceof List<?> names
+                        ? names.get(index)
+                        : edge.get(index == 0 ? "from" : "to"));
+    }
+
+    /** An element of a path, without the tag that it has among typed values. */
+    private static @Nullable Object untagged(@Nullable Object element) {
+        return element instanceof Map<?, ?> map && map.size() == 1
+                ? map.values().iterator().next()
+                : element;
     }
 
     private static String path(List<?> nodes, List<?> edges) {
@@ -100,7 +115,11 @@ public final class CellFormat {
     }
 
     private static String label(Map<?, ?> node) {
-        Object key = node.get(node.containsKey("caption") ? "caption" : "key");
+        Object key =
+                node.get(
+                        node.containsKey("caption")
+                                ? "caption"
+                                : node.containsKey("name") ? "name" : "key");
         return text(key == null ? node.get("id") : key);
     }
 

@@ -56,8 +56,13 @@ public final class ChangeViews {
                                                 name,
                                                 ChangedRow.value(row.before(), name),
                                                 ChangedRow.value(row.after(), name))));
+        List<String> key = row.relationshipKey();
+        key.stream()
+                .filter(name -> !row.shown().contains(name) && row.after(name) != null)
+                .forEach(name -> fields.add(kept(name, row.after(name))));
         fields.sort(
-                Comparator.comparingInt((Field field) -> KINDS.indexOf(field.kind()))
+                Comparator.comparing((Field field) -> !isKey(key, field))
+                        .thenComparingInt(field -> KINDS.indexOf(field.kind()))
                         .thenComparingInt(field ->
                                 field.kind().equals("text")
                                         ? -field.after().or(field::before).orElseThrow().length()
@@ -76,6 +81,11 @@ public final class ChangeViews {
                 fields,
                 subject,
                 details(row, captions, nodes, fields));
+    }
+
+    private static boolean isKey(List<String> key, Field field) {
+        return !field.kind().equals("row")
+                && key.stream().map(ValueTexts::escaped).anyMatch(field.name()::equals);
     }
 
     private static Field entity(String before, String after) {
@@ -244,7 +254,10 @@ public final class ChangeViews {
                             ? parts.isEmpty()
                             : parts.size() < FIELDS_MAX || text.length() <= SHORT;
             boolean saysLittle = kind != Change.Kind.UPDATED && field.kind().equals("identifier");
-            if (isWhole || row.change().isJoined() || (hasRoom && !saysLittle)) {
+            if (isWhole
+                    || row.change().isJoined()
+                    || isKey(row.relationshipKey(), field)
+                    || (hasRoom && !saysLittle)) {
                 parts.add(name + ": " + text);
             } else {
                 named.add(name);

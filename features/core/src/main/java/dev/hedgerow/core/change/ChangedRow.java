@@ -155,6 +155,18 @@ public record ChangedRow(Change change, Optional<State> before, Optional<State> 
                                 name -> value(before, name) != null && differing().contains(name));
     }
 
+    /** The properties that tell a relationship from others of its type between the same nodes. */
+    List<String> relationshipKey() {
+        if (change instanceof Change.OfNode) {
+            return List.of();
+        }
+        return (isOpen()
+                        ? last().unique().stream()
+                        : types().getLast().key().stream().map(Property::name))
+                .filter(last().properties()::containsKey)
+                .toList();
+    }
+
     State last() {
         return after.or(() -> before).orElseThrow();
     }

@@ -48,6 +48,8 @@ final class CommandLineTest {
                         List.of(
                                 "--archive-location",
                                 folder + "/archive",
+                                "--export-locations",
+                                folder + "/lake",
                                 "--source-locations",
                                 folder + "/lake"));
         Files.writeString(folder.resolve("towns.pg"), LiveServer.TOWNS);
@@ -601,5 +603,38 @@ query cycles `MATCH p = (:Bike {bike_id: 2})-->()<--() RETURN p` => 2 → 1 ← 
         } finally {
             Files.deleteIfExists(Path.of("club.pg"));
         }
+    }
+
+    @Test
+    void queriesNameNodesByCaptionAndReviewsNameARelationshipByItsKey() throws IOException {
+        Files.writeString(
+                folder.resolve("metro.pg"),
+                "node Stop { id: I64 @key  name: String }\nedge Link: Stop -> Stop { line: String @key  note: String?  time: I64 }");
+        script(
+                """
+                graph create metro %dir/metro.pg
+                query metro `CREATE (a:Stop {id: 1, name: 'Bank'}), (b:Stop {id: 2, name: 'Oval'}) WITH * UNWIND ['Circle', 'Central'] AS line CREATE (a)-[:Link {line: line, note: 'a longer text', time: 2}]->(b)`
+                query metro `MATCH p = (b)<-[r {line: 'Circle'}]-() RETURN b, r, p` => \\(Stop Oval\\) +Stop Bank -\\[Link]-> Stop Oval +Oval ← Bank
+                branch create metro times
+                query metro@times `MATCH ()-[l {line: 'Circle'}]->() SET l.time = 5`
+                query metro@times `MATCH ()-[l {line: 'Central'}]->() DELETE l`
+                review open metro times
+                review show metro 1 => line: "Circle", time: 2 → 5
+                review show metro 1 => line: "Central"
+                """);
+    }
+
+    @Test
+    void publicationIsListedAndRemoved() {
+        script(
+                """
+                graph create shown
+                publication list shown => no publications
+                publish shown %dir/lake/shown --every 1h
+                publication list shown => lake/shown +co_\\w+ +3,600 s
+                publication remove shown %dir/lake/shown => exit 2 .*add --yes
+                publication remove shown %dir/lake/shown --yes => Deleted \\d+ files
+                publication list shown => no publications
+                """);
     }
 }
