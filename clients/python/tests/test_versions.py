@@ -109,6 +109,21 @@ def test_rule_merges_a_small_review_and_a_person_a_part(shop: hedgerow.Graph) ->
     assert [each.name for each in shop.branches()] == ["large", "main"]
 
 
+def test_review_shows_a_dropped_constraint_before_and_after_its_merge(db: hedgerow.Client) -> None:
+    site = db.create_graph("dropped-constraint")
+    site.query("CREATE CONSTRAINT one_account FOR (u:User) REQUIRE u.email IS UNIQUE")
+    site.create_branch("typo")
+    site.query("DROP CONSTRAINT one_account", at="typo")
+    review = site.reviews.open("typo", message="<b>Harmless")
+    drop = "drop uniqueness constraint 'one_account'"
+
+    assert drop in repr(review)
+    assert "Review 1: &lt;b&gt;Harmless" in review._repr_html_()
+    assert f"schema        - {drop}" in repr(site.reviews.groups(review))
+    site.reviews.merge(review)
+    assert site.reviews.groups(review.id).groups[0].steps[0].summary.startswith(drop)
+
+
 def test_secret_of_a_token_is_not_printed(db: hedgerow.Client) -> None:
     token = db.create_token("reader", "read")
 

@@ -4,6 +4,7 @@ from __future__ import annotations
 
 from collections.abc import Iterable, Mapping, Sequence
 from datetime import datetime
+from html import escape
 from typing import Any, Literal
 
 from . import models
@@ -221,6 +222,40 @@ def merge_preview_repr_html(self: models.MergePreview) -> str:
         names = ("conflict", "property", "base", "ours", "theirs")
         html += html_table(names, rows, count_text(len(self.conflicts), "conflict"))
     return html
+
+
+def _review_lines(review: models.Review) -> list[str]:
+    lines = [
+        f"Review {review.id}: {review.title}",
+        f"{review.author} asks for the merge of {review.from_} into {review.into} ({review.state})",
+        *(f"> {line}" for line in review.description.splitlines()),
+    ]
+    if effect := review.effect:
+        numbers = {
+            "schema change": len(effect.schema),
+            "import or migration change": len(effect.datasets),
+            "recreated row": effect.recreated,
+            "open conflict": effect.open_conflicts,
+        }
+        parts = [counts_text(effect.counts)] if effect.counts else []
+        parts += [count_text(number, noun) for noun, number in numbers.items() if number]
+        lines.append(", ".join(parts) or "nothing changed")
+        lines += [f"! {each.change}" for each in effect.schema if each.kind != "add"]
+        lines += [f"! the check {name} fails" for name in effect.failed_checks]
+        lines += [f"! {each}" for each in (*effect.violations, effect.objection) if each]
+    for event in review.timeline[1:]:
+        # the text of that event is the former title
+        text = f": {event.text}" if event.text and event.kind != "retitled" else ""
+        lines.append(f"{_time(event.at)}  {event.actor}, {event.kind}{text}")
+    return [*lines, f"All changes: reviews.groups({review.id})"]
+
+
+def review_repr(self: models.Review) -> str:
+    return "\n".join(map(plain, _review_lines(self)))
+
+
+def review_repr_html(self: models.Review) -> str:
+    return f'<pre style="white-space: pre-wrap">{escape(repr(self))}</pre>'
 
 
 def schema_str(self: models.Schema) -> str:

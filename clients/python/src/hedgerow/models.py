@@ -378,6 +378,34 @@ class ReviewEffect:
     recreated: int = 0
     #: How the merge changes what later imports or migrations do, one sentence for each change
     datasets: tuple[str, ...] = ()
+    #: How the merge changes the schema
+    schema: tuple[SchemaChange, ...] = ()
+
+
+@dataclass(frozen=True, slots=True)
+class SchemaChange:
+    """One change of the schema."""
+
+    #: ``add``, ``change`` or ``remove``
+    kind: Literal["add", "change", "remove"]
+    #: As in the plan of a schema
+    change: str
+    #: What it does to existing rows and queries
+    effect: str
+
+
+@dataclass(frozen=True, slots=True)
+class ChangeStep:
+    """A change of the schema, an import mapping or a migration record, or a conflict's resolution.
+    """
+
+    summary: str
+    #: The declaration in the schema before the merge
+    before: str | None = None
+    #: The declaration afterwards; absent if the summary contains it
+    after: str | None = None
+    #: What it does to existing rows and queries
+    effect: str | None = None
 
 
 @dataclass(frozen=True, slots=True)
@@ -419,7 +447,7 @@ class Approvals:
     overridden: bool = False
 
 
-@dataclass(frozen=True, slots=True)
+@dataclass(frozen=True, slots=True, repr=False)
 class Review:
     """A request to merge a branch, which waits for a reviewer."""
 
@@ -459,6 +487,9 @@ class Review:
     #: Whether ``from`` is the standing branch of an agent's memory. The review then covers it up to
     #: ``commit``, whatever its head is, and a reviewer who closes it reverts its rows.
     standing: bool = False
+
+    __repr__ = _methods.review_repr
+    _repr_html_ = _methods.review_repr_html
 
 
 @dataclass(frozen=True, slots=True)

@@ -12,6 +12,7 @@ from ._transport import Call, Transport, new_key, pages, path
 from .errors import InvalidRequestError
 from .models import (
     Change,
+    ChangeStep,
     ColumnSummary,
     Commit,
     Conflict,
@@ -26,7 +27,10 @@ from .operation import await_written
 
 @dataclass(frozen=True, slots=True)
 class ChangeGroup:
-    """A node with its relationships, a move, the same change of many rows, or one row."""
+    """A node with its relationships, a move, the same change of many rows, or one row.
+
+    Groups of another ``kind`` than ``rows`` have ``steps`` instead, such as a change of the schema.
+    """
 
     id: str
     op: Literal["insert", "update", "delete"]
@@ -35,11 +39,13 @@ class ChangeGroup:
     text: str
     moved: bool = False
     columns: tuple[ColumnSummary, ...] = ()
+    kind: str = "rows"
+    steps: tuple[ChangeStep, ...] = ()
 
 
 @dataclass(frozen=True, slots=True, repr=False)
 class ChangeGroups:
-    """The changes of a review for people, deletions first.
+    """The changes of a review for people: steps, then rows, deletions first.
 
     Attributes:
         from_commit: The head of the branch that they show.
@@ -53,8 +59,10 @@ class ChangeGroups:
     next: str | None = None
 
     def __repr__(self) -> str:
-        groups = (f"{plain(each.id)}  {plain_lines(each.text)}" for each in self.groups)
-        lines = [plain(counts_text(self.summary)), *groups]
+        lines = [plain(counts_text(self.summary))] if self.summary or not self.groups else []
+        for each in self.groups:
+            text = plain_lines(each.text).replace("\n", "\n" + " " * 14)
+            lines.append(f"{plain(each.kind if each.steps else each.id):12}  {text}")
         return "\n".join([*lines, "…"] if self.next else lines)
 
     def _repr_html_(self) -> str:
@@ -112,7 +120,7 @@ class Reviews:
         after: str | None = None,
         since_last_review: bool = False,
     ) -> ChangeGroups:
-        """What the merge would change, to read or to print.
+        """What the merge would change, to read or to print. An ended review keeps its changes.
 
         With ``since_last_review``, only what differs from the version that you last approved,
         trimmed, commented on or requested changes to.

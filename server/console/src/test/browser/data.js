@@ -113,7 +113,7 @@ async function newerFilesAreMergedWithEdits() {
     const { id } = await api("POST", "/v1/graphs/towns/reviews", { from: "forget" });
     await page.goto(link(`/g/towns/reviews/${id}`));
     await page
-        .locator("#datasets")
+        .locator("#import")
         .getByText(/default/)
         .first()
         .waitFor();

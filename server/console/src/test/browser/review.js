@@ -250,6 +250,7 @@ await step("a change of the schema is explained, and the author reads why it was
     await page.getByLabel(/Why is it not merged/).fill("The queries use this name");
     await page.getByRole("button", { name: "Reject the changes" }).click();
     await page.getByRole("heading", { name: "Closed without a merge" }).waitFor();
+    await page.locator("#schema").getByText("days: I32", { exact: true }).waitFor();
     const { reviews } = await tool("reviews", { review: id });
     assert.match(JSON.stringify(reviews[0]), /rejected.*The queries use this name/);
     await page.goBack();

@@ -330,19 +330,21 @@ export interface ChangeGraphs {
     after?: string;
 }
 
-/** A created or deleted node with its relationships, a moved relationship, the same change of many rows, or any other row alone. */
+/** A created or deleted node with its relationships, a moved relationship, the same change of many rows, any other row alone, or a change of something besides rows. */
 export interface ChangeGroup {
     id: string;
+    /** `rows` includes stored queries and checks. The other kinds come first, have `steps` instead of rows, and cannot be left out. `unavailable` says why the commits of an ended review cannot be compared. */
+    kind: "rows" | "schema" | "import" | "migration" | "resolution" | "unavailable";
     op: "insert" | "update" | "delete";
     /** The number of all its rows */
     rows: number;
     /** Whether it has the same change of many rows */
     many: boolean;
-    /** Whether its rows were deleted and created again with the same element id and equal values. This group comes first, has no samples, and is not in the summary. */
+    /** Whether its rows were deleted and created again with the same element id and equal values. This group precedes all other rows, has no samples, and is not in the summary. */
     recreated: boolean;
     /** Whether its rows are pairs: a deleted relationship, then the one that replaces it */
     moved: boolean;
-    /** What it does; absent for one row */
+    /** What it does; absent for one row or step */
     title?: string;
     /** Its first rows, whose `before` and `data` lack the vectors */
     samples: Change[];
@@ -354,9 +356,10 @@ export interface ChangeGroup {
     text: string;
     /** In a memory, in place of title, samples and columns */
     entry?: ReviewEntry;
+    steps: ChangeStep[];
 }
 
-/** A page of the groups of a review, deletions first. Every row of the merge is in exactly one. In a memory, the entries come last, and an entity that comes or goes with the entries that name it is in none. */
+/** A page of the groups of a review: steps, then rows, deletions first. Every row of the merge is in exactly one. In a memory, the entries come last, and an entity that comes or goes with the entries that name it is in none. */
 export interface ChangeGroupPage {
     fromCommit: string;
     intoCommit: string;
@@ -447,6 +450,17 @@ export interface ChangeSchema {
 /** A request to control a source. */
 export interface ChangeSource {
     action: "touch" | "pause" | "resume" | "skip" | "rebuild" | "migrate";
+}
+
+/** A change of the schema, an import mapping or a migration record, or a conflict's resolution. */
+export interface ChangeStep {
+    summary: string;
+    /** The declaration in the schema before the merge */
+    before?: string;
+    /** The declaration afterwards; absent if the summary contains it */
+    after?: string;
+    /** What it does to existing rows and queries */
+    effect?: string;
 }
 
 /** A request to change a user. */

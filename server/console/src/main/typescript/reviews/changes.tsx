@@ -86,7 +86,7 @@ export function ChangeSection({
             <div className="changes">
                 {list?.(options) ??
                     changes.map((each) => <ChangeRow key={each.view.id} change={each} options={options} />)}
-                {all === 0 && <p className="empty">{empty}</p>}
+                {all === 0 && empty && <p className="empty">{empty}</p>}
             </div>
             {more}
             {drawing && drawn && target && (

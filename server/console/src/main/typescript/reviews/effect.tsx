@@ -1,7 +1,7 @@
 /** What the merge does to the checks and watched queries of the graph. */
 import { useState } from "react";
 import { CircleCheck, CircleX, Eye } from "lucide-react";
-import type { Comparison, Json, Schema, SchemaChange } from "../base/api";
+import type { Comparison, Json, Schema } from "../base/api";
 import { count, milliseconds, plural } from "../base/format";
 import { Failure, Placeholder } from "../base/parts";
 import { go } from "../base/place";
@@ -104,48 +104,6 @@ function ComparisonRow({ comparison, ...options }: RowOptions & { comparison: Co
                 <div className="changed-row faint">{count(total - Math.min(ROWS, all.length))} more rows</div>
             )}
         </div>
-    );
-}
-
-const signs = { add: "+", change: "~", remove: "−" };
-const schemaTones = { add: "added", change: "changed", remove: "removed" };
-
-/** How the merge changes the schema, and what that means for rows and queries. */
-export function SchemaSection({ changes }: { changes: SchemaChange[] }) {
-    return (
-        changes.length > 0 && (
-            <section id="schema">
-                <h2>Schema</h2>
-                <div className="changes">
-                    {changes.map(({ kind, change, effect }) => (
-                        <div key={change} className="schema-change">
-                            <span className={`sign ${schemaTones[kind]}`}>{signs[kind]}</span>
-                            <code>{change}</code>
-                            <span className="muted">{effect}</span>
-                        </div>
-                    ))}
-                </div>
-            </section>
-        )
-    );
-}
-
-/** How the merge changes what later imports do. */
-export function DatasetSection({ changes }: { changes: string[] }) {
-    return (
-        changes.length > 0 && (
-            <section id="datasets">
-                <h2>Later imports</h2>
-                <div className="changes">
-                    {changes.map((change) => (
-                        <div key={change} className="schema-change dataset-change">
-                            <span className="sign changed">~</span>
-                            <span>{change}</span>
-                        </div>
-                    ))}
-                </div>
-            </section>
-        )
     );
 }
 

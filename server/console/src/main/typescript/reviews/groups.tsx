@@ -9,6 +9,7 @@ import { ColumnSummaries } from "./columns";
 import { CHANGES, type Seen, changesPath, isStale, reviewPath, useGroupRows } from "./data";
 import { Entries, EntryTexts } from "./entries";
 import { ChangeRow, Ends, RowActions, type RowOptions, Sign } from "./row";
+import { StepGroups } from "./steps";
 import { ChangeTable, ROWS_MIN, tableKey } from "./table";
 import { CommentForm, type Topic } from "./timeline";
 
@@ -287,8 +288,8 @@ export function Groups({
     selectionRefusal: string | undefined;
     options: RowOptions;
 }) {
-    const { author, merged, refusals = {} } = review;
-    const offersLeaveOut = !merged && !seen.since && !refusals.resolve;
+    const { author, endedAt, refusals = {} } = review;
+    const offersLeaveOut = !endedAt && !seen.since && !refusals.resolve;
     const leaveOutRefusal = offersLeaveOut ? (refusals.leaveOut ?? selectionRefusal) : undefined;
     const [topic, setTopic] = useState<Topic | null>(null);
     const [chosen, setChosen] = useState<Chosen | null>(null);
@@ -312,13 +313,19 @@ export function Groups({
     return (
         <>
             {leaveOutRefusal && <p className="refusal">{leaveOutRefusal}</p>}
-            <PlainGroups groups={groups.filter((group) => !group.entry)} seen={seen} options={options} />
+            {/* An open review has its resolutions beside their conflicts. */}
+            <StepGroups groups={groups.filter(({ kind }) => endedAt || kind !== "resolution")} />
+            <PlainGroups
+                groups={groups.filter(({ kind, entry }) => kind === "rows" && !entry)}
+                seen={seen}
+                options={options}
+            />
             <Entries groups={groups.filter((group) => group.entry)} options={options} />
             {topic && (
                 <Dialog label="Comment" className="form-dialog" onClose={() => setTopic(null)}>
                     <CommentForm
                         review={review}
-                        seen={merged ? undefined : seen}
+                        seen={endedAt ? undefined : seen}
                         topic={topic}
                         onClose={() => setTopic(null)}
                     />

@@ -106,8 +106,8 @@ function Gates({ effect, into, isCurrent }: { effect: ReviewEffect; into: string
                 </Gate>
             )}
             {effect.datasets.length > 0 && (
-                <Gate tone="changed" icon={<CircleAlert />} title="The merge affects later imports">
-                    Read “Later imports” first.
+                <Gate tone="changed" icon={<CircleAlert />} title="The merge affects imports or migrations">
+                    They are listed under “Changes”.
                 </Gate>
             )}
             {effect.brokenQueries.length > 0 && (

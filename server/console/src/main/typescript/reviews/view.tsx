@@ -12,7 +12,7 @@ import { ChangeSection } from "./changes";
 import { ConflictSection } from "./conflicts";
 import { decide, type Seen, hasEntries, reviewPath, useComparisons, useConflicts, useGroups, useReview } from "./data";
 import { DrawingCard } from "./drawing";
-import { DatasetSection, EffectSections, SchemaSection } from "./effect";
+import { EffectSections } from "./effect";
 import { Groups } from "./groups";
 import { ReviewTabs } from "./tabs";
 import { changedRows } from "./neighbourhood";
@@ -298,8 +298,6 @@ function OpenReview({
                     comparisons={comparisons}
                     schema={schema}
                 />
-                <SchemaSection changes={effect.schema} />
-                <DatasetSection changes={effect.datasets} />
                 {conflicts.data && (
                     <ConflictSection
                         graph={graph}
@@ -327,7 +325,7 @@ function OpenReview({
                             counts={pages[0]!.summary}
                             implied={impliedBy(groups)}
                             changes={samples}
-                            {...(groups[0]?.recreated && { empty: "The merge changes no values." })}
+                            {...(groups.some((group) => group.recreated) && { empty: "The merge changes no values." })}
                             {...(since
                                 ? { empty: "No row differs from that version." }
                                 : { drawing: { review: review.id, version, into: review.into } })}
@@ -373,10 +371,11 @@ function OpenReview({
     );
 }
 
-/** What the merge of a review has changed. */
-function MergedChanges({ graph, review, schema }: { graph: string; review: Review; schema: Schema }) {
+/** What a review contained when it ended. */
+function EndedChanges({ graph, review, schema }: { graph: string; review: Review; schema: Schema }) {
     const [type, setType] = useState("");
-    const seen = { graph, review: review.id, fromCommit: review.merged!, intoCommit: "", resolutions: "" };
+    const fromCommit = review.merged ?? review.commit;
+    const seen = { graph, review: review.id, fromCommit, intoCommit: "", resolutions: "" };
     const changes = useGroups(seen, type, review.standing);
     const groups = changes.data?.pages.flatMap((page) => page.groups) ?? [];
     return (
@@ -384,7 +383,8 @@ function MergedChanges({ graph, review, schema }: { graph: string; review: Revie
             {({ pages }) => (
                 <ChangeSection
                     {...{ graph, schema, type, setType }}
-                    from={review.merged!}
+                    from={fromCommit}
+                    empty={groups[0]?.kind === "unavailable" ? "" : "It changed no rows."}
                     mayWrite={false}
                     onCommitted={() => undefined}
                     counts={pages[0]!.summary}
@@ -423,7 +423,7 @@ export default function ReviewView({ graph, id }: { graph: string; id: string })
     const effect = useLastEffect(review.data);
     const schema = useSchema(
         graph,
-        review.data?.state === "merged" ? undefined : review.data?.from,
+        review.data && isOpen(review.data) ? review.data.from : undefined,
         review.data !== undefined,
     ).data;
     return (
@@ -461,8 +461,8 @@ export default function ReviewView({ graph, id }: { graph: string; id: string })
                         <div className="review-body">
                             <div className="review-main">
                                 <Heading review={found} />
-                                {found.merged && schema && (
-                                    <MergedChanges graph={graph} review={found} schema={schema} />
+                                {!isOpen(found) && schema && (
+                                    <EndedChanges graph={graph} review={found} schema={schema} />
                                 )}
                             </div>
                             <aside aria-label="Merge">

@@ -85,15 +85,19 @@ public record ChangeView(
 
     /**
      * A created or deleted node with its relationships, a moved relationship, the same change of
-     * many rows, or any other row alone.
+     * many rows, any other row alone, or a change of something besides rows.
      *
+     * @param kind {@code rows} includes stored queries and checks. The other kinds come first, have
+     *     {@code steps} instead of rows, and cannot be left out. {@code unavailable} says why the
+     *     commits of an ended review cannot be compared.
      * @param rows the number of all its rows
      * @param many whether it has the same change of many rows
      * @param recreated whether its rows were deleted and created again with the same element id and
-     *     equal values. This group comes first, has no samples, and is not in the summary.
+     *     equal values. This group precedes all other rows, has no samples, and is not in the
+     *     summary.
      * @param moved whether its rows are pairs: a deleted relationship, then the one that replaces
      *     it
-     * @param title what it does; absent for one row
+     * @param title what it does; absent for one row or step
      * @param samples its first rows, whose {@code before} and {@code data} lack the vectors
      * @param columns a summary of each property, if the group has more rows than samples or is
      *     {@code many}
@@ -104,6 +108,16 @@ public record ChangeView(
     @SchemaName("ChangeGroup")
     public record Group(
             String id,
+            @Constraint(
+                            oneOf = {
+                                "rows",
+                                "schema",
+                                "import",
+                                "migration",
+                                "resolution",
+                                "unavailable"
+                            })
+                    String kind,
             @Constraint(oneOf = {"insert", "update", "delete"}) String op,
             long rows,
             boolean many,
@@ -114,7 +128,27 @@ public record ChangeView(
             List<Column> columns,
             long unlistedValues,
             String text,
-            Optional<Entry> entry) {}
+            Optional<Entry> entry,
+            List<Step> steps) {
+        /** Whether it consists of rows rather than steps. */
+        public boolean hasRows() {
+            return steps.isEmpty();
+        }
+    }
+
+    /**
+     * A change of the schema, an import mapping or a migration record, or a conflict's resolution.
+     *
+     * @param before the declaration in the schema before the merge
+     * @param after the declaration afterwards; absent if the summary contains it
+     * @param effect what it does to existing rows and queries
+     */
+    @SchemaName("ChangeStep")
+    public record Step(
+            String summary,
+            Optional<String> before,
+            Optional<String> after,
+            Optional<String> effect) {}
 
     /**
      * The values of one property in a group, after the change or before the deletion.
@@ -225,9 +259,9 @@ public record ChangeView(
     }
 
     /**
-     * A page of the groups of a review, deletions first. Every row of the merge is in exactly one.
-     * In a memory, the entries come last, and an entity that comes or goes with the entries that
-     * name it is in none.
+     * A page of the groups of a review: steps, then rows, deletions first. Every row of the merge
+     * is in exactly one. In a memory, the entries come last, and an entity that comes or goes with
+     * the entries that name it is in none.
      *
      * @param summary the changes of the whole review by label
      * @param selectionRefusal why no row or group can be left out or commented on

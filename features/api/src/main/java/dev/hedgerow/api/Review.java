@@ -8,6 +8,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -253,7 +254,10 @@ public record Review(
             List<String> brokenQueries,
             List<String> otherBranches,
             int otherBranchCount,
-            Optional<String> foreignCommits) {}
+            Optional<String> foreignCommits) {
+        /** The places of violations that prevent even a preview. */
+        public static final Set<String> WHOLE_MERGE = Set.of("schema", "history");
+    }
 
     /**
      * One change of the schema.

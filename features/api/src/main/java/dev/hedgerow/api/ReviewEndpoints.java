@@ -69,7 +69,7 @@ public interface ReviewEndpoints {
 
     /**
      * The same changes for people: in groups, with a summary by label. A merged review has those of
-     * its commit.
+     * its commit, and a closed one those that it had when it was closed.
      */
     Endpoint<ListReviewGroupsRequest, ChangeView.Groups> LIST_REVIEW_GROUPS =
             Endpoint.get(

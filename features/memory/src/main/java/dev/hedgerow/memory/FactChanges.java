@@ -15,6 +15,7 @@ import dev.hedgerow.reviews.ChangeInterpreter.Interpretation;
 import dev.hedgerow.schema.EdgeType;
 import dev.hedgerow.schema.OpenRow;
 import dev.hedgerow.schema.Schema;
+import dev.hedgerow.schema.SchemaStep;
 import dev.hedgerow.search.CaseFolder;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -53,6 +54,17 @@ final class FactChanges implements ChangeInterpreter {
     @Override
     public boolean appliesTo(Schema schema) {
         return MemorySchema.isMemory(schema);
+    }
+
+    @Override
+    public boolean isBuiltIn(SchemaStep step) {
+        return switch (step) {
+            case SchemaStep.Declare it -> MemorySchema.isBuiltIn(it.constraint());
+            case SchemaStep.AddIndex it -> MemorySchema.isBuiltIn(it.index());
+            case SchemaStep.AddRule it -> MemorySchema.isBuiltIn(it.constraint());
+            case SchemaStep.CheckRule it -> MemorySchema.isBuiltIn(it.constraint());
+            default -> false;
+        };
     }
 
     @Override

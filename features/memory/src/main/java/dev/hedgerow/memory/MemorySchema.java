@@ -1,5 +1,6 @@
 package dev.hedgerow.memory;
 
+import dev.hedgerow.schema.Constraint;
 import dev.hedgerow.schema.LabelRule;
 import dev.hedgerow.schema.LabelRule.Kind;
 import dev.hedgerow.schema.Schema;
@@ -91,6 +92,13 @@ final class MemorySchema {
     static boolean isMemory(Schema schema) {
         return like(FACT_TERMS, schema).isPresent()
                 && like(UNIQUE_NAMES, schema).filter(rule -> rule.kind().isUnique()).isPresent();
+    }
+
+    static boolean isBuiltIn(Constraint constraint) {
+        return constraint
+                .labelRule()
+                .filter(rule -> RULES.contains(rule) || rule.equals(MEANING))
+                .isPresent();
     }
 
     /** What a schema lacks. The vector index needs a model. */

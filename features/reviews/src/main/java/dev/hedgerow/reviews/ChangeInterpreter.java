@@ -7,6 +7,7 @@ import dev.hedgerow.graph.Change;
 import dev.hedgerow.graph.EntityKey;
 import dev.hedgerow.graph.GraphView;
 import dev.hedgerow.schema.Schema;
+import dev.hedgerow.schema.SchemaStep;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
@@ -22,6 +23,9 @@ public interface ChangeInterpreter {
     int ROWS_PER_ENTRY = 41;
 
     boolean appliesTo(Schema schema);
+
+    /** Whether a step adds exactly what the feature itself declares. */
+    boolean isBuiltIn(SchemaStep step);
 
     /**
      * The scope of a fact, link or entity: "" for a global fact, and empty for any other row

@@ -8,6 +8,7 @@ import dev.hedgerow.graph.Graph;
 import dev.hedgerow.graph.MergePreview;
 import dev.hedgerow.graph.MergeRequest;
 import dev.hedgerow.graph.Node;
+import dev.hedgerow.kernel.CommitTimestamp;
 import dev.hedgerow.kernel.Failure;
 import dev.hedgerow.kernel.HedgerowException;
 import dev.hedgerow.kernel.ResourceAccount;
@@ -24,7 +25,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -45,15 +45,27 @@ final class Interdiff {
                 .values()
                 .removeIf(each ->
                         !each.actor().equals(event.actor()) || each.at().isAfter(event.at()));
-        Set<EntityKey> skipped =
+        return review.merge(decisions)
+                .part(
+                        Optional.of(
+                                part(reader, graph, review, event, event.commit().orElseThrow())));
+    }
+
+    /** The branch up to a commit, without the rows that were left out of it until an event. */
+    static MergeRequest.Part part(
+            Reader reader,
+            Graph graph,
+            StoredReview review,
+            ReviewEvent until,
+            CommitTimestamp commit) {
+        return new MergeRequest.Part(
+                commit,
                 Timeline.of(graph, review)
                         .events(reader)
-                        .limit(event.id())
-                        .filter(each -> each.commit().equals(event.commit()))
+                        .limit(until.id())
+                        .filter(each -> each.commit().equals(Optional.of(commit)))
                         .flatMap(each -> each.skipped().stream())
-                        .collect(Collectors.toSet());
-        return review.merge(decisions)
-                .part(Optional.of(new MergeRequest.Part(event.commit().orElseThrow(), skipped)));
+                        .collect(Collectors.toSet()));
     }
 
     /**

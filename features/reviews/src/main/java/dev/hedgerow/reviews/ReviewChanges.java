@@ -50,8 +50,10 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.BiFunction;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
@@ -67,6 +69,8 @@ import org.jspecify.annotations.Nullable;
 final class ReviewChanges {
     private static final long CACHE_BYTES = HeapBudget.REVIEWS.bytes();
     private static final long PAGE_BYTES = Math.min(8 << 20, HeapBudget.buffer(8));
+    private static final Set<Failure> UNCOMPARABLE =
+            Set.of(Failure.BRANCH_NOT_FOUND, Failure.HISTORY_GONE, Failure.WRONG_STATE);
 
     private final Core core;
     private final ReviewResource reviews;
@@ -188,7 +192,10 @@ final class ReviewChanges {
                             merge.resolutions(),
                             merge.part(),
                             captions,
+                            // a rejected review would warn of its own rejection
                             isInterpreted(target, source)
+                                            && reviews.find(graph, review).state()
+                                                    != StoredReview.State.CLOSED
                                     ? Timeline.lastRefusal(core.store(), graph.id())
                                     : Optional.empty(),
                             null);
@@ -299,7 +306,7 @@ final class ReviewChanges {
                 now.source());
     }
 
-    /** Runs work on the index of an open or merged review. */
+    /** Runs work on the index of a review. An ended one is read from its commits. */
     <T> T with(
             Principal principal,
             Graph graph,
@@ -333,13 +340,51 @@ final class ReviewChanges {
                     Optional.of(new CommitTimestamp(merged.get().value() - 1)),
                     opened -> work.apply(opened, pick));
         }
-        MergeRequest merge = review.requireOpen().merge(reviews.decisions(graph, review));
+        if (!review.state().isOpen()) {
+            return asEnded(principal, graph, review, work);
+        }
+        MergeRequest merge = review.merge(reviews.decisions(graph, review));
         return with(
                 principal,
                 graph,
                 id,
                 merge,
                 into.map(Parameters::commit),
+                opened -> work.apply(opened, merge));
+    }
+
+    /** Runs work on the merge that a review proposed when it ended without a commit. */
+    private <T> T asEnded(
+            Principal principal,
+            Graph graph,
+            StoredReview review,
+            BiFunction<Opened, MergeRequest, T> work) {
+        ReviewEvent end =
+                reviews.read(now ->
+                                Timeline.of(graph, review).last(now, each -> each.kind().isEnd()))
+                        .orElseThrow();
+        for (String branch : List.of(review.from(), review.into())) {
+            if (graph.findBranch(branch)
+                    .filter(each -> !each.created().isAfter(end.stamp()))
+                    .isEmpty()) {
+                throw HedgerowException.of(
+                        Failure.BRANCH_NOT_FOUND,
+                        "The branch '%s' of review %s was deleted".formatted(branch, review.id()));
+            }
+        }
+        CommitTimestamp from = review.isStanding() ? review.commit() : end.stamp();
+        MergeRequest merge =
+                review.merge(reviews.decisions(graph, review))
+                        .part(
+                                Optional.of(
+                                        reviews.read(now ->
+                                                Interdiff.part(now, graph, review, end, from))));
+        return with(
+                principal,
+                graph,
+                review.id(),
+                merge,
+                Optional.of(end.stamp()),
                 opened -> work.apply(opened, merge));
     }
 
@@ -463,60 +508,90 @@ final class ReviewChanges {
         Graph graph =
                 core.authorizer()
                         .graph(principal, Privilege.READ, ReviewResource.READ, request.graph());
-        return with(
-                principal,
-                graph,
-                request.review(),
-                request.intoCommit(),
-                request.since(),
-                (opened, merge) -> {
-                    ReviewIndex index = opened.index();
-                    List<ChangeGroups.Group> all = index.groups();
-                    int place = request.page().after().map(id -> 1 + place(all, id)).orElse(0);
-                    Iterator<ChangeGroups.Group> rest =
-                            all.subList(place, all.size()).stream()
-                                    .filter(each ->
-                                            request.label()
-                                                    .filter(label -> !hasLabel(each, label))
-                                                    .isEmpty())
-                                    .iterator();
-                    var groups = new ArrayList<ChangeView.Group>();
-                    for (long bytes = 0;
-                            rest.hasNext()
-                                    && groups.size() < request.page().limit()
-                                    && bytes < PAGE_BYTES; ) {
-                        ChangeGroups.Group next = rest.next();
-                        groups.add(
-                                next.entry()
-                                        .map(entry ->
-                                                view(
-                                                        next,
-                                                        entry,
-                                                        offersErasure(
-                                                                principal, graph, merge, entry)))
-                                        .orElseGet(() -> view(opened, next)));
-                        bytes +=
-                                2 * next.bytes()
-                                        + (next.entry().isPresent()
-                                                ? 8L * groups.getLast().text().length()
-                                                : 0)
-                                        + groups.getLast().samples().stream()
-                                                .mapToLong(RowViews::heapBytes)
-                                                .sum();
-                        bytes +=
-                                next.rows().stream()
-                                        .limit(next.samples())
-                                        .mapToLong(Row::bytes)
-                                        .sum();
-                    }
-                    return new ChangeView.Groups(
-                            index.preview().from().toString(),
-                            index.preview().into().toString(),
-                            index.summary(),
-                            groups,
-                            index.selectionRefusal(),
-                            rest.hasNext() ? Optional.of(groups.getLast().id()) : Optional.empty());
-                });
+        StoredReview review = reviews.find(graph, request.review());
+        try {
+            return with(
+                    principal,
+                    graph,
+                    review.id(),
+                    request.intoCommit(),
+                    request.since(),
+                    (opened, merge) ->
+                            groups(
+                                    opened,
+                                    steps(graph, review, opened, request),
+                                    request,
+                                    entry ->
+                                            offersErasure(principal, graph, merge, entry)
+                                                    && review.state().isOpen()));
+        } catch (HedgerowException e) {
+            if (review.state().isOpen()
+                    || request.since().isPresent()
+                    || !UNCOMPARABLE.contains(e.failure())) {
+                throw e;
+            }
+            return new ChangeView.Groups(
+                    review.commit().toString(),
+                    review.intoCommit().toString(),
+                    Map.of(),
+                    StepGroups.unavailable(String.valueOf(e.getMessage())),
+                    Optional.empty(),
+                    Optional.empty());
+        }
+    }
+
+    private List<ChangeView.Group> steps(
+            Graph graph, StoredReview review, Opened opened, ListReviewGroupsRequest request) {
+        return request.label().isPresent()
+                ? List.of()
+                : StepGroups.of(
+                        opened.index().preview(),
+                        reviews.decisions(graph, review).values(),
+                        reviews.interpreter());
+    }
+
+    private static ChangeView.Groups groups(
+            Opened opened,
+            List<ChangeView.Group> steps,
+            ListReviewGroupsRequest request,
+            Predicate<ChangeInterpreter.Entry> offersErasure) {
+        ReviewIndex index = opened.index();
+        List<String> ids =
+                Stream.concat(
+                                steps.stream().map(ChangeView.Group::id),
+                                index.groups().stream().map(ChangeGroups.Group::id))
+                        .toList();
+        int place = request.page().after().map(id -> 1 + place(ids, id)).orElse(0);
+        int limit = request.page().limit();
+        var groups = new ArrayList<>(steps.stream().skip(place).limit(limit).toList());
+        Iterator<ChangeGroups.Group> rest =
+                index.groups().stream()
+                        .skip(Math.max(0, place - steps.size()))
+                        .filter(each ->
+                                request.label().filter(label -> !hasLabel(each, label)).isEmpty())
+                        .iterator();
+        for (long bytes = 0; rest.hasNext() && groups.size() < limit && bytes < PAGE_BYTES; ) {
+            ChangeGroups.Group next = rest.next();
+            groups.add(
+                    next.entry()
+                            .map(entry -> view(next, entry, offersErasure.test(entry)))
+                            .orElseGet(() -> view(opened, next)));
+            bytes +=
+                    2 * next.bytes()
+                            + (next.entry().isPresent() ? 8L * groups.getLast().text().length() : 0)
+                            + groups.getLast().samples().stream()
+                                    .mapToLong(RowViews::heapBytes)
+                                    .sum();
+            bytes += next.rows().stream().limit(next.samples()).mapToLong(Row::bytes).sum();
+        }
+        boolean hasMore = rest.hasNext() || place + limit < steps.size();
+        return new ChangeView.Groups(
+                index.preview().from().toString(),
+                index.preview().into().toString(),
+                index.summary(),
+                groups,
+                index.selectionRefusal(),
+                hasMore ? Optional.of(groups.getLast().id()) : Optional.empty());
     }
 
     private static boolean hasLabel(ChangeGroups.Group group, String label) {
@@ -524,9 +599,9 @@ final class ReviewChanges {
                 || group.rows().stream().anyMatch(row -> row.label().equals(label));
     }
 
-    private static int place(List<ChangeGroups.Group> groups, String id) {
-        return IntStream.range(0, groups.size())
-                .filter(place -> groups.get(place).id().equals(id))
+    private static int place(List<String> ids, String id) {
+        return IntStream.range(0, ids.size())
+                .filter(place -> ids.get(place).equals(id))
                 .findFirst()
                 .orElseThrow(ReviewChanges::changedBetweenPages);
     }
@@ -553,6 +628,7 @@ final class ReviewChanges {
         ChangeView.Entry view = entry.texts().view(Excerpts.WHOLE);
         return new ChangeView.Group(
                 group.id(),
+                "rows",
                 RowViews.op(group.kind()),
                 group.size(),
                 false,
@@ -563,7 +639,8 @@ final class ReviewChanges {
                 List.of(),
                 0,
                 entry.texts().text(view),
-                Optional.of(offersErasure ? view : view.unerasable()));
+                Optional.of(offersErasure ? view : view.unerasable()),
+                List.of());
     }
 
     private static ChangeView.Group view(Opened opened, ChangeGroups.Group group) {
@@ -592,6 +669,7 @@ final class ReviewChanges {
         lines.addAll(group.values().lines());
         return new ChangeView.Group(
                 group.id(),
+                "rows",
                 op,
                 group.size(),
                 group.isMany(),
@@ -602,7 +680,8 @@ final class ReviewChanges {
                 group.values().columns(),
                 group.values().unlisted(),
                 String.join("\n    ", lines),
-                Optional.empty());
+                Optional.empty(),
+                List.of());
     }
 
     private static History.Change withoutVectors(History.Change change) {

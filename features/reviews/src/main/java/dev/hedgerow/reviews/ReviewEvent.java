@@ -41,6 +41,10 @@ record ReviewEvent(int id, NamedFields fields) {
             return this == CHANGES_REQUESTED || this == LEFT_OUT || this == REJECTED;
         }
 
+        boolean isEnd() {
+            return this == REJECTED || this == CLOSED || this == MERGED;
+        }
+
         String word() {
             return name().toLowerCase(Locale.ROOT).replace('_', '-');
         }

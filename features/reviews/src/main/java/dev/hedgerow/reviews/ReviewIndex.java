@@ -407,6 +407,11 @@ record ReviewIndex(
      * @throws HedgerowException NOT_FOUND; LIMIT_EXCEEDED if there are no {@link #rows}
      */
     List<Row> select(Collection<String> ids) {
+        if (ids.stream().anyMatch(id -> id.startsWith(StepGroups.ID_PREFIX))) {
+            throw HedgerowException.of(
+                    Failure.INVALID_REQUEST,
+                    "A group of steps has no rows to list, comment on or leave out: comment on the review, or change its branch");
+        }
         List<Row> all =
                 rows.orElseThrow(
                         () -> HedgerowException.of(Failure.LIMIT_EXCEEDED, TOO_LARGE_TO_SELECT));

@@ -183,7 +183,7 @@ final class ReviewViews {
                         .map(ReviewViews::decision));
     }
 
-    private static Review.Resolution decision(StoredReview.Decision decision) {
+    static Review.Resolution decision(StoredReview.Decision decision) {
         String take =
                 switch (decision.choice()) {
                     case Resolution.Ours _ -> "ours";

@@ -75,7 +75,13 @@ public record Dataset(String name, List<Table> tables) {
      * @param isRoutine whether the baseline only changes as the visible rows do, and covers no
      *     manual edit
      */
-    public record Consequence(String sentence, boolean isRoutine) implements HeapSize {
+    public record Consequence(String sentence, boolean isRoutine, boolean isMigration)
+            implements HeapSize {
+        /** A consequence for imports. */
+        public Consequence(String sentence, boolean isRoutine) {
+            this(sentence, isRoutine, false);
+        }
+
         @Override
         public long heapBytes() {
             return 24 + HeapSize.of(sentence);

@@ -13,9 +13,10 @@ import java.util.stream.Stream;
  * A step for a reader who has neither schema, such as a reviewer. The declarations come from the
  * printer of the schema language, so they have every value that the step itself leaves out.
  *
- * @param text the step, and the declaration that it concerns before and after all steps
+ * @param before the declaration that it concerns, before all steps
+ * @param after the same after all steps; empty for a new one that the step itself spells out
  */
-public record DescribedStep(SchemaStep step, String text) {
+public record DescribedStep(SchemaStep step, Optional<String> before, Optional<String> after) {
     /** A character can take two bytes, and a response copies it. */
     private static final int CHARACTER_BYTES = 4;
 
@@ -49,14 +50,17 @@ public record DescribedStep(SchemaStep step, String text) {
 
     private static DescribedStep of(
             SchemaStep step, Optional<String> before, Optional<String> after) {
-        String line = step.toString();
         return new DescribedStep(
                 step,
-                line
-                        + before.map(text -> "; before: " + text).orElse("")
-                        + after.filter(text -> before.isPresent() || !line.contains(text))
-                                .map(text -> "; after: " + text)
-                                .orElse(""));
+                before,
+                after.filter(text -> before.isPresent() || !step.toString().contains(text)));
+    }
+
+    /** The step and its declarations on one line. */
+    public String text() {
+        return step
+                + before.map("; before: "::concat).orElse("")
+                + after.map("; after: "::concat).orElse("");
     }
 
     /**

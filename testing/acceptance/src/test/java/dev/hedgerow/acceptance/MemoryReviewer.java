@@ -97,7 +97,8 @@ record MemoryReviewer(HedgerowClient client) {
     }
 
     List<ChangeView.Group> groups(Review review) {
-        return client.call(
+        return client
+                .call(
                         ReviewEndpoints.LIST_REVIEW_GROUPS,
                         new ReviewEndpoints.ListReviewGroupsRequest(
                                 GRAPH,
@@ -106,7 +107,10 @@ record MemoryReviewer(HedgerowClient client) {
                                 Optional.empty(),
                                 Optional.empty(),
                                 ALL))
-                .groups();
+                .groups()
+                .stream()
+                .filter(ChangeView.Group::hasRows)
+                .toList();
     }
 
     /** The rows with a label or type, of a review or of one of its groups. */

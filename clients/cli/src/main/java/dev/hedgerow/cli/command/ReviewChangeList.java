@@ -40,6 +40,10 @@ record ReviewChangeList(Session session, String graph, String review, Optional<S
                 : first;
     }
 
+    static boolean hasRows(ChangeView.Groups groups) {
+        return groups.groups().stream().anyMatch(ChangeView.Group::hasRows);
+    }
+
     static boolean hasEntries(ChangeView.Groups groups) {
         return entries(groups).findAny().isPresent();
     }
@@ -49,11 +53,8 @@ record ReviewChangeList(Session session, String graph, String review, Optional<S
     }
 
     void printFirst(ChangeView.Groups groups, String digest) {
-        if (groups.groups().isEmpty()) {
-            return;
-        }
         printWithRest(groups);
-        if (since.isPresent()) {
+        if (since.isPresent() || !hasRows(groups)) {
             return;
         }
         session.print(
@@ -78,7 +79,7 @@ record ReviewChangeList(Session session, String graph, String review, Optional<S
                 + " [ID]";
     }
 
-    void printMerged(boolean isStanding) {
+    void printEnded(boolean isStanding) {
         printWithRest(first(Optional.empty(), isStanding));
     }
 
@@ -87,7 +88,9 @@ record ReviewChangeList(Session session, String graph, String review, Optional<S
         if (hasEntries(groups)) {
             session.print("");
         }
-        session.print(allChanges(groups));
+        if (hasRows(groups) || groups.next().isPresent()) {
+            session.print(allChanges(groups));
+        }
     }
 
     /**
@@ -101,7 +104,10 @@ record ReviewChangeList(Session session, String graph, String review, Optional<S
                 last.ifPresent(session::paragraph);
             }
             session.lines(
-                    "  %s  %s".formatted(group.id(), group.text().replace("\n", "\n" + INDENT)));
+                    "  %-12s  %s"
+                            .formatted(
+                                    group.hasRows() ? group.id() : group.kind(),
+                                    group.text().replace("\n", "\n" + INDENT)));
         }
     }
 
@@ -258,7 +264,7 @@ record ReviewChangeList(Session session, String graph, String review, Optional<S
                 summary(groups),
                 effect.recreated(),
                 List.of(),
-                effect.schema().stream().map(Review.SchemaChange::change).toList(),
+                List.of(),
                 open(effect, conflicts).filter(each -> !rivals.contains(each)).toList(),
                 effect.openConflicts(),
                 effect.violations(),

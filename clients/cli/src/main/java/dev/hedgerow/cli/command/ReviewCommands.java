@@ -9,7 +9,6 @@ import dev.hedgerow.cli.session.GraphAddress;
 import dev.hedgerow.cli.session.PlainCommand;
 import dev.hedgerow.cli.session.Session;
 import dev.hedgerow.cli.session.UsageErrors;
-import dev.hedgerow.cli.terminal.CellFormat;
 import dev.hedgerow.cli.terminal.Table;
 import dev.hedgerow.cli.terminal.TextFormat;
 import dev.hedgerow.client.ClientException;
@@ -22,7 +21,6 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.stream.Stream;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -33,9 +31,6 @@ import picocli.CommandLine.Parameters;
 @Command(name = "review")
 public final class ReviewCommands implements PlainCommand.Group {
     private static final int BRANCHES_SHOWN = 10;
-
-    /** The places of violations that prevent even a preview. */
-    private static final Set<String> WHOLE_MERGE = Set.of("schema", "history");
 
     private final Session session;
 
@@ -154,10 +149,8 @@ public final class ReviewCommands implements PlainCommand.Group {
                     ended -> {
                         print(ended);
                         ended.approvals().map(ReviewChangeList::describe).ifPresent(session::print);
-                        ended.merged()
-                                .ifPresent(_ ->
-                                        new ReviewChangeList(session, ended.graph(), id)
-                                                .printMerged(ended.standing()));
+                        new ReviewChangeList(session, ended.graph(), id)
+                                .printEnded(ended.standing());
                     });
         }
         print(review);
@@ -184,7 +177,8 @@ public final class ReviewCommands implements PlainCommand.Group {
                                         Failure.OVERLOADED,
                                         "The server is too busy to compute the merge of review %s: try again"
                                                 .formatted(id)));
-        if (effect.violations().stream().anyMatch(each -> WHOLE_MERGE.contains(each.place()))) {
+        if (effect.violations().stream()
+                .anyMatch(each -> Review.Effect.WHOLE_MERGE.contains(each.place()))) {
             effect.violations().forEach(each -> session.print(each.problem()));
             return;
         }
@@ -202,8 +196,6 @@ public final class ReviewCommands implements PlainCommand.Group {
                         "Merging %s (%s) into".formatted(review.from(), effect.fromCommit()),
                         ReviewChangeList.preview(review, effect, groups, conflicts, rivals),
                         () -> {
-                            effect.datasets()
-                                    .forEach(each -> session.print("  later imports: " + each));
                             if (since.isEmpty()) {
                                 changes.printFirst(groups, effect.resolutions());
                             } else {
@@ -211,7 +203,7 @@ public final class ReviewCommands implements PlainCommand.Group {
                             }
                         });
         new RivalFacts(session, review).print(rivals);
-        printDecisions(conflicts);
+
         printChecks(effect);
         review.approvals().map(ReviewChangeList::describe).ifPresent(session::print);
         new ReviewTimeline(session).printNextSteps(review, effect, since.isPresent());
@@ -223,7 +215,7 @@ public final class ReviewCommands implements PlainCommand.Group {
         ChangeView.Groups groups =
                 changes.first(Optional.of(effect.intoCommit()), review.standing());
         session.print(
-                groups.groups().isEmpty()
+                !ReviewChangeList.hasRows(groups)
                         ? "No row has changed since your last review."
                         : "Changed since your last review:");
         changes.printFirst(groups, effect.resolutions());
@@ -278,21 +270,6 @@ public final class ReviewCommands implements PlainCommand.Group {
     private void list(String title, List<String> names) {
         if (!names.isEmpty()) {
             session.print(title + String.join(", ", names));
-        }
-    }
-
-    private void printDecisions(Review.Conflicts conflicts) {
-        for (Review.ReviewConflict each : conflicts.conflicts()) {
-            each.resolution()
-                    .ifPresent(resolution ->
-                            session.print(
-                                    "  resolved by %s: %s = %s"
-                                            .formatted(
-                                                    resolution.actor(),
-                                                    each.conflict().id(),
-                                                    resolution.take().equals("value")
-                                                            ? CellFormat.text(resolution.value())
-                                                            : resolution.take())));
         }
     }
 

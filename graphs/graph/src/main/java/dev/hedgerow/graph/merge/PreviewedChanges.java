@@ -172,7 +172,8 @@ final class PreviewedChanges implements ChangePage.Sink, AutoCloseable {
                             ? "Migration %s counts as applied, so 'apply' skips it, and rejects different content with the same number."
                             : "Migration %s no longer counts as applied, so 'apply' runs it again.";
             migrations.put(
-                    ref.key().number(0), new Dataset.Consequence(sentence.formatted(file), false));
+                    ref.key().number(0),
+                    new Dataset.Consequence(sentence.formatted(file), false, true));
         }
         if (isMigration
                 || datasets.add(

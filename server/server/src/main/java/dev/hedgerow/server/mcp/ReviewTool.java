@@ -41,9 +41,8 @@ final class ReviewTool {
         List<?> found = id.isPresent() ? List.of(response) : ReadTools.list(response, "reviews");
         var content = ReadTools.fields(response, "graph", "next");
         content.put("reviews", found.stream().map(each -> review((Map<?, ?>) each)).toList());
-        if (id.isPresent()
-                && response.get("effect") instanceof Map<?, ?> effect
-                && ReadTools.list(effect, "violations").isEmpty()) {
+        Map<?, ?> effect = response.get("effect") instanceof Map<?, ?> known ? known : Map.of();
+        if (id.isPresent() && (response.containsKey("endedAt") || isComparable(effect))) {
             Map<String, Object> groups =
                     call.send(
                             ReviewEndpoints.LIST_REVIEW_GROUPS,
@@ -51,7 +50,8 @@ final class ReviewTool {
                                     call.graph(),
                                     id.get(),
                                     Optional.empty(),
-                                    Optional.of(String.valueOf(effect.get("intoCommit"))),
+                                    Optional.ofNullable(effect.get("intoCommit"))
+                                            .map(String::valueOf),
                                     Optional.empty(),
                                     page));
             List<?> all = ReadTools.list(groups, "groups");
@@ -66,6 +66,14 @@ final class ReviewTool {
         }
         addFeedback(call, content);
         return new Content(content);
+    }
+
+    private static boolean isComparable(Map<?, ?> effect) {
+        return !effect.isEmpty()
+                && ReadTools.list(effect, "violations").stream()
+                        .noneMatch(each ->
+                                Review.Effect.WHOLE_MERGE.contains(
+                                        String.valueOf(((Map<?, ?>) each).get("place"))));
     }
 
     /**
@@ -232,8 +240,6 @@ final class ReviewTool {
                             "failedChecks",
                             "checksNotRun",
                             "changedChecks",
-                            "schema",
-                            "datasets",
                             "brokenQueries",
                             "otherBranches",
                             "otherBranchCount",

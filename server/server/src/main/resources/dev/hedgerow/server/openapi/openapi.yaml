@@ -927,7 +927,7 @@ paths:
     get:
       tags: [Review]
       operationId: listReviewGroups
-      description: "The same changes for people: in groups, with a summary by label. A merged review has those of its commit."
+      description: "The same changes for people: in groups, with a summary by label. A merged review has those of its commit, and a closed one those that it had when it was closed."
       parameters:
         - {name: graph, in: path, required: true, description: "The name or id of a graph", schema: {type: string}}
         - {name: review, in: path, required: true, schema: {type: string}}
@@ -2928,24 +2928,26 @@ components:
         after: {type: string, description: "For a plan, `next` of the previous page"}
       additionalProperties: false
     ChangeGroup:
-      description: "A created or deleted node with its relationships, a moved relationship, the same change of many rows, or any other row alone."
+      description: "A created or deleted node with its relationships, a moved relationship, the same change of many rows, any other row alone, or a change of something besides rows."
       type: object
-      required: [id, op, rows, many, recreated, moved, samples, columns, unlistedValues, text]
+      required: [id, kind, op, rows, many, recreated, moved, samples, columns, unlistedValues, text, steps]
       properties:
         id: {type: string}
+        kind: {type: string, enum: [rows, schema, import, migration, resolution, unavailable], description: "`rows` includes stored queries and checks. The other kinds come first, have `steps` instead of rows, and cannot be left out. `unavailable` says why the commits of an ended review cannot be compared."}
         op: {type: string, enum: [insert, update, delete]}
         rows: {type: integer, description: "The number of all its rows"}
         many: {type: boolean, description: "Whether it has the same change of many rows"}
-        recreated: {type: boolean, description: "Whether its rows were deleted and created again with the same element id and equal values. This group comes first, has no samples, and is not in the summary."}
+        recreated: {type: boolean, description: "Whether its rows were deleted and created again with the same element id and equal values. This group precedes all other rows, has no samples, and is not in the summary."}
         moved: {type: boolean, description: "Whether its rows are pairs: a deleted relationship, then the one that replaces it"}
-        title: {type: string, description: "What it does; absent for one row"}
+        title: {type: string, description: "What it does; absent for one row or step"}
         samples: {type: array, items: {$ref: "#/components/schemas/Change"}, description: "Its first rows, whose `before` and `data` lack the vectors"}
         columns: {type: array, items: {$ref: "#/components/schemas/ColumnSummary"}, description: "A summary of each property, if the group has more rows than samples or is `many`"}
         unlistedValues: {type: integer, description: "The number of values in properties beyond the limit of 1,000 columns"}
         text: {type: string, description: "The title, the samples and the columns, formatted for a terminal"}
         entry: {$ref: "#/components/schemas/ReviewEntry", description: "In a memory, in place of title, samples and columns"}
+        steps: {type: array, items: {$ref: "#/components/schemas/ChangeStep"}}
     ChangeGroupPage:
-      description: "A page of the groups of a review, deletions first. Every row of the merge is in exactly one. In a memory, the entries come last, and an entity that comes or goes with the entries that name it is in none."
+      description: "A page of the groups of a review: steps, then rows, deletions first. Every row of the merge is in exactly one. In a memory, the entries come last, and an entity that comes or goes with the entries that name it is in none."
       type: object
       required: [fromCommit, intoCommit, summary, groups]
       properties:
@@ -3035,6 +3037,15 @@ components:
       properties:
         action: {type: string, enum: [touch, pause, resume, skip, rebuild, migrate]}
       additionalProperties: false
+    ChangeStep:
+      description: "A change of the schema, an import mapping or a migration record, or a conflict's resolution."
+      type: object
+      required: [summary]
+      properties:
+        summary: {type: string}
+        before: {type: string, description: "The declaration in the schema before the merge"}
+        after: {type: string, description: "The declaration afterwards; absent if the summary contains it"}
+        effect: {type: string, description: "What it does to existing rows and queries"}
     ChangeUser:
       description: "A request to change a user."
       type: object

@@ -106,6 +106,41 @@ final class FactReviewTest extends MemoryFixture {
     }
 
     @Test
+    void builtInSchemaIsOneLineThatHidesNoOtherStep() {
+        var bare = new LiveMemory(memory.server(), "bare");
+        ok(server.post("/v1/graphs", Map.of("name", "bare")));
+        var finn = bare.agent("finn");
+        finn.remember("Plain.");
+        ok(
+                server.cypher(
+                        server.token(),
+                        "bare",
+                        "agent/finn",
+                        "CREATE INDEX extra FOR (f:Fact) ON (f.other)"));
+        String review = "/reviews/" + finn.propose();
+        List<String> texts =
+                bare.get(review + "/groups")
+                        .get("groups")
+                        .valueStream()
+                        .map(group -> group.get("text").asString())
+                        .toList();
+
+        assertThat(texts).hasSize(3);
+        assertThat(texts.get(0)).startsWith("+ add index 'extra'");
+        assertThat(texts.get(1))
+                .isEqualTo("+ add the built-in schema of a memory (12 declarations)");
+
+        ok(
+                bare.person(
+                        "POST",
+                        review + "/close",
+                        Map.of("ifFrom", bare.get(review).get("commit"))));
+        assertThat(bare.get(review + "/groups").get("groups"))
+                .extracting(group -> group.get("text").asString())
+                .isEqualTo(texts);
+    }
+
+    @Test
     void longNameIsWholeInItsOwnEntryAndVisiblyCutInAllOthers() {
         String name = "n".repeat(20_000);
         robin.remember("Plain.");

@@ -101,11 +101,12 @@ record LiveMemory(Supplier<LiveServer> server, String name) {
             return changes.stream().filter(row -> text(row).equals(text)).findFirst().orElseThrow();
         }
 
-        /** The groups that a person reads. */
+        /** The groups of rows that a person reads. */
         List<JsonNode> groups() {
             return memory.get("/reviews/%s/groups?limit=1000".formatted(id))
                     .get("groups")
                     .valueStream()
+                    .filter(group -> group.get("steps").isEmpty())
                     .toList();
         }
 

@@ -82,6 +82,7 @@ final class ReviewEffectTest {
         return get(review + "/groups")
                 .get("groups")
                 .valueStream()
+                .filter(group -> group.get("steps").isEmpty())
                 .map(group -> group.get("text").asString())
                 .collect(Collectors.joining("\n"));
     }
@@ -115,7 +116,7 @@ final class ReviewEffectTest {
         var leaveOut =
                 Map.of(
                         "ids",
-                        List.of(get(review + "/groups").at("/groups/0/id").asString()),
+                        List.of(get(review + "/groups").at("/groups/1/id").asString()),
                         "ifFrom",
                         effect.get("fromCommit").asString());
         assertThat(post(review + "/leave-out", leaveOut).body())
@@ -328,6 +329,7 @@ final class ReviewEffectTest {
                 get(review + "/groups")
                         .get("groups")
                         .valueStream()
+                        .filter(group -> group.get("steps").isEmpty())
                         .filter(group -> group.get("text").asString().contains(part))
                         .map(group -> group.get("id").asString())
                         .toList();

@@ -33,6 +33,9 @@ record Shown(
         var captions = new TreeSet<String>();
         if (effect.get("violations").isEmpty()) {
             for (JsonNode group : reviewer.apply(path + "/groups?limit=1000").get("groups")) {
+                if (!group.get("steps").isEmpty()) {
+                    continue;
+                }
                 String text = group.get("text").asString();
                 for (JsonNode row :
                         reviewer.apply(
