@@ -46,7 +46,8 @@ class ValueCount:
     rows: int
     #: Whether it is at least ten times less frequent than the column's typical value
     rare: bool
-    #: The id of the first row with a rare value; absent if the review is too large to select rows
+    #: The id of the first row with a rare value, or of a largest change; absent if the review is
+    #: too large to select rows
     change: str | None = None
 
 
@@ -56,7 +57,8 @@ class ColumnSummary:
 
     #: The rows that it describes: empty for the group's own, the type of the relationships that
     #: accompany its nodes, or ``old`` or ``new`` for the halves of moves. ``old`` also has the
-    #: values that updates overwrite, if some are rare.
+    #: values that updates overwrite, if some are rare. ``largest changes`` has the updates that
+    #: move a number farthest, each as one text.
     scope: str
     name: str
     #: False if ``name`` is ``node``, ``source``, ``target`` or ``labels`` of the row itself

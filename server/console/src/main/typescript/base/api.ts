@@ -590,7 +590,7 @@ export interface ColumnChoice {
 
 /** The values of one property in a group, after the change or before the deletion. */
 export interface ColumnSummary {
-    /** The rows that it describes: empty for the group's own, the type of the relationships that accompany its nodes, or `old` or `new` for the halves of moves. `old` also has the values that updates overwrite, if some are rare. */
+    /** The rows that it describes: empty for the group's own, the type of the relationships that accompany its nodes, or `old` or `new` for the halves of moves. `old` also has the values that updates overwrite, if some are rare. `largest changes` has the updates that move a number farthest, each as one text. */
     scope: string;
     name: string;
     /** False if `name` is `node`, `source`, `target` or `labels` of the row itself */
@@ -3536,7 +3536,7 @@ export interface ValueCount {
     rows: number;
     /** Whether it is at least ten times less frequent than the column's typical value */
     rare: boolean;
-    /** The id of the first row with a rare value; absent if the review is too large to select rows */
+    /** The id of the first row with a rare value, or of a largest change; absent if the review is too large to select rows */
     change?: string;
 }
 

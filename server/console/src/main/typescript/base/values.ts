@@ -133,10 +133,26 @@ export const captionProperty = (schema: Schema, type: string): string | undefine
 export const caption = (entity: NodeCell | EdgeCell): string =>
     entity.name ?? ("key" in entity && !entity.labels ? keyText(entity.key) : entity.type);
 
+/** One form for numbers that are equal in Cypher, such as 2.5 and the decimal 2.50. It mirrors `SameValue` of the server. */
+function comparable(value: Json | undefined): Json | undefined {
+    const found = cell(value);
+    if (found.kind === "list") {
+        return found.items.map((item) => comparable(item) ?? null);
+    }
+    if (found.kind !== "number") {
+        return value;
+    }
+    if (typeof value === "object" && !Object.hasOwn(value!, "$float")) {
+        return { $decimal: found.text.includes(".") ? found.text.replace(/\.?0*$/, "") : found.text };
+    }
+    const float = Number(found.text);
+    return { $decimal: String(Number.isInteger(float) && Math.abs(float) <= 2 ** 63 ? BigInt(float) : float) };
+}
+
 /** The properties whose value differs. */
 export const differing = (before: Record<string, Json> = {}, after: Record<string, Json> = {}): string[] =>
     Object.keys({ ...before, ...after }).filter(
-        (property) => JSON.stringify(before[property]) !== JSON.stringify(after[property]),
+        (property) => JSON.stringify(comparable(before[property])) !== JSON.stringify(comparable(after[property])),
     );
 
 /** Stands where the name of a property is expected. */

@@ -143,7 +143,9 @@ class Collection {
     change({ op, type, edge, key = null, from = null, to = null, before, data, view }: Change) {
         const [first, second] = view.nodes.map((each) => [each.text, each.key].filter(Boolean).join(" "));
         if (type !== undefined) {
-            this.node({ type, key, name: first }, states[op], op === "update" ? differing(before, data) : []);
+            const fields = view.fields.filter((each) => op === "update" && each.kind !== "row" && !each.kept);
+            const changed = fields.map((each) => each.name);
+            this.node({ type, key, name: first }, states[op], changed);
             return;
         }
         const declared = this.schema.edges.find((each) => !this.schema.open && each.name === edge);

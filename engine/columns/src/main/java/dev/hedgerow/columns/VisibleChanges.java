@@ -71,7 +71,7 @@ public final class VisibleChanges {
                 row(node),
                 Optional.empty(),
                 Optional.of(before),
-                Optional.of(new State(labels(next), before.properties())));
+                Optional.of(new State(labels(next), before.properties(), before.types())));
     }
 
     private static Object row(Node node) {
@@ -109,7 +109,9 @@ public final class VisibleChanges {
         if (OpenRow.isOpen(type)) {
             OpenRow row = OpenRow.of(values);
             return new State(
-                    ValueMap.setOf(row.labels()), OpenValueMapper.visible(row.properties()));
+                    ValueMap.setOf(row.labels()),
+                    OpenValueMapper.visible(row.properties()),
+                    State.NONE.types());
         }
         var properties = new LinkedHashMap<String, Object>();
         for (Property property : type.properties()) {
@@ -118,7 +120,7 @@ public final class VisibleChanges {
                 properties.put(property.name(), SchemaValues.visible(property.type(), value));
             }
         }
-        return new State(labels(type), properties);
+        return new State(labels(type), properties, name -> type.property(name).map(Property::type));
     }
 
     private static Set<String> labels(EntityType type) {

@@ -3,14 +3,17 @@ package dev.hedgerow.cypher;
 import dev.hedgerow.kernel.Failure;
 import dev.hedgerow.kernel.HedgerowException;
 import dev.hedgerow.kernel.ResourceAccount;
+import dev.hedgerow.kernel.SameValue;
 import java.time.Instant;
 import java.util.Collections;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -109,8 +112,23 @@ public interface GraphHistory {
      * What queries read of an entity, without computed vectors.
      *
      * @param labels for a relationship, its type
+     * @param types gives the declared type of a property, if it has one
      */
-    record State(Set<String> labels, Map<String, Object> properties) {}
+    record State(
+            Set<String> labels,
+            Map<String, Object> properties,
+            Function<String, Optional<?>> types) {
+        /** Stands for an entity that does not exist. */
+        public static final State NONE = new State(Set.of(), Map.of(), _ -> Optional.empty());
+
+        private boolean agrees(State other, String name) {
+            Object own = properties.get(name);
+            Object others = other.properties.get(name);
+            return Objects.equals(own, others)
+                    || (!types.apply(name).equals(other.types.apply(name))
+                            && SameValue.test(own, others));
+        }
+    }
 
     /** The type of a relationship, and the element ids of its nodes. */
     record Ends(String type, String start, String end) {}
@@ -129,9 +147,22 @@ public interface GraphHistory {
             Optional<Ends> ends,
             Optional<State> before,
             Optional<State> after) {
-        /** Whether a query can tell the versions apart. */
+        /** Whether it changes more than the types of values. */
         public boolean isVisible() {
-            return !before.equals(after);
+            return !before.map(State::labels).equals(after.map(State::labels))
+                    || !changed().isEmpty();
+        }
+
+        /** The sorted names of the properties that differ. */
+        public List<String> changed() {
+            State old = before.orElse(State.NONE);
+            State now = after.orElse(State.NONE);
+            return Stream.concat(
+                            old.properties().keySet().stream(), now.properties().keySet().stream())
+                    .distinct()
+                    .filter(name -> !old.agrees(now, name))
+                    .sorted()
+                    .toList();
         }
 
         /** The change from this one's first version to the second version of a later one. */

@@ -197,8 +197,7 @@ record QueryHistory(Call call, GraphVersion version, Releases releases, WorkSche
                 MergePreview.Page.visiting((_, change, _) ->
                         VisibleChanges.of(change, version.schema().isOpen())
                                 // A join can leave the target's node as it is.
-                                .filter(each ->
-                                        !change.isJoined() || !each.before().equals(each.after()))
+                                .filter(each -> !change.isJoined() || each.isVisible())
                                 .ifPresent(add));
         if (!graph().previewMerge(request, page, wanted.into()).from().equals(wanted.from())) {
             // The merged branch has got another commit.

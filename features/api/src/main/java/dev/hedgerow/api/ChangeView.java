@@ -155,7 +155,8 @@ public record ChangeView(
      *
      * @param scope the rows that it describes: empty for the group's own, the type of the
      *     relationships that accompany its nodes, or {@code old} or {@code new} for the halves of
-     *     moves. {@code old} also has the values that updates overwrite, if some are rare.
+     *     moves. {@code old} also has the values that updates overwrite, if some are rare. {@code
+     *     largest changes} has the updates that move a number farthest, each as one text.
      * @param property false if {@code name} is {@code node}, {@code source}, {@code target} or
      *     {@code labels} of the row itself
      * @param rows the number of rows that have it
@@ -184,8 +185,8 @@ public record ChangeView(
      * @param kind {@code text} for a string, which has no quotes
      * @param text the value, truncated with an ellipsis after 300 characters
      * @param rare whether it is at least ten times less frequent than the column's typical value
-     * @param change the id of the first row with a rare value; absent if the review is too large to
-     *     select rows
+     * @param change the id of the first row with a rare value, or of a largest change; absent if
+     *     the review is too large to select rows
      */
     public record ValueCount(
             @Constraint(oneOf = {"text", "value"}) String kind,

@@ -9,6 +9,9 @@ import dev.hedgerow.core.change.ValueTexts;
 import dev.hedgerow.graph.Change.Kind;
 import dev.hedgerow.graph.EntityKey;
 import dev.hedgerow.kernel.Digests;
+import dev.hedgerow.kernel.SameValue;
+import java.math.BigDecimal;
+import java.math.MathContext;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -57,6 +60,11 @@ final class FoldedRows {
     private static final int SHORT = 40;
     private static final int LINE = 100;
     private static final String OLD = "old";
+    private static final String LARGEST = "largest changes";
+    private static final int LARGEST_MAX = 3;
+
+    /** So few digits that the rounding of floats does not make equal changes differ. */
+    private static final MathContext DISTANCE = new MathContext(6);
 
     private final Map<String, Column> columns = new TreeMap<>();
     private final Map<String, Long> rows = new HashMap<>();
@@ -110,6 +118,9 @@ final class FoldedRows {
         }
     }
 
+    /** An update of a number. */
+    private record Shift(BigDecimal distance, Number from, Number to, Example row) {}
+
     /** A property, or a part of the rows such as their sources. */
     private static final class Column {
         private final String owner;
@@ -121,6 +132,13 @@ final class FoldedRows {
         private @Nullable Number min;
         private @Nullable Number max;
         private final Set<String> verbs = new TreeSet<>();
+
+        /**
+         * The updates that move a number farthest, in that order, and the distance of the least.
+         */
+        private final List<Shift> largest = new ArrayList<>();
+
+        private @Nullable BigDecimal least;
 
         /** The last value and its hash: a default is the same object in all rows. */
         private @Nullable Object last;
@@ -142,6 +160,21 @@ final class FoldedRows {
             }
             if (max == null || Double.compare(number.doubleValue(), max.doubleValue()) > 0) {
                 max = number;
+            }
+        }
+
+        void addShift(ChangedRow row, Number from, Number to) {
+            if (!Double.isFinite(from.doubleValue()) || !Double.isFinite(to.doubleValue())) {
+                return;
+            }
+            BigDecimal distance =
+                    SameValue.decimal(to).subtract(SameValue.decimal(from), DISTANCE).abs();
+            least = least == null ? distance : least.min(distance);
+            largest.add(
+                    new Shift(distance, from, to, new Example(row.change().key(), row.nodes())));
+            largest.sort(Comparator.comparing(Shift::distance).reversed());
+            if (largest.size() > LARGEST_MAX) {
+                largest.removeLast();
             }
         }
 
@@ -191,6 +224,11 @@ final class FoldedRows {
                                         : value != null && ValueTexts.isIdentifier(value)
                                                 ? IDENTIFIERS_MAX
                                                 : DISTINCT_MAX;
+                        if (row.after(name) instanceof Number to
+                                && row.before().map(old -> old.properties().get(name)).orElse(null)
+                                        instanceof Number from) {
+                            column.addShift(row, from, to);
+                        }
                         if (value instanceof Number number && column.hasOnlyNumbers) {
                             column.extendRange(number);
                         } else if (value != null) {
@@ -240,6 +278,47 @@ final class FoldedRows {
                         .forEach(value ->
                                 lines.add(rareLine("the old " + column.name, column, value)));
             }
+        }
+    }
+
+    /** Reports nothing if all numbers move equally far. */
+    private void reportLargest(Column column, List<ChangeView.Column> views, List<String> lines) {
+        var values = new ArrayList<ChangeView.ValueCount>();
+        for (Shift shift : column.largest) {
+            if (shift.distance().compareTo(column.least) > 0) {
+                String row =
+                        shift.row().nodes().stream()
+                                .map(node ->
+                                        captions.map(all -> all.line(node))
+                                                .orElseGet(() -> ValueTexts.of(node.key())))
+                                .collect(Collectors.joining(" -> "));
+                String text =
+                        "%s: %s → %s"
+                                .formatted(
+                                        Excerpts.cut(row, TEXT_MAX),
+                                        ValueTexts.of(shift.from()),
+                                        ValueTexts.of(shift.to()));
+                Optional<String> id = captions.map(_ -> ChangedRow.id(shift.row().key()));
+                if (values.isEmpty()) {
+                    lines.add("%s of %s:".formatted(LARGEST, column.name));
+                }
+                lines.add("  " + text + id.map(" (%s)"::formatted).orElse(""));
+                values.add(new ChangeView.ValueCount("value", text, 1, false, id));
+            }
+        }
+        int size = values.size();
+        if (size > 0) {
+            views.add(
+                    new ChangeView.Column(
+                            LARGEST,
+                            column.name,
+                            true,
+                            size,
+                            size,
+                            Optional.of(size),
+                            values,
+                            Optional.empty(),
+                            Optional.empty()));
         }
     }
 
@@ -421,6 +500,7 @@ final class FoldedRows {
         if (overwritten != null) {
             overwritten.reportRare(views, lines);
         }
+        columns.values().forEach(column -> reportLargest(column, views, lines));
         lines.addAll(listings);
         notShown(hidden).ifPresent(lines::add);
         return new Summary(views, unnamed, lines);

@@ -218,7 +218,12 @@ final class Interdiff {
                     }
                 };
         return change.map(ChangedRow::of)
-                .filter(row -> !row.before().equals(row.after()))
+                .filter(row ->
+                        !row.differing().isEmpty()
+                                || !row.before()
+                                        .map(ChangedRow.State::labels)
+                                        .equals(row.after().map(ChangedRow.State::labels))
+                                || (row.isOpen() && !row.before().equals(row.after())))
                 .map(ChangedRow::change);
     }
 }

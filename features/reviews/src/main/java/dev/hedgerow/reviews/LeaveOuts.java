@@ -26,10 +26,9 @@ import dev.hedgerow.kernel.Failure;
 import dev.hedgerow.kernel.HedgerowException;
 import dev.hedgerow.reviews.ReviewIndex.Row;
 import dev.hedgerow.schema.EdgeType;
+import dev.hedgerow.schema.EntityType;
 import dev.hedgerow.schema.OpenRow;
 import dev.hedgerow.schema.Schema;
-import dev.hedgerow.schema.SchemaStep;
-import dev.hedgerow.schema.Schemas;
 import dev.hedgerow.store.Reader;
 import dev.hedgerow.store.Transaction;
 import java.util.ArrayList;
@@ -399,8 +398,12 @@ final class LeaveOuts {
         List<Row> rows = opened.index().select(request.ids());
         GraphView source = opened.source();
         try (GraphView base = graph.view(at)) {
-            requireSameTypes(review, base.schema(), source.schema());
-            requireSameTypes(review, source.schema(), opened.index().preview().schema());
+            Set<String> replaced =
+                    replacedTypes(
+                            source.schema(),
+                            base.schema(),
+                            opened.target().schema(),
+                            opened.index().preview().schema());
             Predicate<EntityKey> isOnlyInTarget = onlyInTarget(graph, review, base, source);
             Set<EntityKey> keys = selected(graph, review, base, opened, rows);
             Set<EntityKey> selected = new HashSet<>(keys);
@@ -409,7 +412,13 @@ final class LeaveOuts {
                 keys.addAll(moves.involving(keys));
             }
             var trimmed = new TrimmedMerge(graph, merge, opened);
-            List<EntityKey> removed = trimmed.verify(keys, () -> addDependents(keys, base, source));
+            List<EntityKey> removed =
+                    trimmed.verify(
+                            keys,
+                            () -> {
+                                addDependents(keys, base, source);
+                                requireSameTypes(review, keys, replaced);
+                            });
             // A branch with copies of these would propose them once the target deletes them.
             keys.removeIf(isOnlyInTarget);
             review.part().ifPresent(part -> keys.removeAll(part.without()));
@@ -578,28 +587,36 @@ final class LeaveOuts {
         }
     }
 
-    /** Fails if the merge base or a schema change prevents every leave-out. It reads no rows. */
+    /** Fails if the merge base prevents every leave-out. It reads no rows. */
     static void requireRestorable(Graph graph, StoredReview review) {
-        try (GraphView base = graph.view(base(graph, review))) {
-            requireSameTypes(review, base.schema(), graph.schema(review.from()));
-            requireSameTypes(review, base.schema(), graph.schema(review.into()));
-        }
+        var _ = base(graph, review);
     }
 
-    private static void requireSameTypes(StoredReview review, Schema before, Schema after) {
-        if (!Schemas.compare(before, after).stream().allMatch(LeaveOuts::keepsRows)) {
-            throw wrongState(
-                    review,
-                    "has types or properties that differ from the merge base or the merge result:"
-                            + " undo the unwanted changes on that branch with Cypher");
-        }
+    /**
+     * The names of the types that were renamed, dropped or given another key. Rows are found by the
+     * name of their type, so theirs would look new. {@link TrimmedMerge} judges all other schema
+     * changes row by row.
+     */
+    private static Set<String> replacedTypes(Schema source, Schema... others) {
+        return Stream.of(others)
+                .flatMap(other -> Stream.concat(other.nodes().stream(), other.edges().stream()))
+                .flatMap(type -> {
+                    String name = source.find(type.number()).map(EntityType::name).orElse("");
+                    return name.equals(type.name()) ? Stream.empty() : Stream.of(name, type.name());
+                })
+                .collect(Collectors.toSet());
     }
 
-    private static boolean keepsRows(SchemaStep step) {
-        // rows are found by the name of their type, so all would look new
-        return !(step instanceof SchemaStep.RenameType || step instanceof SchemaStep.ChangeRowName)
-                && (step.category() == SchemaStep.Category.ADDITIVE
-                        || step.category() == SchemaStep.Category.CHECKED);
+    private static void requireSameTypes(
+            StoredReview review, Set<EntityKey> keys, Set<String> replaced) {
+        for (EntityKey key : keys) {
+            if (replaced.contains(key.type())) {
+                throw wrongState(
+                        review,
+                        "or its target has renamed, dropped or changed the key of %s: undo the unwanted changes of its rows with Cypher"
+                                .formatted(key.type()));
+            }
+        }
     }
 
     /**

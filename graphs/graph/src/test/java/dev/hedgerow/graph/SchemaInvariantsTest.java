@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.hedgerow.files.Row;
 import dev.hedgerow.files.RowOperation;
 import dev.hedgerow.files.RowSource;
+import dev.hedgerow.graph.Commit.Difference;
 import dev.hedgerow.graph.storage.BranchOverlay;
 import dev.hedgerow.graph.storage.BranchRecord;
 import dev.hedgerow.graph.storage.GraphKeys;
@@ -346,6 +347,9 @@ class SchemaInvariantsTest {
                                 .isInstanceOf(RowCheck.Row.class);
                         assertThat(view.find(type, node.properties(), Optional.empty(), 9))
                                 .containsExactly(node);
+                        if (isOnlyConverted(branch, node)) {
+                            continue;
+                        }
                         // a later entry is a change of the schema, which writes no row
                         assertThat(graph.history(branch, node.entity(), Optional.empty(), 99))
                                 .filteredOn(each ->
@@ -361,6 +365,20 @@ class SchemaInvariantsTest {
                 view.schema().edges().forEach(type -> checkEdges(view, type));
             }
             checkUniqueEntries(branch);
+        }
+
+        /** Whether a merge has written the node only for a conversion that keeps its values. */
+        private boolean isOnlyConverted(String branch, Node node) {
+            List<Commit> log = graph.log(branch, Optional.of(node.version().next()), 2);
+            return log.getFirst().schemaVersion() != log.getLast().schemaVersion()
+                    && graph
+                            .diff(
+                                    new ViewAddress.AtCommit(log.getLast().id()),
+                                    new ViewAddress.AtCommit(node.version()),
+                                    Difference.Selection.ALL)
+                            .changes()
+                            .stream()
+                            .noneMatch(change -> change.key().equals(node.entity()));
         }
 
         private static void checkEdges(GraphView view, EdgeType type) {

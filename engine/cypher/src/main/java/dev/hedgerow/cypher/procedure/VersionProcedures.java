@@ -16,7 +16,6 @@ import java.util.AbstractList;
 import java.util.ArrayList;
 import java.util.Iterator;
 import java.util.List;
-import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
@@ -202,7 +201,7 @@ final class VersionProcedures {
         var map = new MapValue();
         Iterator<Object> values = commit(merged.commit()).iterator();
         COMMIT_KEYS.forEach(key -> map.put(key, values.next(), call.budget()));
-        map.put("changed", merged.isComplete() ? changed(merged.change()) : null, call.budget());
+        map.put("changed", merged.isComplete() ? merged.change().changed() : null, call.budget());
         return map;
     }
 
@@ -218,9 +217,9 @@ final class VersionProcedures {
      * @param isComplete false if an earlier state exists, but is unknown
      */
     private static List<Cell> change(Call call, GraphHistory.Change change, boolean isComplete) {
-        var nothing = new State(Set.of(), Map.of());
-        State before = change.before().orElse(nothing);
-        State after = change.after().orElse(nothing);
+
+        State before = change.before().orElse(State.NONE);
+        State after = change.after().orElse(State.NONE);
         boolean isNode = change.ends().isEmpty();
         return List.of(
                 () ->
@@ -232,21 +231,12 @@ final class VersionProcedures {
                 () -> union(before.labels(), after.labels()).toList(),
                 () -> change.before().map(State::properties).orElse(null),
                 () -> change.after().map(State::properties).orElse(null),
-                () -> isComplete ? changed(change) : null,
+                () -> isComplete ? change.changed() : null,
                 () -> isComplete ? without(after.labels(), before.labels()) : null,
                 () -> isComplete ? without(before.labels(), after.labels()) : null,
                 () -> change.ends().map(Ends::start).orElse(null),
                 () -> change.ends().map(Ends::end).orElse(null),
                 () -> isNode ? call.findNode(change.id()) : call.findRelationship(change.id()));
-    }
-
-    /** The names of the properties that differ. */
-    private static List<String> changed(GraphHistory.Change change) {
-        var before = change.before().map(State::properties).orElse(Map.of());
-        var after = change.after().map(State::properties).orElse(Map.of());
-        return union(before.keySet(), after.keySet())
-                .filter(name -> !Objects.equals(before.get(name), after.get(name)))
-                .toList();
     }
 
     private static Stream<String> union(Set<String> some, Set<String> others) {

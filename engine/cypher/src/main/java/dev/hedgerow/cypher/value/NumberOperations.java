@@ -2,6 +2,7 @@ package dev.hedgerow.cypher.value;
 
 import dev.hedgerow.cypher.CypherError;
 import dev.hedgerow.cypher.ast.BinaryOperator;
+import dev.hedgerow.kernel.SameValue;
 import java.math.BigDecimal;
 import java.math.MathContext;
 
@@ -10,7 +11,6 @@ import java.math.MathContext;
  * gives a Double, and one with a BigDecimal and no Double gives an exact BigDecimal.
  */
 public final class NumberOperations {
-    private static final long EXACT = 1L << 53;
     private static final int SCALE_MAX = 1_000;
     private static final int DIGITS_MAX = 2 * SCALE_MAX + 1;
 
@@ -97,22 +97,9 @@ public final class NumberOperations {
         return number;
     }
 
-    /**
-     * The decimal that a finite number equals. For a float that is its shortest decimal form, as a
-     * user writes it. Among the 64-bit integers it is the exact value, because floats compare with
-     * those exactly and equality must be transitive. Both round to the float, so order is kept.
-     */
+    /** The decimal that a finite number equals. */
     public static BigDecimal decimal(Number number) {
-        return switch (number) {
-            case BigDecimal decimal -> decimal;
-            case Long integer -> BigDecimal.valueOf(integer);
-            default -> {
-                double value = number.doubleValue();
-                yield Math.abs(value) >= EXACT && Math.abs(value) <= 0x1p63
-                        ? new BigDecimal(value)
-                        : BigDecimal.valueOf(value);
-            }
-        };
+        return SameValue.decimal(number);
     }
 
     /** The opposite number. */
@@ -147,7 +134,7 @@ public final class NumberOperations {
         if (first != second) {
             return Double.compare(first, second);
         }
-        return Math.abs(first) < EXACT ? 0 : decimal(left).compareTo(decimal(right));
+        return Math.abs(first) < SameValue.EXACT ? 0 : decimal(left).compareTo(decimal(right));
     }
 
     private static boolean isFinite(Number number) {
@@ -156,24 +143,6 @@ public final class NumberOperations {
 
     /** The same object for all numbers that are equal. */
     static Object key(Number number) {
-        if (number instanceof Double value) {
-            if (!Double.isFinite(value)) {
-                return value;
-            }
-            long integer = value.longValue();
-            return integer == value && integer != Long.MAX_VALUE ? (Object) integer : value;
-        }
-        if (number instanceof BigDecimal value) {
-            BigDecimal plain = value.stripTrailingZeros();
-            boolean small = (long) plain.precision() - plain.scale() <= 19;
-            if (plain.scale() <= 0 && small && plain.toBigInteger().bitLength() < Long.SIZE) {
-                return plain.longValueExact();
-            }
-            double near = plain.doubleValue();
-            return Double.isFinite(near) && decimal(near).compareTo(plain) == 0
-                    ? (Object) near
-                    : plain;
-        }
-        return number;
+        return SameValue.numberKey(number);
     }
 }

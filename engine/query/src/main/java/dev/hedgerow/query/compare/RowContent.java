@@ -3,8 +3,10 @@ package dev.hedgerow.query.compare;
 import dev.hedgerow.cypher.NodeValue;
 import dev.hedgerow.cypher.PathValue;
 import dev.hedgerow.cypher.RelationshipValue;
+import dev.hedgerow.kernel.SameValue;
 import dev.hedgerow.kernel.TableHash;
 import dev.hedgerow.schema.Blob;
+import java.math.BigDecimal;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -15,10 +17,10 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * A row in a form that equals the same row of another version. There, nodes and relationships have
- * other numbers.
+ * other numbers, and values can have wider types.
  *
  * @param identity nodes and relationships without their properties
- * @param values with all properties; the same object if there are no nodes and relationships
+ * @param values with all properties; the same object if the row is in that form already
  */
 record RowContent(List<@Nullable Object> identity, List<@Nullable Object> values) {
     /**
@@ -58,7 +60,7 @@ record RowContent(List<@Nullable Object> identity, List<@Nullable Object> values
     private static boolean isPlain(@Nullable Object value) {
         return switch (value) {
             case NodeValue _, RelationshipValue _, PathValue _ -> false;
-            case List<?> _, Map<?, ?> _, Blob _, byte[] _ -> false;
+            case List<?> _, Map<?, ?> _, Blob _, byte[] _, Double _, BigDecimal _ -> false;
             case null, default -> true;
         };
     }
@@ -79,7 +81,8 @@ record RowContent(List<@Nullable Object> identity, List<@Nullable Object> values
             case Map<?, ?> map -> properties(map);
             case Blob(byte[] bytes) -> ByteBuffer.wrap(bytes);
             case byte[] bytes -> ByteBuffer.wrap(bytes);
-            case null, default -> value;
+            case null -> null;
+            default -> SameValue.key(value);
         };
     }
 

@@ -5,6 +5,7 @@ import dev.hedgerow.graph.Edge;
 import dev.hedgerow.graph.EntityKey;
 import dev.hedgerow.graph.Node;
 import dev.hedgerow.kernel.Digests;
+import dev.hedgerow.kernel.SameValue;
 import dev.hedgerow.schema.EntityType;
 import dev.hedgerow.schema.OpenRow;
 import dev.hedgerow.schema.Property;
@@ -220,8 +221,17 @@ public record ChangedRow(Change change, Optional<State> before, Optional<State> 
         return Stream.concat(after.stream(), before.stream())
                 .flatMap(each -> each.properties().keySet().stream())
                 .distinct()
-                .filter(name -> !Objects.equals(value(before, name), value(after, name)))
+                .filter(name -> !keeps(name))
                 .toList();
+    }
+
+    /**
+     * No schema step announces that an open graph's value gets another type, so that is a change.
+     */
+    private boolean keeps(String name) {
+        Object old = value(before, name);
+        Object now = value(after, name);
+        return Objects.equals(old, now) || (SameValue.test(old, now) && !isOpen());
     }
 
     /** The properties that a reader sees: those that differ, and all of a joined node. */
@@ -268,7 +278,7 @@ public record ChangedRow(Change change, Optional<State> before, Optional<State> 
      * the new name of a renamed one, because the old name says all.
      */
     public String verb(String name) {
-        if (change.isJoined() && Objects.equals(value(before, name), value(after, name))) {
+        if (change.isJoined() && keeps(name)) {
             return KEPT;
         }
         Optional<String> renamed = otherName(name);

@@ -20,6 +20,7 @@ import dev.hedgerow.graph.storage.Sizes;
 import dev.hedgerow.kernel.CommitTimestamp;
 import dev.hedgerow.kernel.Failure;
 import dev.hedgerow.kernel.HedgerowException;
+import dev.hedgerow.kernel.SameValue;
 import dev.hedgerow.schema.EntityType;
 import dev.hedgerow.schema.Schema;
 import dev.hedgerow.store.Reader.Entry;
@@ -27,7 +28,6 @@ import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
@@ -36,7 +36,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * The changes of one node or relationship. A row has the commit that wrote it, so the state before
  * it is read just before that commit. Only a deletion on main leaves no tombstone, and is searched
- * in the log. A schema change that gives it a default, or converts, renames or drops a value, is a
+ * in the log. A schema change that gives it a default, or alters, renames or drops a value, is a
  * change too.
  *
  * <p>A merge writes the rows of the merged branch again. The changes that it contains are those on
@@ -228,7 +228,9 @@ public final class EntityHistory {
                         }
                         at = previous(commit.id());
                         state = read(at);
-                        if (commit.id().equals(row.version()) || !readsAlike(state, row)) {
+                        if (!readsAlike(state, row)
+                                || (commit.id().equals(row.version())
+                                        && !isConverted(state, row))) {
                             changes.add(written(commit, row, state));
                         }
                     }
@@ -272,13 +274,19 @@ public final class EntityHistory {
             return new Revision(commit, updated, false);
         }
 
+        /** A merge that brings a conversion writes all rows of the type. */
+        private static boolean isConverted(State before, Row row) {
+            return before instanceof State.Present(Row old, _)
+                    && !old.type().shape().conversions().equals(row.type().shape().conversions());
+        }
+
         private static boolean readsAlike(State before, Row row) {
             return before instanceof State.Present(Row old, _)
                     && old.type().declaredName().equals(row.type().declaredName())
                     && Stream.of(old, row)
                             .flatMap(each -> each.properties().keySet().stream())
                             .allMatch(name ->
-                                    Objects.equals(
+                                    SameValue.test(
                                             old.properties().get(name),
                                             row.properties().get(name)));
         }

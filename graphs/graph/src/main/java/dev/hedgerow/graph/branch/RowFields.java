@@ -3,11 +3,15 @@ package dev.hedgerow.graph.branch;
 import dev.hedgerow.graph.Change;
 import dev.hedgerow.graph.Commit.ValueOrigin.Field;
 import dev.hedgerow.graph.Commit.ValueOrigin.Kind;
+import dev.hedgerow.graph.Edge;
+import dev.hedgerow.graph.Node;
 import dev.hedgerow.graph.merge.value.OpenMerge;
+import dev.hedgerow.kernel.SameValue;
 import dev.hedgerow.schema.EntityType;
 import dev.hedgerow.schema.NodeType;
 import dev.hedgerow.schema.OpenRow;
 import dev.hedgerow.schema.Property;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -40,6 +44,49 @@ public final class RowFields {
             case Change.OfNode node -> node.after().or(node::before).orElseThrow().type();
             case Change.OfEdge edge -> edge.after().or(edge::before).orElseThrow().type();
         };
+    }
+
+    /**
+     * A row in a form that equals its other versions, unless a value has changed. A converted value
+     * is not computed again: it only gets the number that its property has in the other version of
+     * the type. An open graph has no conversions, so its 1 and 1.0 differ.
+     *
+     * @param own the type that the values have
+     */
+    public static Map<Integer, Object> comparable(
+            EntityType own, Map<Integer, Object> values, EntityType other) {
+        if (OpenRow.isOpen(own)) {
+            return values;
+        }
+        var row = new HashMap<Integer, Object>();
+        values.forEach((number, value) -> row.put(number, SameValue.key(value)));
+        for (Property each : other.properties()) {
+            if (own.shape().find(each.number()).isEmpty()) {
+                Optional.ofNullable(other.shape().conversions().get(each.number()))
+                        .flatMap(conversion -> own.shape().find(conversion.replaces()))
+                        .or(() -> own.property(each.name()))
+                        .filter(replaced -> other.shape().find(replaced.number()).isEmpty())
+                        .map(replaced -> row.remove(replaced.number()))
+                        .ifPresent(value -> row.put(each.number(), value));
+            }
+        }
+        return row;
+    }
+
+    /** The fields that a change gives other values. */
+    static Map<Field, Part> differing(Change change) {
+        EntityType type = type(change);
+        EntityType old =
+                switch (change) {
+                    case Change.OfNode node ->
+                            node.before().<EntityType>map(Node::type).orElse(type);
+                    case Change.OfEdge edge ->
+                            edge.before().<EntityType>map(Edge::type).orElse(type);
+                };
+        return differing(
+                type,
+                change.oldValues().map(row -> comparable(old, row, type)).orElse(null),
+                change.newValues().map(row -> comparable(type, row, type)).orElse(null));
     }
 
     /** The fields in which two versions differ. A version is null if the row does not exist. */

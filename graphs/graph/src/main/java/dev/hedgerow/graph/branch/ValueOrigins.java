@@ -33,6 +33,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -83,7 +84,22 @@ public final class ValueOrigins implements AutoCloseable {
      *     tombstone
      */
     private record Version(
-            @Nullable Map<Integer, Object> values, Optional<CommitTimestamp> writer) {}
+            @Nullable Map<Integer, Object> values,
+            Optional<EntityType> type,
+            Optional<CommitTimestamp> writer) {
+        static Version absent(Optional<CommitTimestamp> writer) {
+            return new Version(null, Optional.empty(), writer);
+        }
+
+        /** See {@link RowFields#comparable}. */
+        Version comparable(Optional<EntityType> other) {
+            if (values == null) {
+                return this;
+            }
+            EntityType own = type.orElseThrow();
+            return new Version(RowFields.comparable(own, values, other.orElse(own)), type, writer);
+        }
+    }
 
     /** See {@code Graph.origins}. */
     public static Map<EntityKey.NodeKey, ValueOrigin> ofNodes(
@@ -94,11 +110,12 @@ public final class ValueOrigins implements AutoCloseable {
             var keys = new KeyParser(context.rows(state.branch().schemaVersion()));
             for (EntityKey.NodeKey node : nodes) {
                 Ref ref = keys.ref(node);
-                if (origins.read(state, ref)
+                origins.read(state, ref)
                         .filter(row -> part.apply(row.values()) != null)
-                        .isPresent()) {
-                    found.putAll(origins.search(state, ref, Map.of(node, part)));
-                }
+                        .ifPresent(row ->
+                                found.putAll(
+                                        origins.search(
+                                                state, ref, row.type(), Map.of(node, part))));
             }
         }
         return found;
@@ -110,7 +127,8 @@ public final class ValueOrigins implements AutoCloseable {
         RowMapper rows = graphContext.rows(snapshot(state).branch().schemaVersion());
         Ref ref = new KeyParser(rows).ref(entity);
         Map<Integer, Object> row = read(state, ref).map(Version::values).orElse(null);
-        return search(state, ref, RowFields.differing(rows.of(ref).type(), null, row));
+        EntityType type = rows.of(ref).type();
+        return search(state, ref, Optional.of(type), RowFields.differing(type, null, row));
     }
 
     /** The origins of the fields that a commit has changed. */
@@ -118,9 +136,7 @@ public final class ValueOrigins implements AutoCloseable {
         Commit commit = revision.commit();
         Change change = revision.change();
         EntityType type = RowFields.type(change);
-        Map<Field, Part> fields =
-                RowFields.differing(
-                        type, change.oldValues().orElse(null), change.newValues().orElse(null));
+        Map<Field, Part> fields = RowFields.differing(change);
         RowMapper rows = graphContext.rows(commit.schemaVersion());
         boolean isOwn = revision.complete() && source(commit).isEmpty();
         // A merge can delete a row and rename its type at once.
@@ -132,6 +148,7 @@ public final class ValueOrigins implements AutoCloseable {
             return search(
                     resolve(new ViewAddress.AtCommit(commit.id())),
                     new KeyParser(rows).ref(change.key()),
+                    Optional.of(type),
                     fields);
         }
         var origin =
@@ -154,7 +171,8 @@ public final class ValueOrigins implements AutoCloseable {
 
     /** The {@link ValueOrigin#commit} of the value that a part of a row has in a state. */
     public Optional<Commit> of(State state, Ref ref, Part part) {
-        return search(state, ref, Map.of(part, part)).values().iterator().next().commit();
+        Optional<EntityType> type = read(state, ref).flatMap(Version::type);
+        return search(state, ref, type, Map.of(part, part)).values().iterator().next().commit();
     }
 
     /** Whether the part of the row has the value in the state. */
@@ -171,8 +189,13 @@ public final class ValueOrigins implements AutoCloseable {
      */
     private record Suspect<K>(State state, List<K> parts, ValueOrigin path) {}
 
-    /** Traces all parts together, so that the number of reads does not depend on theirs. */
-    private <K> Map<K, ValueOrigin> search(State start, Ref ref, Map<K, Part> parts) {
+    /**
+     * Traces all parts together, so that the number of reads does not depend on theirs.
+     *
+     * @param type whose numbers the parts read; empty for that of each version
+     */
+    private <K> Map<K, ValueOrigin> search(
+            State start, Ref ref, Optional<EntityType> type, Map<K, Part> parts) {
         var found = new LinkedHashMap<K, ValueOrigin>();
         var unknown =
                 new ValueOrigin(Optional.empty(), Optional.empty(), Optional.empty(), start.at());
@@ -181,7 +204,7 @@ public final class ValueOrigins implements AutoCloseable {
         suspects.add(new Suspect<>(start, List.copyOf(parts.keySet()), unknown));
         for (int i = 0; i < VERSIONS_MAX && !suspects.isEmpty(); i++) {
             ResourceAccount.current().checkpoint();
-            examine(suspects.remove(), ref, parts, found).stream()
+            examine(suspects.remove(), ref, type, parts, found).stream()
                     .filter(next -> !next.parts().isEmpty())
                     .forEach(suspects::add);
         }
@@ -193,9 +216,15 @@ public final class ValueOrigins implements AutoCloseable {
      * already.
      */
     private <K> List<Suspect<K>> examine(
-            Suspect<K> suspect, Ref ref, Map<K, Part> parts, Map<K, ValueOrigin> found) {
+            Suspect<K> suspect,
+            Ref ref,
+            Optional<EntityType> type,
+            Map<K, Part> parts,
+            Map<K, ValueOrigin> found) {
         State state = suspect.state();
-        Optional<Version> version = read(state, ref);
+        Function<State, Optional<Version>> reader =
+                each -> read(each, ref).map(row -> row.comparable(type));
+        Optional<Version> version = reader.apply(state);
         Optional<CommitTimestamp> writer =
                 version.flatMap(row -> row.writer().or(() -> deletion(state, ref)));
         if (writer.isEmpty()) {
@@ -204,9 +233,9 @@ public final class ValueOrigins implements AutoCloseable {
         Map<Integer, Object> row = version.orElseThrow().values();
         Commit commit = commit(state, writer.get());
         State parent = state.before(commit.id());
-        Optional<Version> before = read(parent, ref).or(() -> absentBefore(commit));
+        Optional<Version> before = reader.apply(parent).or(() -> absentBefore(commit));
         Optional<State> source = merged(parent, commit);
-        Optional<Version> copied = source.flatMap(each -> read(each, ref));
+        Optional<Version> copied = source.flatMap(reader);
         ValueOrigin path = suspect.path();
         var past = new ValueOrigin(Optional.empty(), path.merge(), path.review(), commit.id());
         var through =
@@ -258,7 +287,7 @@ public final class ValueOrigins implements AutoCloseable {
                 commit.counts().total() > 0
                         && commit.counts().byType().values().stream()
                                 .allMatch(each -> each.total() == each.inserted());
-        return onlyInserts ? Optional.of(new Version(null, Optional.empty())) : Optional.empty();
+        return onlyInserts ? Optional.of(Version.absent(Optional.empty())) : Optional.empty();
     }
 
     /**
@@ -322,21 +351,22 @@ public final class ValueOrigins implements AutoCloseable {
             BranchSnapshot then = snapshot(state);
             RowMapper rows = graphContext.rows(then.branch().schemaVersion());
             if (rows.schema().find(ref.type()).isEmpty()) {
-                return Optional.of(new Version(null, Optional.empty()));
+                return Optional.of(Version.absent(Optional.empty()));
             }
             Entry entry = then.layers().topmost(space -> space.row(ref)).orElse(null);
             if (entry == null) {
-                return Optional.of(new Version(null, Optional.empty()));
+                return Optional.of(Version.absent(Optional.empty()));
             }
             CommitTimestamp written = TypeRowCodec.version(entry);
             return Optional.of(
                     Layer.isRow(entry)
                             ? new Version(
                                     rows.values(ref, entry.value()),
+                                    Optional.of(rows.of(ref).type()),
                                     Optional.of(
                                             History.lastChange(graphContext, then, ref, written)
                                                     .id()))
-                            : new Version(null, Optional.of(written)));
+                            : Version.absent(Optional.of(written)));
         } catch (HedgerowException e) {
             if (e.failure() == Failure.HISTORY_GONE) {
                 return Optional.empty();

@@ -6,6 +6,7 @@ import dev.hedgerow.graph.Counts;
 import dev.hedgerow.graph.ViewAddress;
 import dev.hedgerow.graph.branch.ChangePage;
 import dev.hedgerow.graph.branch.History;
+import dev.hedgerow.graph.branch.RowFields;
 import dev.hedgerow.graph.conversion.SchemaHistory;
 import dev.hedgerow.graph.storage.BranchKeys;
 import dev.hedgerow.graph.storage.BranchSnapshot;
@@ -169,9 +170,9 @@ public final class Differences {
                     showsRecreation && isRecreated(ref, old, stored)
                             ? stored
                             : stored.aligned(ref, old);
-            return Objects.equals(old.values(), now.values()) && (!byName || old.values() == null)
-                    ? null
-                    : change(ref, old, now);
+            boolean isSame =
+                    byName ? old.values() == null && now.values() == null : old.isSameAs(ref, now);
+            return isSame ? null : change(ref, old, now);
         }
 
         private boolean isRecreated(Ref ref, Side old, Side now) {
@@ -251,6 +252,19 @@ public final class Differences {
     /** The row on one side; without an entry if it does not exist there. */
     private record Side(
             RowMapper rows, Optional<Entry> entry, @Nullable Map<Integer, Object> values) {
+        /** Whether the values are equal, or only converted to the same ones. */
+        boolean isSameAs(Ref ref, Side other) {
+            Map<Integer, Object> others = other.values();
+            if (values == null
+                    || others == null
+                    || rows.schema().version() == other.rows().schema().version()) {
+                return Objects.equals(values, others);
+            }
+            EntityType type = other.rows().of(ref).type();
+            return RowFields.comparable(rows.of(ref).type(), values, type)
+                    .equals(RowFields.comparable(type, others, type));
+        }
+
         /** Branches that have created one entity have two incarnations, which no query can see. */
         Side aligned(Ref ref, Side other) {
             Map<Integer, Object> aligned =

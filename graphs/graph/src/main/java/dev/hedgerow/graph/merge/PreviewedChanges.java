@@ -20,6 +20,7 @@ import dev.hedgerow.graph.storage.Ref;
 import dev.hedgerow.graph.storage.RowMapper;
 import dev.hedgerow.kernel.CommitTimestamp;
 import dev.hedgerow.kernel.ResourceAccount;
+import dev.hedgerow.kernel.SameValue;
 import dev.hedgerow.kernel.Violation;
 import dev.hedgerow.schema.DescribedStep;
 import dev.hedgerow.schema.EdgeType;
@@ -53,7 +54,8 @@ import org.jspecify.annotations.Nullable;
  * <p>The rows that a merge writes are not its whole effect. A new schema can also change what
  * queries read from rows that stay as they are stored: by a default, a rename or a drop. So the
  * {@linkplain MergePreview.Page#isVisible visible} changes compare each row of such a type under
- * the schema before the merge with the same row under the schema after it.
+ * the schema before the merge with the same row under the schema after it. A converted value that
+ * is {@linkplain SameValue the same} is no change.
  *
  * <p>Their digest is SHA-256 over the sorted hashes of the rows, because small and large merges
  * find the rows in different orders. The hash of a row covers only the parts that differ, and the
@@ -211,7 +213,10 @@ final class PreviewedChanges implements ChangePage.Sink, AutoCloseable {
         Map<Integer, Object> old =
                 before.values(ref, ours.get(space -> space.row(ref)).orElseThrow().value());
         // Otherwise the schema changes the row, and compare lists it.
-        if (parts(before, ref, old).equals(result)) {
+        Map<String, Object> stored = parts(before, ref, old);
+        if (stored.keySet().equals(result.keySet())
+                && stored.keySet().stream()
+                        .allMatch(name -> SameValue.test(stored.get(name), result.get(name)))) {
             list(ref, joined(ref, old, row.ours()), new TreeMap<>(), result);
         }
     }
@@ -327,7 +332,10 @@ final class PreviewedChanges implements ChangePage.Sink, AutoCloseable {
         ResourceAccount.current().checkpoint();
         Map<String, Object> removed = parts(before, ref, old);
         Map<String, Object> added = parts(after, ref, now);
-        removed.entrySet().removeIf(part -> added.remove(part.getKey(), part.getValue()));
+        removed.entrySet()
+                .removeIf(part ->
+                        SameValue.test(part.getValue(), added.get(part.getKey()))
+                                && added.remove(part.getKey()) != null);
         if (removed.isEmpty() && added.isEmpty()) {
             return;
         }

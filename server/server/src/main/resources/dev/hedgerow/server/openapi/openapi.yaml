@@ -3160,7 +3160,7 @@ components:
       type: object
       required: [scope, name, property, rows, total, values]
       properties:
-        scope: {type: string, description: "The rows that it describes: empty for the group's own, the type of the relationships that accompany its nodes, or `old` or `new` for the halves of moves. `old` also has the values that updates overwrite, if some are rare."}
+        scope: {type: string, description: "The rows that it describes: empty for the group's own, the type of the relationships that accompany its nodes, or `old` or `new` for the halves of moves. `old` also has the values that updates overwrite, if some are rare. `largest changes` has the updates that move a number farthest, each as one text."}
         name: {type: string}
         property: {type: boolean, description: "False if `name` is `node`, `source`, `target` or `labels` of the row itself"}
         rows: {type: integer, description: "The number of rows that have it"}
@@ -5682,7 +5682,7 @@ components:
         text: {type: string, description: "The value, truncated with an ellipsis after 300 characters"}
         rows: {type: integer}
         rare: {type: boolean, description: "Whether it is at least ten times less frequent than the column's typical value"}
-        change: {type: string, description: "The id of the first row with a rare value; absent if the review is too large to select rows"}
+        change: {type: string, description: "The id of the first row with a rare value, or of a largest change; absent if the review is too large to select rows"}
     ValueOrigin:
       description: "Who wrote a value. The author, commit, time and message are absent if they are unknown."
       type: object

@@ -438,8 +438,8 @@ final class TimelineTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"main", BRANCH})
-    void leaveOutIsDisabledAfterATypeIsRenamed(String branch) {
-        open(true, price(1, 2));
+    void onlyTheRowsOfARenamedTypeCannotBeLeftOut(String branch) {
+        open(true, price(1, 2) + " CREATE (i)-[:Needs {n: 1}]->(i)");
         assertThat(get("/reviews/1").get("refusals").has("leaveOut")).isFalse();
 
         done(
@@ -455,7 +455,22 @@ final class TimelineTest {
                                         "edge Needs: Item -> Item",
                                         "edge Uses: Item -> Item @rename_from(\"Needs\")"))));
 
-        assertThat(get("/reviews/1").at("/refusals/leaveOut").asString())
-                .contains("types or properties that differ");
+        JsonNode rows = get("/reviews/1/changes").get("changes");
+        var request =
+                Map.of(
+                        "ids",
+                        List.of(rows.at("/1/view/id")),
+                        "ifFrom",
+                        get("/reviews/1").at("/effect/fromCommit"));
+        assertThat(graph.post(admin, "/reviews/1/leave-out", request).body())
+                .contains("has renamed, dropped or changed the key of Uses");
+
+        act("leave-out", Map.of("ids", List.of(rows.at("/0/view/id"))));
+        assertThat(
+                        get("/reviews/1/changes")
+                                .get("changes")
+                                .valueStream()
+                                .map(row -> row.at("/view/label").asString()))
+                .containsExactly("Uses");
     }
 }
