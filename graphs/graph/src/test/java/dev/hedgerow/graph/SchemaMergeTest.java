@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.hedgerow.files.RowOperation;
+import dev.hedgerow.kernel.CommitTimestamp;
 import dev.hedgerow.kernel.Environment;
 import dev.hedgerow.kernel.ResourceAccount;
 import dev.hedgerow.schema.Schemas;
@@ -80,6 +81,51 @@ class SchemaMergeTest {
         Graph uncached = new Graphs(test.store, Environment.system()).open(test.graph.id());
         assertThat(TestGraph.state(uncached, ViewAddress.MAIN))
                 .containsEntry("Person[bob]", "{mail=b, mobile=0171, name=bob, phone=030}");
+    }
+
+    @Test
+    void insertThatAMergeHasDiscardedIsDeletedByTheMergeBack() {
+        var start = new ViewAddress.AtCommit(test.graph.head(MAIN));
+        fork(MAIN, "dev");
+        test.migrate("dev", "node Person { name: String  mail: String @key }");
+        test.commit(test.person("bob", "mail", "b"));
+        var discard =
+                MergeRequest.of(MAIN, "dev", "ann").otherwise(new MergeRequest.Resolution.Ours());
+        assertThat(test.graph.merge(TRUSTED, discard)).isInstanceOf(MergeOutcome.Merged.class);
+        test.graph
+                .revertTo(TRUSTED, MergeRequest.RevertTo.of("dev", start, "ann"), _ -> {})
+                .orThrow();
+
+        merge("dev", MAIN);
+
+        assertThat(test.state(MAIN)).containsOnlyKeys("Person[ann]");
+    }
+
+    private MergeOutcome revert(CommitTimestamp commit) {
+        var request = MergeRequest.of(commit.toString(), MAIN, "ann");
+        return test.graph.merge(TRUSTED, request.source(MergeRequest.Source.REVERT));
+    }
+
+    @Test
+    void defaultThatARevertBringsBackIsBlamedOnTheRevert() {
+        test.migrate(MAIN, person("mail: String  rank: I64 @default(\"1\")"));
+        test.commit(test.person("ann", "mail", "b"));
+        test.migrate(MAIN, person("mail: String"));
+
+        assertThat(revert(test.graph.head(MAIN))).isInstanceOf(MergeOutcome.Merged.class);
+
+        var ann = EntityKey.NodeKey.of("Person", "ann");
+        int rank = test.graph.schema(MAIN).nodes().getFirst().properties().getLast().number();
+        assertThat(
+                        test.graph
+                                .origins(
+                                        ViewAddress.MAIN,
+                                        List.of(ann),
+                                        "rank",
+                                        row -> row.get(rank))
+                                .values())
+                .extracting(Commit.ValueOrigin::since)
+                .containsExactly(test.graph.head(MAIN));
     }
 
     @Test

@@ -125,7 +125,7 @@ public final class History {
         Commit writer = upTo(view, written.value());
         if (writer.schemaVersion() == schemaVersion
                 || !context.history()
-                        .isRedefined(
+                        .wasRedefined(
                                 context.rows(writer.schemaVersion()).schema(),
                                 context.rows(schemaVersion).schema(),
                                 row.type())) {

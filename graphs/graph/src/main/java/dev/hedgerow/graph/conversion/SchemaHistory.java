@@ -153,6 +153,18 @@ public final class SchemaHistory {
                 || hasNewFiller(stored, now);
     }
 
+    /**
+     * Whether {@link #isRedefined} holds for a later schema, or for one on the way to it. After a
+     * drop and its revert, a row can read the same as before, but has had no value in between.
+     */
+    public boolean wasRedefined(Schema stored, Schema later, int number) {
+        return isRedefined(stored, later, number)
+                || (!dropped.computeIfAbsent(number, droppedByType::apply).isEmpty()
+                        && ancestors.computeIfAbsent(later.version(), lineage::apply).stream()
+                                .filter(each -> each > stored.version())
+                                .anyMatch(each -> isRedefined(stored, schema(each), number)));
+    }
+
     /** Whether a type gives a default to rows that were stored under another schema. */
     public static boolean hasNewFiller(Schema stored, EntityType type) {
         return stored.find(type.number()).stream()

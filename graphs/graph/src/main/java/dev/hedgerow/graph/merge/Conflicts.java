@@ -46,6 +46,7 @@ final class Conflicts {
     private final Set<String> used = new HashSet<>();
     private @Nullable String last;
     private long total;
+    private boolean discardsWrites;
 
     Conflicts(
             RowMapper rowMapper,
@@ -95,6 +96,11 @@ final class Conflicts {
     /** The number of all conflicts, including those that are not listed. */
     long total() {
         return total;
+    }
+
+    /** Whether a resolution has discarded a write to a dropped part. */
+    boolean discardsWrites() {
+        return discardsWrites;
     }
 
     String digest(RowVersions row, int property) {
@@ -206,6 +212,7 @@ final class Conflicts {
                                     : shown.get(number));
                 };
         Resolution.Choice choice = choice(id, () -> digest);
+        discardsWrites |= choice != null;
         add(
                 id,
                 choice,

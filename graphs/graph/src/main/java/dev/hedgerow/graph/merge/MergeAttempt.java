@@ -68,10 +68,15 @@ final class MergeAttempt {
 
     /** See {@link MergeResolver#resolve}. */
     void resolve(Consumer<Consumer<Ref>> changed, MergeResolver.Rows rows) {
-        sides.findDroppedWrites(threeWay.conflicts(), context.loads());
+        sides.findDroppedWrites(source::forEachReturning, threeWay.conflicts(), context.loads());
         try (var resolver = new MergeResolver(sides, threeWay, rows, context.loads())) {
             hasRows = resolver.resolve(changed);
         }
+    }
+
+    /** See {@link Conflicts#discardsWrites}. */
+    boolean discardsWrites() {
+        return threeWay.conflicts().discardsWrites();
     }
 
     /** Whether the result has our values for open conflicts. */
@@ -105,7 +110,7 @@ final class MergeAttempt {
         }
         if (!changesRows
                 && !source.schema().isNewTo(target.into())
-                && !source.needsCommit(hasRows)) {
+                && !source.needsCommit(hasRows || discardsWrites())) {
             throw new MergeAborted(new MergeOutcome.UpToDate(target.snapshot(context).head()));
         }
     }

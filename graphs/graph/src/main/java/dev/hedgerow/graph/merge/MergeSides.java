@@ -173,13 +173,23 @@ record MergeSides(
         return rows().edges(state, node);
     }
 
-    /** Reports the writes of either side to what the other one has dropped. */
-    void findDroppedWrites(Conflicts conflicts, LoadRequest.Limits limits) {
+    /**
+     * Reports the writes of either side to what the other one has dropped.
+     *
+     * @param returning see {@link MergeSource#forEachReturning}
+     */
+    void findDroppedWrites(
+            Consumer<Consumer<Ref>> returning, Conflicts conflicts, LoadRequest.Limits limits) {
         for (boolean isOurs : List.of(true, false)) {
             BranchOverlay side = isOurs ? ours : theirs;
             new DroppedWrites(schemas, side)
                     .find(
-                            rows -> eachDifferent(side, rows),
+                            rows -> {
+                                eachDifferent(side, rows);
+                                if (!isOurs) {
+                                    returning.accept(rows);
+                                }
+                            },
                             this::base,
                             limits,
                             write -> conflicts.dropped(write, isOurs));

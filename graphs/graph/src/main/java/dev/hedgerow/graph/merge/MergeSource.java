@@ -80,6 +80,9 @@ sealed interface MergeSource {
                 });
     }
 
+    /** Passes the rows of types that theirs has and the base has dropped. No log lists them. */
+    default void forEachReturning(Consumer<Ref> row) {}
+
     /** Whether the target gets all commits of a branch, so that it can be fast-forwarded. */
     default boolean isWholeBranch() {
         return false;
@@ -353,6 +356,16 @@ sealed interface MergeSource {
                 }
             }
             return true;
+        }
+
+        @Override
+        public void forEachReturning(Consumer<Ref> row) {
+            for (EntityType type : context.history().unreadable(schemaOf(base), schemaOf(theirs))) {
+                if (schemaOf(base).find(type.number()).isEmpty()) {
+                    theirs.scan(space -> space.rows(type))
+                            .forEach(each -> row.accept(GraphKeys.ref(type, each.key())));
+                }
+            }
         }
 
         private Schema schemaOf(BranchOverlay state) {

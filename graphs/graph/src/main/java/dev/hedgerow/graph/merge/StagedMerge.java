@@ -143,7 +143,9 @@ final class StagedMerge implements MergeResolver.Rows, AutoCloseable {
     MergeCommit.Result write() {
         ChangeSetCommit commit = stage();
         attempt.requireCommit(changeSet.all().stream().anyMatch(StagedEntity::isChanged));
-        boolean keepsRows = differing.keySet().stream().anyMatch(entry -> !entry.isChanged());
+        boolean keepsRows =
+                attempt.discardsWrites()
+                        || differing.keySet().stream().anyMatch(entry -> !entry.isChanged());
         return new MergeCommit.Result(
                 commit.write(attempt.source.record(tx, attempt.target.into(), keepsRows), true),
                 Optional.of(new MergeOutcome.FastForward(head, attempt.source.commit()))
