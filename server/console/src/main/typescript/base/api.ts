@@ -479,7 +479,7 @@ export interface ChangeView {
     label: string;
     /** The node, or the source and the target of a relationship */
     nodes: Caption[];
-    /** The changed properties, or all of a node that the merge joins: texts first, identifiers and times last */
+    /** The changed properties, or all of a node that the merge joins: the key of a relationship first, then texts, identifiers and times last */
     fields: ChangedField[];
     /** The label and the captions as text */
     subject: string;
@@ -506,7 +506,7 @@ export interface ChangedField {
     words?: Span[];
     /** The cosine of two vectors */
     similarity?: number;
-    /** True for an unchanged property of a node that the merge joins; otherwise absent */
+    /** True for an unchanged property of a node that the merge joins, or of the key of a changed relationship; otherwise absent */
     kept?: boolean;
 }
 

@@ -33,6 +33,7 @@ import dev.hedgerow.store.Transaction;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.security.DigestInputStream;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Optional;
@@ -65,14 +66,14 @@ final class PushReceiver {
     private final ReceivePushRequest request;
     private final RequestOperation operation;
     private final Downloads downloads;
-    private final Path body;
+    private final Body body;
     private final String name;
 
     private final String key;
 
-    /**
-     * @param body a copy of the request's, so that a slow or cut upload starts nothing
-     */
+    /** A copy of the request's body, so that a slow or cut upload starts nothing. */
+    private record Body(Path file, String digest) {}
+
     private PushReceiver(
             Core core,
             Reviews reviews,
@@ -81,7 +82,7 @@ final class PushReceiver {
             ReceivePushRequest request,
             RequestOperation operation,
             Downloads downloads,
-            Path body) {
+            Body body) {
         this.core = core;
         this.reviews = reviews;
         this.graph = graph;
@@ -114,7 +115,11 @@ final class PushReceiver {
                         request.branch());
         var staged = new StagedBranches(core);
         try (var downloads = new Downloads(core, false, (_, _, _, _) -> {})) {
-            Path body = downloads.save(call.stream(), Long.MAX_VALUE);
+            var stream = new DigestInputStream(call.stream(), Digests.sha256());
+            var body =
+                    new Body(
+                            downloads.save(stream, Long.MAX_VALUE),
+                            HexFormat.of().formatHex(stream.getMessageDigest().digest()));
             var _ = staged.sweep(StagedBranches.keys(graph.id()), Optional.empty());
             return RequestOperation.run(
                     core.operations(),
@@ -157,6 +162,11 @@ final class PushReceiver {
                                 .message());
         Optional<ReceivedPush> repeated = recorded();
         if (repeated.isPresent()) {
+            if (!repeated.get().patches().equals(body.digest())) {
+                throw HedgerowException.of(
+                        Failure.TOKEN_REUSED,
+                        Failure.TOKEN_REUSED.sentence() + ": send a new key with a new request");
+            }
             return finish(repeated.get(), message, true);
         }
         Optional<ReviewResource.Status> earlier = request.review().map(this::status);
@@ -249,7 +259,7 @@ final class PushReceiver {
                 message,
                 (tx, review) -> {
                     StagedBranches.keep(tx, graph.id(), name, operation.id());
-                    new ReceivedPush(key, review, created, copy, Optional.empty())
+                    new ReceivedPush(key, body.digest(), review, created, copy, Optional.empty())
                             .put(tx, graph.id(), name);
                 });
     }
@@ -284,6 +294,7 @@ final class PushReceiver {
         var next =
                 new ReceivedPush(
                         key,
+                        body.digest(),
                         previous.review(),
                         previous.created(),
                         isExact ? NamedFields.THIS_COMMIT : copy.get(),
@@ -436,7 +447,7 @@ final class PushReceiver {
     }
 
     private <T> T read(Function<Lines, T> work) {
-        try (var lines = new Lines(Files.newInputStream(body), downloads)) {
+        try (var lines = new Lines(Files.newInputStream(body.file()), downloads)) {
             return work.apply(lines);
         } catch (IOException e) {
             throw HedgerowException.ofFile(e, "Cannot read the received push");

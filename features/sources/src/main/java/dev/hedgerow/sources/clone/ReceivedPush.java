@@ -15,6 +15,7 @@ import java.util.Optional;
  * It outlasts the branch, which a rule can merge and delete before the clone has the response.
  *
  * @param key the digest of the caller, its idempotency key and its request
+ * @param patches the digest of the request's body
  * @param created tells the review's branch from a later one of that name
  * @param copy the commit with the rows that the clone has pushed, from which its next push starts;
  *     or {@link NamedFields#THIS_COMMIT}
@@ -22,6 +23,7 @@ import java.util.Optional;
  */
 record ReceivedPush(
         String key,
+        String patches,
         String review,
         CommitTimestamp created,
         CommitTimestamp copy,
@@ -46,6 +48,7 @@ record ReceivedPush(
                 .map(row ->
                         new ReceivedPush(
                                 row.string("key"),
+                                row.string("patches"),
                                 row.string("review"),
                                 row.stamp("created"),
                                 row.stamp("copy"),
@@ -56,6 +59,7 @@ record ReceivedPush(
         NamedFields row =
                 NamedFields.NONE
                         .with("key", key)
+                        .with("patches", patches)
                         .with("review", review)
                         .with("created", created)
                         .with("copy", copy)

@@ -3061,7 +3061,7 @@ components:
         id: {type: string, description: "Names the row within a review"}
         label: {type: string, description: "The labels, joined by colons, or the relationship type"}
         nodes: {type: array, items: {$ref: "#/components/schemas/Caption"}, description: "The node, or the source and the target of a relationship"}
-        fields: {type: array, items: {$ref: "#/components/schemas/ChangedField"}, description: "The changed properties, or all of a node that the merge joins: texts first, identifiers and times last"}
+        fields: {type: array, items: {$ref: "#/components/schemas/ChangedField"}, description: "The changed properties, or all of a node that the merge joins: the key of a relationship first, then texts, identifiers and times last"}
         subject: {type: string, description: "The label and the captions as text"}
         details: {type: string, description: "The fields on one line. It names all of them. Long values are cut, except those of checks and stored queries, and some that say little are left out."}
     ChangedEntity:
@@ -3081,7 +3081,7 @@ components:
         after: {type: string}
         words: {type: array, items: {$ref: "#/components/schemas/Span"}, description: "The difference of two texts or long values"}
         similarity: {type: number, description: "The cosine of two vectors"}
-        kept: {type: boolean, description: "True for an unchanged property of a node that the merge joins; otherwise absent"}
+        kept: {type: boolean, description: "True for an unchanged property of a node that the merge joins, or of the key of a changed relationship; otherwise absent"}
     ChangedRow:
       description: "A row with the same key and other values in both results."
       type: object

@@ -139,6 +139,7 @@ public final class Requests {
         bodies.put("POST /v1/clones", Map.of("address", "nowhere"));
         bodies.put("POST /v1/graphs/{graph}/pull", Map.of());
         bodies.put("POST /v1/graphs/{graph}/push", Map.of("branch", "other"));
+        bodies.put("POST /v1/graphs/{graph}/pushes", patch("X"));
         bodies.put("POST /v1/graphs/{graph}/publish", Map.of("to", "not/absolute"));
         bodies.put(
                 "PUT /v1/graphs/{graph}/source", Map.of("upstream", Map.of("address", "nowhere")));
@@ -230,6 +231,13 @@ public final class Requests {
                 List.of(Map.of("AttributeName", "id", "AttributeType", "S")),
                 "KeySchema",
                 List.of(Map.of("AttributeName", "id", "KeyType", "HASH")));
+    }
+
+    /** A push of one commit that inserts a town. */
+    public static String patch(String code) {
+        return "{'message': '', 'last': true, 'changes': [{'op': 'insert', 'type': 'Town', 'data': {'code': '%s'}}]}\n"
+                .formatted(code)
+                .replace('\'', '"');
     }
 
     public static String line(String code) {

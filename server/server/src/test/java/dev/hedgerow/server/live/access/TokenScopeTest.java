@@ -88,7 +88,15 @@ class TokenScopeTest {
                         .replace("{key}", "AK00000000000000000000000000")
                         .replace("{member}", "in_00000000000000000000000000")
                         .replace("{action}", "DeleteTable");
-        String query = path.matches(".*/(diff|merge/checks)") ? "?from=main" : "";
+        String query =
+                switch (path.substring(path.lastIndexOf('/') + 1)) {
+                    case "diff" -> "?from=main";
+                    case "checks" -> path.endsWith("/merge/checks") ? "?from=main" : "";
+                    case "pushes" -> "?branch=agent/pushed&base=co_0000000000001";
+                    case "publications" ->
+                            route.method().equals("DELETE") ? "?location=/nowhere" : "";
+                    default -> "";
+                };
         String name = route.method() + " " + route.path();
         assertThat(Set.of("POST", "PUT").contains(route.method()))
                 .as("%s has a body to send: add it to Requests", name)

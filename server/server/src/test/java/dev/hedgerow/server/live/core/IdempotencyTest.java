@@ -202,6 +202,18 @@ class IdempotencyTest {
                 "/v1/clones",
                 Map.of("address", to, "name", "clone"),
                 Map.of("address", to, "name", "other"));
+        String publications = "/v1/graphs/towns/publications?location=";
+        writes.put(
+                "DELETE /v1/graphs/{graph}/publications",
+                new Write(publications + to, null, publications + to + 2, null));
+        server.towns("pushed");
+        String base = server.get("/v1/graphs/pushed/branches/main").text("commit");
+        put(
+                writes,
+                "POST /v1/graphs/{graph}/pushes",
+                "/v1/graphs/pushed/pushes?branch=b&base=" + base,
+                Requests.patch("X"),
+                Requests.patch("Y"));
         var fed = new FedGraph(server, "fed");
         Map<String, ?> upstream = Map.of("address", fed.file("items.csv", "id\n1\n"));
         String route = " /v1/graphs/{graph}/source";

@@ -294,6 +294,18 @@ class OpenapiLiveTest {
                     "cloneGraph",
                     server.post("/v1/clones", Map.of("address", to, "name", "cloned")));
             recorded("pullGraph", server.post("/v1/graphs/cloned/pull", Map.of()));
+            recorded("listPublications", server.get("/v1/graphs/tour/publications"));
+            server.ended(
+                    recorded(
+                                    "removePublication",
+                                    server.delete("/v1/graphs/tour/publications?location=" + to))
+                            .text("id"));
+            server.towns("pushed");
+            String base = server.get("/v1/graphs/pushed/branches/main").text("commit");
+            recorded(
+                    "receivePush",
+                    server.post(
+                            "/v1/graphs/pushed/pushes?branch=b&base=" + base, Requests.patch("X")));
             try (var local = ClonePair.reader(server.files().resolveSibling("reader"), server)) {
                 ClonePair pair = ClonePair.create(server, local, ClonePair.Kind.TYPED);
                 pair.cloneWith(Map.of());
