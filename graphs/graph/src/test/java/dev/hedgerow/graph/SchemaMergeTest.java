@@ -107,6 +107,25 @@ class SchemaMergeTest {
     }
 
     @Test
+    void revertOfANewKeyThatIsUndoneConflictsWithTheDropOfAProperty() {
+        test.migrate(MAIN, and("node Item { id: String @key  code: String  size: I32? }"));
+        test.commit(test.node(RowOperation.INSERT, "Item", "id", "i", "code", "c", "size", 7));
+        var start = new ViewAddress.AtCommit(test.graph.head(MAIN));
+        test.migrate(MAIN, and("node Item { id: String  code: String @key  size: I32? }"));
+        CommitTimestamp newKey = test.graph.head(MAIN);
+        revertMainTo(start);
+        test.migrate(MAIN, and("node Item { id: String @key  code: String }"));
+
+        assertThat(revert(newKey))
+                .isInstanceOfSatisfying(
+                        MergeOutcome.Conflicts.class,
+                        found ->
+                                assertThat(found.conflicts())
+                                        .extracting(MergeConflict::id)
+                                        .containsExactly("Item[i].size"));
+    }
+
+    @Test
     void defaultThatARevertBringsBackIsBlamedOnTheRevert() {
         test.migrate(MAIN, person("mail: String  rank: I64 @default(\"1\")"));
         test.commit(test.person("ann", "mail", "b"));
