@@ -23,6 +23,7 @@ WITHOUT_METHOD = {
     "only `hedgerow import` writes skipped rows to a file": "skippedImportRows",
     "for the commands that serve an agent": "brief checkMerge",
     "for servers that join a cluster": "joinCluster",
+    "for the server of a clone, when `push` is called": "receivePush",
     "an operator's task, which has a command": """
         changeLeader changeRetention checksumMember createJoinToken listInstances
         listRanges listVolumes moveRange removeMember renameGraph retryOperation showLock version

@@ -112,7 +112,7 @@ class TransferMethods(GraphBase):
 
         Preview: this can change in any release.
         """
-        return build(list[Publication], self._get("publications")["publications"])
+        return [build(Publication, each) for each in self._get("publications")["publications"]]
 
     def remove_publication(self, location: str | os.PathLike[str]) -> Operation:
         """Stops publishing to a location, and deletes the files that were written there.
