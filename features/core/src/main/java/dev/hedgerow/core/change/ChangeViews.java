@@ -40,7 +40,10 @@ public final class ChangeViews {
         var fields = new ArrayList<Field>();
         if (row.before().isPresent() && row.after().isPresent()) {
             addOfRow("labels", row, ChangedRow.State::label, fields);
-            addOfRow("identity", row, state -> ValueTexts.of(state.unique()), fields);
+            // That of a typed row only changes with the schema, whose step says so once.
+            if (row.isOpen()) {
+                addOfRow("identity", row, state -> ValueTexts.of(state.unique()), fields);
+            }
             if (row.change().isReplaced()) {
                 fields.add(entity("deleted", "created again"));
             } else if (row.change().isJoined()) {

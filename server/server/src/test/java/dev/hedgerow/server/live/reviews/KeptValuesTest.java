@@ -253,6 +253,17 @@ final class KeptValuesTest {
     }
 
     @Test
+    void droppedUniqueRuleIsNoFieldOfEachChangedRow() {
+        create(STOPS.formatted("I64 @unique"), "CREATE (:Stop {id: 1, x: 1})");
+        apply("dev", STOPS.formatted("I64"));
+        run("dev", "MATCH (s) SET s.note = 'new'");
+        open();
+
+        assertThat(texts(get("/reviews/1/changes").at("/changes/0/view/fields"), "/name"))
+                .containsExactly("note");
+    }
+
+    @Test
     void summaryShowsTheLargestChanges() {
         create(STOPS.formatted("F64"), "UNWIND range(1, 300) AS i CREATE (:Stop {id: i, x: i})");
         run(
