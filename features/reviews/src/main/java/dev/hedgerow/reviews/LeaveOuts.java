@@ -398,12 +398,7 @@ final class LeaveOuts {
         List<Row> rows = opened.index().select(request.ids());
         GraphView source = opened.source();
         try (GraphView base = graph.view(at)) {
-            Set<String> replaced =
-                    replacedTypes(
-                            source.schema(),
-                            base.schema(),
-                            opened.target().schema(),
-                            opened.index().preview().schema());
+            Set<String> replaced = replacedTypes(opened, base);
             Predicate<EntityKey> isOnlyInTarget = onlyInTarget(graph, review, base, source);
             Set<EntityKey> keys = selected(graph, review, base, opened, rows);
             Set<EntityKey> selected = new HashSet<>(keys);
@@ -597,8 +592,9 @@ final class LeaveOuts {
      * name of their type, so theirs would look new. {@link TrimmedMerge} judges all other schema
      * changes row by row.
      */
-    private static Set<String> replacedTypes(Schema source, Schema... others) {
-        return Stream.of(others)
+    private static Set<String> replacedTypes(ReviewChanges.Opened opened, GraphView base) {
+        Schema source = opened.source().schema();
+        return Stream.of(base.schema(), opened.target().schema(), opened.index().preview().schema())
                 .flatMap(other -> Stream.concat(other.nodes().stream(), other.edges().stream()))
                 .flatMap(type -> {
                     String name = source.find(type.number()).map(EntityType::name).orElse("");

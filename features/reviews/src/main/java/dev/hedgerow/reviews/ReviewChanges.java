@@ -167,16 +167,7 @@ final class ReviewChanges {
             MergeRequest merge,
             Optional<CommitTimestamp> into,
             BiFunction<Opened, Version, T> work) {
-        try (GraphView source =
-                        graph.view(
-                                merge.source() == MergeRequest.Source.BRANCH
-                                        ? new ViewAddress.AtTimestamp(
-                                                merge.from(),
-                                                merge.part()
-                                                        .map(MergeRequest.Part::upTo)
-                                                        .orElse(CommitTimestamp.MAX))
-                                        : new ViewAddress.AtTimestamp(
-                                                merge.into(), Parameters.commit(merge.from())));
+        try (GraphView source = graph.view(sourceOf(merge));
                 GraphView target =
                         graph.view(
                                 new ViewAddress.AtTimestamp(
@@ -222,6 +213,14 @@ final class ReviewChanges {
                     locks.withLock(version, () -> cached(principal, graph, version, build));
             return work.apply(new Opened(index, target, source), version);
         }
+    }
+
+    private static ViewAddress sourceOf(MergeRequest merge) {
+        return merge.source() == MergeRequest.Source.BRANCH
+                ? new ViewAddress.AtTimestamp(
+                        merge.from(),
+                        merge.part().map(MergeRequest.Part::upTo).orElse(CommitTimestamp.MAX))
+                : new ViewAddress.AtTimestamp(merge.into(), Parameters.commit(merge.from()));
     }
 
     private boolean isInterpreted(GraphView target, GraphView source) {

@@ -10,7 +10,6 @@ import dev.hedgerow.graph.Graph;
 import dev.hedgerow.graph.MergeConflict;
 import dev.hedgerow.graph.MergePreview;
 import dev.hedgerow.graph.MergeRequest;
-import dev.hedgerow.graph.MergeRequest.Resolution;
 import dev.hedgerow.kernel.CommitTimestamp;
 import dev.hedgerow.kernel.HeapSize;
 import dev.hedgerow.kernel.MemoryReservation;
@@ -180,21 +179,6 @@ final class ReviewViews {
                 ConflictViews.conflict(conflict),
                 Optional.ofNullable(decisions.get(conflict.id()))
                         .filter(decision -> decision.digest().equals(conflict.digest()))
-                        .map(ReviewViews::decision));
-    }
-
-    static Review.Resolution decision(StoredReview.Decision decision) {
-        String take =
-                switch (decision.choice()) {
-                    case Resolution.Ours _ -> "ours";
-                    case Resolution.Theirs _ -> "theirs";
-                    case Resolution.Base _ -> "base";
-                    case Resolution.Value _ -> "value";
-                };
-        return new Review.Resolution(
-                take,
-                decision.choice() instanceof Resolution.Value(Object raw) ? raw : null,
-                decision.actor(),
-                ResponseFormats.time(decision.at()));
+                        .map(StoredReview.Decision::view));
     }
 }

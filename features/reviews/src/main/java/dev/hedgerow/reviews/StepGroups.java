@@ -102,7 +102,7 @@ final class StepGroups {
     }
 
     private static Step resolution(Decision decision) {
-        Review.Resolution chosen = ReviewViews.decision(decision);
+        Review.Resolution chosen = decision.view();
         return sentence(
                 "resolved by %s: %s = %s"
                         .formatted(

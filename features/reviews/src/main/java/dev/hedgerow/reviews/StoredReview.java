@@ -1,6 +1,8 @@
 package dev.hedgerow.reviews;
 
+import dev.hedgerow.api.Review;
 import dev.hedgerow.core.access.Principal;
+import dev.hedgerow.core.route.ResponseFormats;
 import dev.hedgerow.graph.Graph;
 import dev.hedgerow.graph.MergeRequest;
 import dev.hedgerow.graph.MergeRequest.Resolution;
@@ -77,7 +79,22 @@ record StoredReview(
      * @param digest of the three values that it had; the decision only applies to them
      */
     record Decision(
-            String conflict, String digest, Resolution.Choice choice, String actor, Instant at) {}
+            String conflict, String digest, Resolution.Choice choice, String actor, Instant at) {
+        Review.Resolution view() {
+            String take =
+                    switch (choice) {
+                        case Resolution.Ours _ -> "ours";
+                        case Resolution.Theirs _ -> "theirs";
+                        case Resolution.Base _ -> "base";
+                        case Resolution.Value _ -> "value";
+                    };
+            return new Review.Resolution(
+                    take,
+                    choice instanceof Resolution.Value(Object raw) ? raw : null,
+                    actor,
+                    ResponseFormats.time(at));
+        }
+    }
 
     /** The title of a request without one: the first line of its message. */
     public static String title(String message, String from) {

@@ -144,7 +144,7 @@ final class AuditTest {
                 .as(route)
                 .filteredOn(each -> each.contains("|" + action + "|"))
                 .hasSize(1);
-        told.add(route.replaceFirst(" ", " /v1"));
+        told.add(route.replaceFirst(" ", " /v1").replaceFirst("\\?.*", ""));
         return answer;
     }
 
@@ -285,6 +285,8 @@ final class AuditTest {
                 "POST /graphs",
                 "{'name': 'made', 'schema': 'node A { k: I64 @key }'}");
         leaves("fork a graph", "POST /graphs/g/fork", "{'name': 'forked'}");
+        String base = server.get("/v1/graphs/g/branches/main").text("commit");
+        leaves("open a review", "POST /graphs/g/pushes?branch=b&base=" + base, Requests.patch("X"));
         server.ended(
                 server.post("/v1/graphs/made/export", Map.of("to", server.files() + "/made"))
                         .text("id"));

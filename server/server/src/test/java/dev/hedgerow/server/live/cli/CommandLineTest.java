@@ -573,7 +573,7 @@ final class CommandLineTest {
             script(
 """
 import cycles %dir/makers.csv %dir/bikes.csv --caption Bike=model --yes => Captions: Bike=model, Maker=maker_name
-query cycles `MATCH p = (:Bike {bike_id: 2})-->()<--() RETURN p` => 2 → 1 ← 1
+query cycles `MATCH p = (:Bike {bike_id: 2})-->()<--() RETURN p` => Race → Heron ← Tour
 """);
         } finally {
             Files.deleteIfExists(Path.of("cycles.pg"));
