@@ -60,6 +60,10 @@ public final class ValueTexts {
     }
 
     private static String escaped(String text, String backslash) {
+        // Most texts are plain ASCII, and a review escapes several for each of its rows.
+        if (text.chars().allMatch(each -> each >= ' ' && each <= '~' && each != '\\')) {
+            return text;
+        }
         return INVISIBLE
                 .matcher(text)
                 .replaceAll(found ->

@@ -63,6 +63,11 @@ final class MergeResolver implements AutoCloseable {
         /** The row of a state in the merged schema; null if it has none. Keys mostly ascend. */
         @Nullable Map<Integer, Object> read(BranchOverlay state, Ref ref);
 
+        /**
+         * Announces the next row with its {@link LoadedRow#key}, which saves encoding that again.
+         */
+        default void next(Ref ref, byte[] key) {}
+
         /** Whether ours has a node that was not {@linkplain #set set}. Keys mostly ascend. */
         boolean has(NodeRef node);
 
@@ -187,6 +192,7 @@ final class MergeResolver implements AutoCloseable {
 
     private void mergeEdge(byte[] key) {
         var edge = (EdgeRef) LoadedRow.ref(key);
+        rows.next(edge, key);
         RowVersions stored = read(edge);
         RowVersions row = sides.aligned(stored);
         Optional<Dispute> dispute = toOne.find(row, rows::has);
@@ -230,6 +236,7 @@ final class MergeResolver implements AutoCloseable {
     private void mergeNode(PeekingCursor sorted) {
         KeyedBytes first = Objects.requireNonNull(sorted.peek());
         var node = (NodeRef) LoadedRow.ref(first.key());
+        rows.next(node, first.key());
         if (!Arrays.equals(first.value(), CHANGED) && rows.has(node)) {
             sorted.skip();
             return;

@@ -37,6 +37,10 @@ final class SortedResult implements MergeResolver.Rows, AutoCloseable {
     private final ExternalSorter results;
     private final IdentityHashMap<BranchOverlay, Lookup> nodes = new IdentityHashMap<>();
     private final IdentityHashMap<BranchOverlay, Lookup> edges = new IdentityHashMap<>();
+
+    /** Whether the target is the base, so that its rows need not be read twice. */
+    private final boolean isUnmoved;
+
     private @Nullable Ref current;
     private byte[] currentKey = {};
     private @Nullable Decoded decoded;
@@ -67,16 +71,22 @@ final class SortedResult implements MergeResolver.Rows, AutoCloseable {
         this.sides = sides;
         this.progress = progress;
         progressRows = limits.progressRows();
+        isUnmoved = sides.base().isAt(sides.ours().head());
         results = new ExternalSorter(limits.folder(), limits.partBytes());
+    }
+
+    @Override
+    public void next(Ref ref, byte[] key) {
+        current = ref;
+        decoded = null;
+        currentKey = key;
     }
 
     /** The states are asked for one row after the other, so its key is encoded once. */
     @SuppressWarnings("ReferenceEquality")
     private byte[] key(Ref ref) {
         if (ref != current) {
-            current = ref;
-            decoded = null;
-            currentKey = LoadedRow.key(ref);
+            next(ref, LoadedRow.key(ref));
         }
         return currentKey;
     }
@@ -98,7 +108,8 @@ final class SortedResult implements MergeResolver.Rows, AutoCloseable {
     @Override
     public @Nullable Map<Integer, Object> read(BranchOverlay state, Ref ref) {
         compared += state == sides.ours() ? 1 : 0;
-        Optional<Entry> stored = stored(state, ref);
+        Optional<Entry> stored =
+                stored(isUnmoved && state != sides.theirs() ? sides.ours() : state, ref);
         if (stored.isEmpty()) {
             return null;
         }

@@ -237,7 +237,12 @@ final class ThreeWayMerge {
     }
 
     private void record(List<UUID> ids) {
-        ids.stream().map(rowMapper::retired).filter(each -> !sides.ours().has(each)).forEach(joins);
+        for (UUID id : ids) {
+            Ref.NodeRef retired = rowMapper.retired(id);
+            if (!sides.ours().has(retired)) {
+                joins.accept(retired);
+            }
+        }
     }
 
     private Map<Integer, Object> properties(

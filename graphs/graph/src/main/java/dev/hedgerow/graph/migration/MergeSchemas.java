@@ -43,7 +43,7 @@ public final class MergeSchemas {
     private final SchemaHistory history;
     private final RowMapper result;
     private final Schema target;
-    private final IdentityHashMap<BranchOverlay, Integer> versions = new IdentityHashMap<>();
+    private final IdentityHashMap<BranchOverlay, RowMapper> mappers = new IdentityHashMap<>();
     private final Map<List<?>, RowConverter> converters = new HashMap<>();
     private final IdentityHashMap<EntityType, Map<Property, Schema>> convertedLater =
             new IdentityHashMap<>();
@@ -67,7 +67,7 @@ public final class MergeSchemas {
         history = context.history();
         target = context.rows(into.schemaVersion()).schema();
         this.result = result.schema().version() == target.version() ? context.rows(into) : result;
-        versions.put(ours, target.version());
+        mappers.put(ours, context.rows(target.version()));
         List<SchemaStep> own = stepsFrom(target);
         var steps = new ArrayList<>(own);
         steps.addAll(stepsFrom(of(theirs).schema()));
@@ -133,7 +133,12 @@ public final class MergeSchemas {
 
     /** The rows with the schema of a state. */
     public RowMapper of(BranchOverlay state) {
-        return context.rows(versions.computeIfAbsent(state, BranchOverlay::schemaVersion));
+        RowMapper known = mappers.get(state);
+        if (known == null) {
+            known = context.rows(state.schemaVersion());
+            mappers.put(state, known);
+        }
+        return known;
     }
 
     /** Whether rows must be read that no commit has changed. Only a large merge does that. */
