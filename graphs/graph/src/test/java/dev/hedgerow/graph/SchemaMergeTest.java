@@ -101,6 +101,28 @@ class SchemaMergeTest {
         assertThat(test.state(MAIN)).containsOnlyKeys("Person[ann]");
     }
 
+    @Test
+    void valueThatAMergeHasDiscardedStaysGoneWhereItsPropertyReturns() {
+        test.migrate(MAIN, person("mail: String  phone: String?"));
+        var start = new ViewAddress.AtCommit(test.graph.head(MAIN));
+        fork(MAIN, "dev");
+        test.migrate("dev", person("mail: String"));
+        test.commit(test.person("ann", "mail", "a", "phone", "030"));
+        fork(MAIN, "copy");
+        var discard =
+                MergeRequest.of("dev", MAIN, "ann").otherwise(new MergeRequest.Resolution.Theirs());
+        assertThat(test.graph.merge(TRUSTED, discard)).isInstanceOf(MergeOutcome.Merged.class);
+        test.graph
+                .revertTo(TRUSTED, MergeRequest.RevertTo.of("dev", start, "ann"), _ -> {})
+                .orThrow();
+        merge("dev", "copy");
+
+        merge(MAIN, "copy");
+
+        assertSchema("copy", person("mail: String  phone: String?"));
+        assertThat(test.state("copy")).containsEntry("Person[ann]", "{mail=a, name=ann}");
+    }
+
     private MergeOutcome revert(CommitTimestamp commit) {
         var request = MergeRequest.of(commit.toString(), MAIN, "ann");
         return test.graph.merge(TRUSTED, request.source(MergeRequest.Source.REVERT));

@@ -272,9 +272,12 @@ public final class MergeBase {
         // If several bases differ, a merge may have kept its own row, which is in no log.
         VersionVector since =
                 best.stream().map(Candidate::known).reduce(ours, VersionVector::common);
-        // Most of these rows are equal on both branches, and then no base has to be read.
+        // Most of these rows are equal on both branches, and then no base has to be read. With
+        // two schemas, equal bytes prove nothing: a drop hides a value without rewriting the row.
+        boolean sharesSchema = target.schemaVersion() == merged.schemaVersion();
         return eachChanged(
-                since, ref -> (isSame(ref, target) && !isDeleted(ref)) || more.test(ref));
+                since,
+                ref -> (sharesSchema && isSame(ref, target) && !isDeleted(ref)) || more.test(ref));
     }
 
     /** Whether the merged branch lacks a row of a base, which {@link RecreatedRows} must see. */
