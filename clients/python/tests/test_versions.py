@@ -94,8 +94,13 @@ def test_rule_merges_a_small_review_and_a_person_a_part(shop: hedgerow.Graph) ->
     review = shop.reviews.open("large")
     groups = shop.reviews.groups(review)
     unwanted = groups.groups[0].id
-    rest = shop.reviews.leave_out(review, unwanted, if_from=groups.from_commit, reason="No")
-    shop.reviews.merge(review, if_from=rest)
+    rest = shop.reviews.leave_out(review, unwanted, reason="No")
+    with pytest.raises(hedgerow.InvalidRequestError, match="complete version"):
+        shop.reviews.merge(review, if_version=rest[:-1])
+    with pytest.raises(hedgerow.HedgerowError) as stale:
+        shop.reviews.merge(review)
+    assert stale.value.code == "precondition_failed"
+    shop.reviews.merge(review, if_version=rest)
 
     assert rules.merges["main"].rows_per_hour == 100
     assert rules.merges["main"].updates == {"Customer": ("visits",)}

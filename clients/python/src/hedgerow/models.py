@@ -357,12 +357,15 @@ class MergePreview:
 class ReviewEffect:
     """What the merge of a review would do now, with its resolutions."""
 
-    #: The newest merged commit of ``from``; send it as ``if_from``
+    #: The newest merged commit of ``from``
     from_commit: str
-    #: The head of ``into``; send it as ``if_into``
+    #: The head of ``into``
     into_commit: str
-    #: A digest of the changes and the stored resolutions; send it as ``if_resolutions``
+    #: A digest of the changes and the stored resolutions
     resolutions: str
+    #: These three as ``RESOLUTIONS.FROM.INTO``, for the option ``--if-version`` of commands and
+    #: ``if_version`` in Python
+    version: str
     #: The numbers of rows that queries read differently afterwards, by type
     counts: dict[str, Counts]
     #: The number of conflicts without a resolution that applies

@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import re
 from dataclasses import dataclass
 from html import escape
 from typing import Any, Literal
@@ -134,29 +135,35 @@ class Reviews:
         self,
         review: Review | int | str,
         *ids: str,
-        if_from: str,
+        if_version: str | None = None,
         reason: str = "",
         with_dependents: bool = False,
         split_moves: bool = False,
     ) -> str:
-        """Takes groups or rows out of a review. Returns the commit to merge, for ``if_from``.
+        """Takes groups or rows out of a review. Returns the rest's version, for :meth:`merge`.
 
         Args:
             review: An open review.
             ids: Ids from :meth:`groups`, or from the ``view`` of a change.
-            if_from: The commit of the branch that you have seen.
+            if_version: The ``effect.version`` that you have read. Default: that of ``review``.
             reason: An explanation for the author.
             with_dependents: Also leaves out the rows that depend on these.
             split_moves: Proceeds even if this leaves out only half of a moved relationship.
         """
-        body = {"ids": ids, "ifFrom": if_from, "reason": reason, "withDependents": with_dependents}
+        seen = _seen(review, if_version)
+        if not seen:
+            raise InvalidRequestError(
+                "A leave-out must name the version of the review that you have read",
+                code="invalid_request",
+                fix="pass the Review from get(), or if_version",
+            )
+        into = seen.pop("ifInto")
+        body = {"ids": ids, "reason": reason, "withDependents": with_dependents} | seen
         body["splitMoves"] = split_moves
-        if isinstance(review, Review) and review.effect and review.effect.from_commit == if_from:
-            body["ifResolutions"] = review.effect.resolutions
         call = Call("POST", self._path(_id(review), "leave-out"), body=body, key=new_key())
         result = self._transport.json(call)
         if "commit" in result:
-            return str(result["commit"])
+            return f"rest.{result['commit']}.{into}"
         if result["dependents"] and not with_dependents:
             problem, rows = "Other rows depend on these", result["changes"]
             fix = "pass with_dependents=True"
@@ -187,7 +194,7 @@ class Reviews:
         self,
         review: Review | int | str,
         *,
-        if_from: str | None = None,
+        if_version: str | None = None,
         message: str | None = None,
         reason: str | None = None,
         progress: bool | None = None,
@@ -195,19 +202,11 @@ class Reviews:
     ) -> Commit:
         """Merges the branch. Given a review, only with the changes and resolutions it shows.
 
-        Given an id, or an ``if_from`` after :meth:`leave_out`, the merge fails if its target has
-        changed the effect since the review was opened or trimmed.
-        If a check of the graph fails, this needs a ``reason``.
+        ``if_version`` names another version: an ``effect.version``, or the result of
+        :meth:`leave_out`. Given only an id, the merge fails if the review has changed since it
+        was opened. If a check of the graph fails, this needs a ``reason``.
         """
-        effect = review.effect if isinstance(review, Review) else None
-        if effect and if_from not in (None, effect.from_commit):
-            effect = None
-        given = {
-            "ifFrom": if_from or (effect and effect.from_commit),
-            "ifResolutions": effect and effect.resolutions,
-            "message": message,
-            "reason": reason,
-        }
+        given = {"message": message, "reason": reason} | _seen(review, if_version, "ifInto")
         body = {name: value for name, value in given.items() if value is not None}
         call = Call(
             "POST", self._path(_id(review), "merge"), body=body, key=idempotency_key or new_key()
@@ -216,15 +215,14 @@ class Reviews:
 
     def approve(self, review: Review | int | str, *, idempotency_key: str | None = None) -> Review:
         """Approves as a user who has signed in. Given a review, only what it shows."""
-        effect = review.effect if isinstance(review, Review) else None
-        body = {"ifFrom": effect.from_commit, "ifResolutions": effect.resolutions} if effect else {}
+        body = _seen(review, without="ifInto")
         return self._send("POST", self._path(_id(review), "approve"), body, idempotency_key)
 
     def request_changes(
         self, review: Review | int | str, message: str, *, idempotency_key: str | None = None
     ) -> Review:
         """Asks the author for the changes that ``message`` describes."""
-        body = {"message": message} | _seen(review)
+        body = {"message": message} | _seen(review, without="ifResolutions")
         return self._send("POST", self._path(_id(review), "request-changes"), body, idempotency_key)
 
     def comment(
@@ -236,7 +234,8 @@ class Reviews:
         idempotency_key: str | None = None,
     ) -> Review:
         """Comments on a review, or on the group or row with the id ``change``."""
-        body = {"message": message} | ({"change": change} if change else {}) | _seen(review)
+        body = {"message": message} | ({"change": change} if change else {})
+        body |= _seen(review, without="ifResolutions")
         return self._send("POST", self._path(_id(review), "comments"), body, idempotency_key)
 
     def redact(
@@ -308,10 +307,23 @@ def _target(review: Review | int | str) -> dict[str, str]:
     return {"intoCommit": effect.into_commit} if effect else {}
 
 
-def _seen(review: Review | int | str) -> dict[str, str]:
-    """Only a review with its effect says which commit the caller has read."""
-    effect = review.effect if isinstance(review, Review) else None
-    return {"ifFrom": effect.from_commit, "ifInto": effect.into_commit} if effect else {}
+def _seen(
+    review: Review | int | str, version: str | None = None, without: str = ""
+) -> dict[str, str]:
+    """The preconditions for a version. Only a review with its effect says what was read."""
+    if version is None:
+        if not (isinstance(review, Review) and review.effect):
+            return {}
+        version = review.effect.version
+    parts = re.fullmatch(r"(?:rest|([0-9a-f]{24}))\.(co_\w{13})\.(co_\w{13})", version)
+    if not parts:
+        raise InvalidRequestError(
+            f"if_version must be a complete version, got {version!r}",
+            code="invalid_request",
+            fix="pass the review's effect.version, or the result of leave_out()",
+        )
+    named = zip(("ifResolutions", "ifFrom", "ifInto"), parts.groups(), strict=True)
+    return {name: part for name, part in named if part and name != without}
 
 
 def _id(review: Review | int | str) -> str:

@@ -2699,12 +2699,14 @@ export interface ReviewConflictPage {
 
 /** What the merge of a review would do now, with its resolutions. */
 export interface ReviewEffect {
-    /** The newest merged commit of `from`; send it as `ifFrom` */
+    /** The newest merged commit of `from` */
     fromCommit: string;
-    /** The head of `into`; send it as `ifInto` */
+    /** The head of `into` */
     intoCommit: string;
-    /** A digest of the changes and the stored resolutions; send it as `ifResolutions` */
+    /** A digest of the changes and the stored resolutions */
     resolutions: string;
+    /** These three as `RESOLUTIONS.FROM.INTO`, for the option `--if-version` of commands and `if_version` in Python */
+    version: string;
     /** The numbers of rows that queries read differently afterwards, by type */
     counts: Record<string, Counts>;
     /** The number of nodes and relationships that were deleted and created again with the same element id and equal values. They are merged too, but are not in `counts`. */

@@ -210,10 +210,11 @@ public record Review(
     /**
      * What the merge of a review would do now, with its resolutions.
      *
-     * @param fromCommit the newest merged commit of {@code from}; send it as {@code ifFrom}
-     * @param intoCommit the head of {@code into}; send it as {@code ifInto}
-     * @param resolutions a digest of the changes and the stored resolutions; send it as {@code
-     *     ifResolutions}
+     * @param fromCommit the newest merged commit of {@code from}
+     * @param intoCommit the head of {@code into}
+     * @param resolutions a digest of the changes and the stored resolutions
+     * @param version these three as {@code RESOLUTIONS.FROM.INTO}, for the option {@code
+     *     --if-version} of commands and {@code if_version} in Python
      * @param counts the numbers of rows that queries read differently afterwards, by type
      * @param recreated the number of nodes and relationships that were deleted and created again
      *     with the same element id and equal values. They are merged too, but are not in {@code
@@ -241,6 +242,7 @@ public record Review(
             String fromCommit,
             String intoCommit,
             String resolutions,
+            String version,
             Map<String, Counts> counts,
             long recreated,
             long openConflicts,

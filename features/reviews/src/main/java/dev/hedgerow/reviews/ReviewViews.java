@@ -117,6 +117,7 @@ final class ReviewViews {
                 effect.from().toString(),
                 effect.into().toString(),
                 decisions,
+                "%s.%s.%s".formatted(decisions, effect.from(), effect.into()),
                 GraphViews.counts(effect.counts().minus(effect.recreated())),
                 effect.recreated().total(),
                 effect.conflicts(),

@@ -160,8 +160,8 @@ final class PageExamplesTest {
                     each.command()
                             .replace("--since-last-review", "--since-last-review | tee shown")
                             .replaceAll(
-                                    "(hedgerow review merge atlas 1 --if-from) .*",
-                                    "\\$(grep -o '$1 .* --if-resolutions .*' shown)");
+                                    "(hedgerow review merge atlas 1 --if-version) .*",
+                                    "\\$(grep -o '$1 .*' shown)");
             examples.add(new Example(each.line(), command, each.output()));
         }
         assertThat(examples).hasSizeGreaterThan(15);

@@ -52,7 +52,7 @@ record ReviewChangeList(Session session, String graph, String review, Optional<S
         return groups.groups().stream().flatMap(group -> group.entry().stream());
     }
 
-    void printFirst(ChangeView.Groups groups, String digest) {
+    void printFirst(ChangeView.Groups groups, String version) {
         printWithRest(groups);
         if (since.isPresent() || !hasRows(groups)) {
             return;
@@ -60,8 +60,8 @@ record ReviewChangeList(Session session, String graph, String review, Optional<S
         session.print(
                 "Leave some out: "
                         + session.command(
-                                "review leave-out %s %s ID… --if-from %s --if-resolutions %s --reason TEXT"
-                                        .formatted(graph, review, groups.fromCommit(), digest)));
+                                "review leave-out %s %s ID… --if-version %s --reason TEXT"
+                                        .formatted(graph, review, version)));
         if (entries(groups).anyMatch(ChangeView.Entry::erasable)) {
             session.print(
                     "  With --erase, a new fact is also removed from all commits and files. That is permanent.");
@@ -83,7 +83,7 @@ record ReviewChangeList(Session session, String graph, String review, Optional<S
         printWithRest(first(Optional.empty(), isStanding));
     }
 
-    private void printWithRest(ChangeView.Groups groups) {
+    void printWithRest(ChangeView.Groups groups) {
         print(groups, Optional.empty());
         if (hasEntries(groups)) {
             session.print("");
@@ -182,17 +182,17 @@ record ReviewChangeList(Session session, String graph, String review, Optional<S
     }
 
     /** Returns the exit code. */
-    int leaveOut(Review.LeaveOut request) {
+    int leaveOut(ReviewVersion seen, Review.LeaveOut request) {
         Review.Trimmed trimmed =
                 session.server()
                         .call(
                                 ReviewEndpoints.LEAVE_OUT,
                                 new ReviewEndpoints.LeaveOutRequest(graph, review, request));
-        var _ = session.answer(trimmed, result -> printResult(request, result));
+        var _ = session.answer(trimmed, result -> printResult(seen, request, result));
         return trimmed.commit().isPresent() ? 0 : 1;
     }
 
-    private void printResult(Review.LeaveOut request, Review.Trimmed result) {
+    private void printResult(ReviewVersion seen, Review.LeaveOut request, Review.Trimmed result) {
         printOutlines("What depends on them", result.dependents(), result.changes());
         printOutlines(
                 "Warning: this may be half of a moved relationship. Possible other halves",
@@ -202,8 +202,8 @@ record ReviewChangeList(Session session, String graph, String review, Optional<S
                 .forEach(id -> session.print("The operation %s erases a fact.".formatted(id)));
         if (result.commit().isPresent()) {
             String merge =
-                    "review merge %s %s --if-from %s"
-                            .formatted(graph, review, result.commit().get());
+                    "review merge %s %s --if-version %s"
+                            .formatted(graph, review, seen.rest(result.commit().get()));
             session.print(
                     "Left out %s. Merge the rest with: %s"
                             .formatted(
@@ -293,12 +293,8 @@ record ReviewChangeList(Session session, String graph, String review, Optional<S
         }
         String merge =
                 session.command(
-                        "review merge %s %s --if-from %s --if-resolutions %s"
-                                .formatted(
-                                        review.graph(),
-                                        review.id(),
-                                        effect.fromCommit(),
-                                        effect.resolutions()));
+                        "review merge %s %s --if-version %s"
+                                .formatted(review.graph(), review.id(), effect.version()));
         if (effect.foreignCommits().isPresent()) {
             return "%s. An administrator can merge anyway: %s --reason TEXT"
                     .formatted(effect.foreignCommits().get(), merge);

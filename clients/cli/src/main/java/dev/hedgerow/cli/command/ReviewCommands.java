@@ -15,6 +15,7 @@ import dev.hedgerow.client.ClientException;
 import dev.hedgerow.client.GraphClient;
 import dev.hedgerow.kernel.Failure;
 import dev.hedgerow.kernel.HedgerowException;
+import java.io.IOException;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
@@ -50,15 +51,6 @@ public final class ReviewCommands implements PlainCommand.Group {
                                                 "review show %s %s".formatted(r.graph(), r.id()))),
                 PlainCommand.of("feedback", ReviewEndpoints.SHOW_FEEDBACK)
                         .printing(new ReviewTimeline(session)::print),
-                PlainCommand.of("approve", ReviewEndpoints.APPROVE_REVIEW)
-                        .saying(r ->
-                                "Approved review %s. %s"
-                                        .formatted(
-                                                r.id(),
-                                                r.approvals()
-                                                        .map(ReviewChangeList::describe)
-                                                        .orElse(""))
-                                        .strip()),
                 PlainCommand.of("undo", ReviewEndpoints.UNDO_REVIEW)
                         .saying(ReviewCommands::opened));
     }
@@ -154,7 +146,7 @@ public final class ReviewCommands implements PlainCommand.Group {
                     });
         }
         print(review);
-        printEffect(graph, review, since);
+        printEffect(graph, review, since, true);
         return 0;
     }
 
@@ -167,7 +159,11 @@ public final class ReviewCommands implements PlainCommand.Group {
         return review.lastReview().map(String::valueOf);
     }
 
-    private void printEffect(GraphClient graph, Review review, Optional<String> since) {
+    /**
+     * @param advises whether to print the commands for the next steps
+     */
+    private void printEffect(
+            GraphClient graph, Review review, Optional<String> since, boolean advises) {
         String id = review.id();
         // read after the effect, so the printed command is refused if they show anything newer
         Review.Effect effect =
@@ -196,18 +192,22 @@ public final class ReviewCommands implements PlainCommand.Group {
                         "Merging %s (%s) into".formatted(review.from(), effect.fromCommit()),
                         ReviewChangeList.preview(review, effect, groups, conflicts, rivals),
                         () -> {
-                            if (since.isEmpty()) {
-                                changes.printFirst(groups, effect.resolutions());
-                            } else {
+                            if (since.isPresent()) {
                                 printSince(review, effect, since);
+                            } else if (advises) {
+                                changes.printFirst(groups, effect.version());
+                            } else {
+                                changes.printWithRest(groups);
                             }
                         });
         new RivalFacts(session, review).print(rivals);
 
         printChecks(effect);
         review.approvals().map(ReviewChangeList::describe).ifPresent(session::print);
-        new ReviewTimeline(session).printNextSteps(review, effect, since.isPresent());
-        printCommands(review, effect, conflicts, changes);
+        if (advises) {
+            new ReviewTimeline(session).printNextSteps(review, effect, since.isPresent());
+            printCommands(review, effect, conflicts, changes);
+        }
     }
 
     private void printSince(Review review, Review.Effect effect, Optional<String> since) {
@@ -218,7 +218,7 @@ public final class ReviewCommands implements PlainCommand.Group {
                 !ReviewChangeList.hasRows(groups)
                         ? "No row has changed since your last review."
                         : "Changed since your last review:");
-        changes.printFirst(groups, effect.resolutions());
+        changes.printFirst(groups, effect.version());
     }
 
     /** Prints what the reviewer can do next. */
@@ -240,11 +240,11 @@ public final class ReviewCommands implements PlainCommand.Group {
             session.print(
                     "Reject it with: "
                             + session.command(
-                                    "review close %s %s --if-from %s --message TEXT"
+                                    "review close %s %s --if-version %s --message TEXT"
                                             .formatted(
                                                     review.graph(),
                                                     review.id(),
-                                                    effect.fromCommit())));
+                                                    effect.version())));
         }
     }
 
@@ -301,19 +301,19 @@ public final class ReviewCommands implements PlainCommand.Group {
             @Parameters(index = "0", paramLabel = "GRAPH") GraphAddress graphAddress,
             @Parameters(index = "1", paramLabel = "REVIEW") String id,
             @Parameters(index = "2..*", arity = "1..*", paramLabel = "ID") List<String> ids,
-            @Option(names = "--if-from", paramLabel = "COMMIT", required = true) String ifFrom,
-            @Option(names = "--if-resolutions", paramLabel = "DIGEST")
-                    Optional<String> ifResolutions,
+            @Option(names = "--if-version", paramLabel = "VERSION", required = true) String version,
             @Option(names = "--reason", paramLabel = "TEXT") Optional<String> reason,
             @Option(names = "--with-dependents") boolean withDependents,
             @Option(names = "--split-moves") boolean splitMoves,
             @Option(names = "--erase") boolean erase) {
+        var seen = ReviewVersion.parse(version);
         return new ReviewChangeList(session, graphAddress.graph(), id)
                 .leaveOut(
+                        seen,
                         new Review.LeaveOut(
                                 ids,
-                                ifFrom,
-                                ifResolutions,
+                                seen.from(),
+                                seen.digest(),
                                 reason,
                                 Optional.of(withDependents),
                                 Optional.of(erase),
@@ -422,13 +422,17 @@ public final class ReviewCommands implements PlainCommand.Group {
             @Parameters(paramLabel = "GRAPH") GraphAddress graphAddress,
             @Parameters(paramLabel = "REVIEW") String id,
             @Option(names = "--change", paramLabel = "ID") Optional<String> change,
-            @Mixin FeedbackOptions feedback) {
+            @Option(
+                            names = {"-m", "--message"},
+                            paramLabel = "TEXT",
+                            required = true)
+                    String message,
+            @Mixin Seen seen) {
         var request =
                 new ReviewEndpoints.CommentRequest(
                         graphAddress.graph(),
                         id,
-                        new Review.Comment(
-                                feedback.message, change, feedback.ifFrom, feedback.ifInto));
+                        new Review.Comment(message, change, seen.from(), seen.into()));
         return session.answer(
                 session.server().call(ReviewEndpoints.COMMENT_ON_REVIEW, request),
                 r -> session.print("Commented on review " + r.id()));
@@ -438,18 +442,44 @@ public final class ReviewCommands implements PlainCommand.Group {
     int requestChanges(
             @Parameters(paramLabel = "GRAPH") GraphAddress graphAddress,
             @Parameters(paramLabel = "REVIEW") String id,
-            @Mixin FeedbackOptions feedback) {
+            @Option(
+                            names = {"-m", "--message"},
+                            paramLabel = "TEXT",
+                            required = true)
+                    String message,
+            @Mixin Seen seen) {
         return session.answer(
                 session.server()
                         .graph(graphAddress.graph())
                         .requestChanges(
-                                id,
-                                new Review.RequestChanges(
-                                        feedback.message, feedback.ifFrom, feedback.ifInto)),
+                                id, new Review.RequestChanges(message, seen.from(), seen.into())),
                 r ->
                         session.print(
                                 "Requested changes to review %s from %s"
                                         .formatted(r.id(), r.author())));
+    }
+
+    @Command(name = "approve")
+    int approve(
+            @Parameters(paramLabel = "GRAPH") GraphAddress graphAddress,
+            @Parameters(paramLabel = "REVIEW") String id,
+            @Mixin Seen seen) {
+        var request =
+                new ReviewEndpoints.ApproveReviewRequest(
+                        graphAddress.graph(),
+                        id,
+                        new Review.ApproveReview(seen.from(), seen.digest()));
+        return session.answer(
+                session.server().call(ReviewEndpoints.APPROVE_REVIEW, request),
+                r ->
+                        session.print(
+                                "Approved review %s. %s"
+                                        .formatted(
+                                                r.id(),
+                                                r.approvals()
+                                                        .map(ReviewChangeList::describe)
+                                                        .orElse(""))
+                                        .strip()));
     }
 
     @Command(name = "merge")
@@ -461,14 +491,19 @@ public final class ReviewCommands implements PlainCommand.Group {
                             paramLabel = "TEXT")
                     Optional<String> message,
             @Option(names = "--reason", paramLabel = "TEXT") Optional<String> reason,
-            @Option(names = "--if-from", paramLabel = "COMMIT") Optional<String> ifFrom,
-            @Option(names = "--if-resolutions", paramLabel = "DIGEST")
-                    Optional<String> ifResolutions) {
+            @Mixin Seen seen)
+            throws IOException {
+        GraphClient graph = session.server().graph(graphAddress.graph());
+        if (seen.version.isEmpty() && session.canAsk() && !confirm(graph, id, seen)) {
+            session.print("Nothing was merged.");
+            return 1;
+        }
         var merge =
-                new Review.MergeReview(ifFrom, Optional.empty(), ifResolutions, message, reason);
+                new Review.MergeReview(
+                        seen.from(), Optional.empty(), seen.digest(), message, reason);
         try {
             return session.answer(
-                    session.server().graph(graphAddress.graph()).mergeReview(id, merge, _ -> {}),
+                    graph.mergeReview(id, merge, _ -> {}),
                     r ->
                             session.print(
                                     "Merged review %s into %s of %s: %s"
@@ -486,6 +521,27 @@ public final class ReviewCommands implements PlainCommand.Group {
         }
     }
 
+    /** Shows the review, and binds its merge to what was shown. */
+    private boolean confirm(GraphClient graph, String id, Seen seen) throws IOException {
+        Review review = graph.review(id);
+        if (!isOpen(review)) {
+            // an ended review never opens again, and the server says why it cannot be merged
+            return true;
+        }
+        print(review);
+        printEffect(graph, review, Optional.empty(), false);
+        Review.Effect effect = review.effect().orElseThrow();
+        if (effect.openConflicts() > 0 || !effect.violations().isEmpty()) {
+            session.print(
+                    new ReviewChangeList(session, review.graph(), id).nextStep(review, effect));
+            return false;
+        }
+        seen.version = Optional.of(effect.version());
+        String question =
+                "Merge review %s into %s? [y]es, [N]o:".formatted(review.id(), review.into());
+        return session.ask(question).filter(answer -> answer.matches("y|yes")).isPresent();
+    }
+
     @Command(name = "close")
     int close(
             @Parameters(paramLabel = "GRAPH") GraphAddress graphAddress,
@@ -495,26 +551,29 @@ public final class ReviewCommands implements PlainCommand.Group {
                             paramLabel = "TEXT",
                             defaultValue = "")
                     String reason,
-            @Option(names = "--if-from", paramLabel = "COMMIT") Optional<String> ifFrom) {
+            @Mixin Seen seen) {
         return session.answer(
                 session.server()
                         .graph(graphAddress.graph())
-                        .closeReview(id, new Review.CloseReview(Optional.of(reason), ifFrom)),
+                        .closeReview(id, new Review.CloseReview(Optional.of(reason), seen.from())),
                 r -> session.print("Closed review %s of %s".formatted(r.id(), r.graph())));
     }
 
-    /** The options that {@code comment} and {@code request-changes} share. */
-    static final class FeedbackOptions {
-        @Option(
-                names = {"-m", "--message"},
-                paramLabel = "TEXT",
-                required = true)
-        String message = "";
+    /** The version of a review that the caller has read, if they name one. */
+    static final class Seen {
+        @Option(names = "--if-version", paramLabel = "VERSION")
+        Optional<String> version = Optional.empty();
 
-        @Option(names = "--if-from", paramLabel = "COMMIT")
-        Optional<String> ifFrom = Optional.empty();
+        Optional<String> from() {
+            return version.map(ReviewVersion::parse).map(ReviewVersion::from);
+        }
 
-        @Option(names = "--if-into", paramLabel = "COMMIT")
-        Optional<String> ifInto = Optional.empty();
+        Optional<String> into() {
+            return version.map(ReviewVersion::parse).map(ReviewVersion::into);
+        }
+
+        Optional<String> digest() {
+            return version.map(ReviewVersion::parse).flatMap(ReviewVersion::digest);
+        }
     }
 }

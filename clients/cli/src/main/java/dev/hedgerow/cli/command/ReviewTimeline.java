@@ -73,9 +73,7 @@ record ReviewTimeline(Session session) {
                                         + session.command(
                                                 "review show %s --since-last-review"
                                                         .formatted(name))));
-        String seen =
-                "%s --if-from %s --if-into %s -m TEXT"
-                        .formatted(name, effect.fromCommit(), effect.intoCommit());
+        String seen = "%s --if-version %s -m TEXT".formatted(name, effect.version());
         session.print("Comment: " + session.command("review comment " + seen) + " [--change ID]");
         session.print("Request changes: " + session.command("review request-changes " + seen));
     }

@@ -1,7 +1,5 @@
 package dev.hedgerow.cli.imports;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
-
 import dev.hedgerow.api.Import;
 import dev.hedgerow.api.Operation;
 import dev.hedgerow.cli.session.Conflicts;
@@ -20,13 +18,10 @@ import dev.hedgerow.kernel.Ids;
 import dev.hedgerow.kernel.Platform;
 import dev.hedgerow.schema.Schema;
 import dev.hedgerow.schema.Schemas;
-import java.io.BufferedReader;
 import java.io.IOException;
-import java.io.InputStreamReader;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 
@@ -88,13 +83,10 @@ record ImportContext(
         if (rules.yes()) {
             return 'y';
         }
-        if (!session.terminal().live() || session.json()) {
+        if (!session.canAsk()) {
             throw UsageErrors.of("Nothing was written: add --yes to " + action);
         }
-        session.terminal().out().printf("%n%s ", question);
-        session.terminal().out().flush();
-        String typed = new BufferedReader(new InputStreamReader(System.in, UTF_8)).readLine();
-        String answer = typed == null ? "n" : typed.strip().toLowerCase(Locale.ROOT);
+        String answer = session.ask(question).orElse("n");
         return answer.isEmpty() ? 'y' : answer.charAt(0);
     }
 

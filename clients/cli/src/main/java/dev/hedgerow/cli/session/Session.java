@@ -1,5 +1,7 @@
 package dev.hedgerow.cli.session;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
 import dev.hedgerow.cli.terminal.Styled;
 import dev.hedgerow.cli.terminal.Table;
 import dev.hedgerow.cli.terminal.Terminal;
@@ -13,12 +15,16 @@ import dev.hedgerow.kernel.HedgerowException;
 import dev.hedgerow.kernel.Platform;
 import dev.hedgerow.kernel.Reason;
 import dev.hedgerow.kernel.ShellWords;
+import java.io.BufferedReader;
 import java.io.File;
+import java.io.IOException;
+import java.io.InputStreamReader;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicReference;
@@ -247,6 +253,20 @@ public final class Session {
     public void paragraph(String text) {
         print("");
         print(text);
+    }
+
+    /** Whether a person reads the output, and can answer a question. */
+    public boolean canAsk() {
+        return terminal.live() && !json();
+    }
+
+    /** Asks a question. Returns the answer in lower case; empty at the end of the input. */
+    public Optional<String> ask(String question) throws IOException {
+        terminal.out().printf("%n%s ", question);
+        terminal.out().flush();
+        return Optional.ofNullable(
+                        new BufferedReader(new InputStreamReader(terminal.in(), UTF_8)).readLine())
+                .map(typed -> typed.strip().toLowerCase(Locale.ROOT));
     }
 
     /** Prints the table, or the sentence when it has no rows. */

@@ -4,6 +4,7 @@ import dev.hedgerow.kernel.Platform;
 import java.io.FileDescriptor;
 import java.io.FileOutputStream;
 import java.io.IOException;
+import java.io.InputStream;
 import java.io.OutputStream;
 import java.io.PrintStream;
 import java.util.Map;
@@ -15,7 +16,8 @@ import java.util.Properties;
  * @param outWidth columns of the standard output, 0 when it is no terminal
  * @param errWidth columns of the standard error, 0 when it is no terminal
  */
-public record Terminal(Output out, Output err, int outWidth, int errWidth, boolean colour) {
+public record Terminal(
+        InputStream in, Output out, Output err, int outWidth, int errWidth, boolean colour) {
     private static final int NARROWEST = 40;
 
     /**
@@ -24,6 +26,7 @@ public record Terminal(Output out, Output err, int outWidth, int errWidth, boole
      */
     public static Terminal system(Properties properties, Map<String, String> environment) {
         return new Terminal(
+                System.in,
                 Output.to(new FileOutputStream(FileDescriptor.out)),
                 Output.to(System.err),
                 width(properties.getProperty("hedgerow.out", "")),
@@ -36,7 +39,8 @@ public record Terminal(Output out, Output err, int outWidth, int errWidth, boole
 
     /** Streams that are not terminals, such as files. */
     public static Terminal plain(OutputStream out, PrintStream err) {
-        return new Terminal(Output.to(out), Output.to(err), 0, 0, false);
+        return new Terminal(
+                InputStream.nullInputStream(), Output.to(out), Output.to(err), 0, 0, false);
     }
 
     private static int width(String text) {

@@ -15,7 +15,9 @@ class ProgressBarTest {
     private final SleptClock clock = new SleptClock();
     private final ProgressBar bar =
             new ProgressBar(
-                    new Terminal(Output.to(printed), Output.to(printed), 100, 100, false), clock);
+                    new Terminal(
+                            System.in, Output.to(printed), Output.to(printed), 100, 100, false),
+                    clock);
 
     @Test
     void barShowsRowsBytesAndTheRemainingTimeOfEachStep() {

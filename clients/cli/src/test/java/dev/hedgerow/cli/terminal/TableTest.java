@@ -94,7 +94,7 @@ class TableTest {
     private static List<String> printed(Table table, int width) {
         var bytes = new ByteArrayOutputStream();
         var out = new PrintStream(bytes, true, StandardCharsets.UTF_8);
-        table.print(new Terminal(Output.to(out), Output.to(out), width, 0, false));
+        table.print(new Terminal(System.in, Output.to(out), Output.to(out), width, 0, false));
         return bytes.toString(StandardCharsets.UTF_8).lines().toList();
     }
 }

@@ -4962,11 +4962,12 @@ components:
     ReviewEffect:
       description: "What the merge of a review would do now, with its resolutions."
       type: object
-      required: [fromCommit, intoCommit, resolutions, counts, recreated, openConflicts, violations, failedChecks, checksNotRun, changedChecks, schema, datasets, brokenQueries, otherBranches, otherBranchCount]
+      required: [fromCommit, intoCommit, resolutions, version, counts, recreated, openConflicts, violations, failedChecks, checksNotRun, changedChecks, schema, datasets, brokenQueries, otherBranches, otherBranchCount]
       properties:
-        fromCommit: {type: string, description: "The newest merged commit of `from`; send it as `ifFrom`"}
-        intoCommit: {type: string, description: "The head of `into`; send it as `ifInto`"}
-        resolutions: {type: string, description: "A digest of the changes and the stored resolutions; send it as `ifResolutions`"}
+        fromCommit: {type: string, description: "The newest merged commit of `from`"}
+        intoCommit: {type: string, description: "The head of `into`"}
+        resolutions: {type: string, description: "A digest of the changes and the stored resolutions"}
+        version: {type: string, description: "These three as `RESOLUTIONS.FROM.INTO`, for the option `--if-version` of commands and `if_version` in Python"}
         counts: {type: object, additionalProperties: {$ref: "#/components/schemas/Counts"}, description: "The numbers of rows that queries read differently afterwards, by type"}
         recreated: {type: integer, description: "The number of nodes and relationships that were deleted and created again with the same element id and equal values. They are merged too, but are not in `counts`."}
         openConflicts: {type: integer, description: "The number of conflicts without a resolution that applies"}

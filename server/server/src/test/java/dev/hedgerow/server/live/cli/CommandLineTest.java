@@ -9,6 +9,7 @@ import dev.hedgerow.harness.SystemTier;
 import dev.hedgerow.server.live.LiveServer;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
+import java.io.FilterInputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.PrintStream;
@@ -18,6 +19,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Supplier;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.IntStream;
@@ -63,7 +65,33 @@ final class CommandLineTest {
     /** The output, the errors, and the exit code unless it is 0. */
     private static String run(List<String> words) {
         var out = new ByteArrayOutputStream();
-        var terminal = Terminal.plain(out, new PrintStream(out, true, UTF_8));
+        return run(words, Terminal.plain(out, new PrintStream(out, true, UTF_8)), out);
+    }
+
+    /** Runs a command on a terminal. The answer is computed when the command reads it. */
+    private static String answer(String command, Supplier<String> answer) {
+        var out = new ByteArrayOutputStream();
+        var plain = Terminal.plain(out, new PrintStream(out, true, UTF_8));
+        var in =
+                new FilterInputStream(InputStream.nullInputStream()) {
+                    private boolean isTyped;
+
+                    @Override
+                    public int read(byte[] bytes, int offset, int length) throws IOException {
+                        if (!isTyped) {
+                            in = new ByteArrayInputStream(answer.get().getBytes(UTF_8));
+                            isTyped = true;
+                        }
+                        return super.read(bytes, offset, length);
+                    }
+                };
+        return run(
+                List.of(command.split(" ", -1)),
+                new Terminal(in, plain.out(), plain.err(), 200, 0, false),
+                out);
+    }
+
+    private static String run(List<String> words, Terminal terminal, ByteArrayOutputStream out) {
         var variables =
                 Map.of(
                         "HEDGEROW_URL",
@@ -104,6 +132,40 @@ final class CommandLineTest {
             }
         }
         assertThat(wrong).isEmpty();
+    }
+
+    @Test
+    void mergeOnATerminalAsksAndBindsWhatItHasShown() {
+        script(
+                """
+                graph create asked %dir/towns.pg
+                branch create asked work
+                query asked@work `CREATE (:Town {code: 'SEEN'})`
+                review open asked work
+                """);
+        for (String refusal : List.of("n\n", "\n", "", "yikes\n")) {
+            assertThat(answer("review merge asked 1", () -> refusal))
+                    .startsWith("exit 1")
+                    .contains("SEEN", "Merge review 1 into main?", "Nothing was merged");
+        }
+
+        String overtaken =
+                answer(
+                        "review merge asked 1",
+                        () -> {
+                            script(
+                                    "query asked@work `CREATE (:Town {code: 'LATE'})`\nreview open asked work");
+                            return "y\n";
+                        });
+        assertThat(overtaken)
+                .startsWith("exit ")
+                .contains("has new commits")
+                .doesNotContain("LATE");
+
+        assertThat(answer("review merge asked 1", () -> "y\n"))
+                .contains("LATE", "Merged review 1")
+                .doesNotContain("--if-version");
+        assertThat(answer("review merge asked 1", () -> "y\n")).startsWith("exit ");
     }
 
     @Test
@@ -221,9 +283,9 @@ final class CommandLineTest {
                 """
                 review show week %rv => hedgerow (?<choose>review resolve \\S+ \\S+) '(?<side>\\S+=theirs)'
                 %choose %side => Stored 1 resolution
-                review show week %rv => (?<pin>\\w{12})  \\+ "The PIN.*"Daily." → "Slowly.*(?<seen>--if-from \\w+ --if-resolutions \\w+)
-                review leave-out week %rv %pin %seen --erase => erases a fact.*--if-from (?<rest>\\w+)
-                review merge week %rv --if-from %rest
+                review show week %rv => (?<pin>\\w{12})  \\+ "The PIN.*"Daily." → "Slowly.*(?<seen>--if-version \\S+)
+                review leave-out week %rv %pin %seen --erase => erases a fact.*--if-version (?<rest>\\S+)
+                review merge week %rv --if-version %rest
                 review show week %rv => admin merged it.*# Ben.*"In Rome."
                 """
                         .replace("%rv", review));
@@ -394,9 +456,9 @@ final class CommandLineTest {
                 branch create b work
                 query b@work `CREATE (:Town {code: 'B'})` => (?<work>co_\\w+)
                 review open b work --into stage => review (?<review>\\d+)
-                review show b %review => --if-into (?<target>\\w+)
-                review comment b %review --message so --if-into %target
-                review request-changes b %review --message again --if-from %work --if-into %target
+                review show b %review => --if-version (?<seen>\\w+[.]%work[.]co_\\w+)
+                review comment b %review --message so --if-version %seen
+                review request-changes b %review --message again --if-version %seen
                 review open b work --into stage --title Renamed --message Done => Updated review
                 review redact b %review 2
                 review show b %review --since-last-review => : Renamed.*redacted by.*> Done.*No row has changed
@@ -406,7 +468,10 @@ final class CommandLineTest {
                 review close b %review --message no
                 review list b --all => closed
                 review open b work => review (?<review>\\d+)
-                review merge b %review --if-from %work --message reviewed
+                review show b %review => --if-version (?<seen>(?<prefix>\\S+)\\w)
+                review merge b %review --if-version %prefix => exit .*must be the complete version
+                review merge b %review --if-version %work => exit .*must be the complete version
+                review merge b %review --if-version %seen --message reviewed
                 review undo b %review
                 stored-query add b put `CREATE (:Town {code: $code})` --mutation --parameter code=Z
                 stored-query run b put --defined-at main --message stored --max-rows 1 --timeout 30s --wait
@@ -513,13 +578,13 @@ final class CommandLineTest {
                 branch list desk => agent/a .*, or when merged
                 query desk@agent/a `CREATE (:Fact {text: 'bad', n: 1})-[:ABOUT]->(:Fact {text: 'good'})`
                 review open desk agent/a => review (?<rv>\\d+).*It waits for a person. Rows changed by it: 3
-                review show desk %rv => (?<bad>\\w+)  \\+ Fact "bad".*(?<good>\\w{12})  \\+ Fact "good".*--if-from (?<seen>\\w+)
+                review show desk %rv => (?<bad>\\w+)  \\+ Fact "bad".*(?<good>\\w{12})  \\+ Fact "good".*--if-version (?<seen>\\S+)
                 review changes desk %rv %bad => \\+ n: 1.*-ABOUT->
-                review comment desk %rv --change %bad --if-from %seen --message Why?
+                review comment desk %rv --change %bad --if-version %seen --message Why?
                 review changes desk %rv --label ABOUT => \\A[^~]*"bad"
-                review leave-out desk %rv %good --if-from %seen => exit .*-ABOUT->.*--with-dependents
-                review leave-out desk %rv %bad --if-from %seen --reason wrong => Left out 2 rows.*--if-from (?<rest>\\w+)
-                review merge desk %rv --if-from %rest
+                review leave-out desk %rv %good --if-version %seen => exit .*-ABOUT->.*--with-dependents
+                review leave-out desk %rv %bad --if-version %seen --reason wrong => Left out 2 rows.*--if-version (?<rest>\\S+)
+                review merge desk %rv --if-version %rest
                 review show desk %rv => left out 2 rows\\s+> wrong.*admin merged it as co_.*\\+ Fact "good"
                 rule merge desk main --off => \\ARULE[^\\n]*\\nlifetime
                 graph delete desk --yes
