@@ -2727,6 +2727,8 @@ export interface ReviewEffect {
     schema: SchemaChange[];
     /** How the merge changes what later imports or migrations do, one sentence for each change */
     datasets: string[];
+    /** Whether `datasets` has more than the routine of a release */
+    datasetWarning: boolean;
     /** Names of the graph's queries that run now, and would fail after the merge */
     brokenQueries: string[];
     /** The first 100 branches besides `from`, live or deleted, whose commits the merge brings */

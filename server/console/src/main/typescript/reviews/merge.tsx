@@ -105,7 +105,7 @@ function Gates({ effect, into, isCurrent }: { effect: ReviewEffect; into: string
                     {effect.changedChecks.join(", ")}
                 </Gate>
             )}
-            {effect.datasets.length > 0 && (
+            {effect.datasetWarning && (
                 <Gate tone="changed" icon={<CircleAlert />} title="The merge affects imports or migrations">
                     They are listed under “Changes”.
                 </Gate>

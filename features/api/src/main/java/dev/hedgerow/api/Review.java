@@ -229,6 +229,7 @@ public record Review(
      * @param schema how the merge changes the schema
      * @param datasets how the merge changes what later imports or migrations do, one sentence for
      *     each change
+     * @param datasetWarning whether {@code datasets} has more than the routine of a release
      * @param brokenQueries names of the graph's queries that run now, and would fail after the
      *     merge
      * @param otherBranches the first 100 branches besides {@code from}, live or deleted, whose
@@ -253,6 +254,7 @@ public record Review(
             Optional<String> objection,
             List<SchemaChange> schema,
             List<String> datasets,
+            boolean datasetWarning,
             List<String> brokenQueries,
             List<String> otherBranches,
             int otherBranchCount,

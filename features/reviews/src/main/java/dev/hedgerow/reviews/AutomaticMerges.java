@@ -251,7 +251,8 @@ public final class AutomaticMerges {
         require(effect.violations().isEmpty(), "It breaks a constraint");
         require(effect.schema().isEmpty(), "It changes the schema");
         require(
-                effect.datasets().stream().allMatch(Dataset.Consequence::isRoutine),
+                effect.datasets().stream()
+                        .allMatch(each -> each.weight() == Dataset.Consequence.Weight.VISIBLE),
                 "It changes what later imports or migrations do");
         require(
                 types.keySet().stream().noneMatch(Schema::isSystem),

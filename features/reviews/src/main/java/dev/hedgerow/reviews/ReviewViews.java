@@ -131,6 +131,8 @@ final class ReviewViews {
                         .map(Dataset.Consequence::sentence)
                         .map(ValueTexts::escaped)
                         .toList(),
+                effect.datasets().stream()
+                        .anyMatch(each -> each.weight() == Dataset.Consequence.Weight.WARNING),
                 effect.brokenQueries(),
                 others.stream().limit(BRANCHES_MAX).toList(),
                 others.size(),

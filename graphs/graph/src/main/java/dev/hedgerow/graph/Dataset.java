@@ -72,14 +72,23 @@ public record Dataset(String name, List<Table> tables) {
     /**
      * How a merge changes what later imports or migrations do.
      *
-     * @param isRoutine whether the baseline only changes as the visible rows do, and covers no
-     *     manual edit
+     * @param weight how much attention it needs
      */
-    public record Consequence(String sentence, boolean isRoutine, boolean isMigration)
+    public record Consequence(String sentence, Weight weight, boolean isMigration)
             implements HeapSize {
+        /** How much attention a change needs. */
+        public enum Weight {
+            /** The baseline changes only as the visible rows do, and covers no manual edit. */
+            VISIBLE,
+            /** The files have changed rows whose manual edits stay. No rule merges it. */
+            ROUTINE,
+            /** Later imports can delete rows or undo edits because of it. No rule merges it. */
+            WARNING
+        }
+
         /** A consequence for imports. */
-        public Consequence(String sentence, boolean isRoutine) {
-            this(sentence, isRoutine, false);
+        public Consequence(String sentence, Weight weight) {
+            this(sentence, weight, false);
         }
 
         @Override

@@ -38,7 +38,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.BiFunction;
-import java.util.function.Function;
+import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 import java.util.stream.StreamSupport;
 import org.jspecify.annotations.Nullable;
@@ -50,8 +50,9 @@ import org.jspecify.annotations.Nullable;
  * protected like a tag, is the <i>initial</i> baseline, and hidden rows store only later
  * differences. A hidden row without values is a tombstone for an initial row.
  *
- * <p>A hidden row names the schema version of its values, which are converted on read, like those
- * of a merge base.
+ * <p>A hidden row names the schema version of its values, which are converted on read. They skip
+ * the expressions of {@code @convert}, because they stand for cells of the files: cleaning a column
+ * is an edit.
  */
 public final class Baseline {
     // The properties of SystemTypes.BASELINE beside its key.
@@ -59,6 +60,9 @@ public final class Baseline {
     private static final int VERSION = 5;
     private static final int OWNED = 6;
     private static final int TABLE = 7;
+    private static final int ABSENT = 8;
+    private static final int OUTLIVES_REMOVAL = 9;
+    private static final int OVERRULED = 10;
 
     private static final TypeRowCodec CODEC = new TypeRowCodec(Schema.BASELINE);
     private static final int MOVED_ROW_BYTES = 400;
@@ -84,22 +88,50 @@ public final class Baseline {
      * @param table in an open graph, the table that has the row; empty in a typed one
      */
     @SuppressWarnings("ArrayRecordComponent")
-    public record Imported(byte[] key, byte[] values, boolean isOwned, String table) {
+    public record Imported(
+            byte[] key, byte[] values, boolean isOwned, String table, RowDecisions decisions) {
+        /** A row without decisions. */
+        public Imported(byte[] key, byte[] values, boolean isOwned, String table) {
+            this(key, values, isOwned, table, RowDecisions.NONE);
+        }
+
         public Imported with(byte[] otherKey, byte[] otherValues) {
-            return new Imported(otherKey, otherValues, isOwned, table);
+            return new Imported(otherKey, otherValues, isOwned, table, decisions);
+        }
+
+        public Imported with(RowDecisions others) {
+            return new Imported(key, values, isOwned, table, others);
+        }
+
+        public Imported owned() {
+            return new Imported(key, values, true, table, decisions);
         }
 
         /** The values of its hidden row. */
         public Map<Integer, Object> stored(RowMapper rows) {
-            return Map.of(
-                    VALUES,
-                    new Blob(values),
-                    VERSION,
-                    (long) rows.schema().version(),
-                    OWNED,
-                    isOwned,
-                    TABLE,
-                    table);
+            Map<Integer, Object> row =
+                    Map.of(
+                            VALUES,
+                            new Blob(values),
+                            VERSION,
+                            (long) rows.schema().version(),
+                            OWNED,
+                            isOwned,
+                            TABLE,
+                            table);
+            if (decisions.equals(RowDecisions.NONE)) {
+                return row;
+            }
+            var all = new HashMap<>(row);
+            all.putAll(
+                    Map.of(
+                            ABSENT,
+                            decisions.isAbsent(),
+                            OUTLIVES_REMOVAL,
+                            decisions.outlivesRemoval(),
+                            OVERRULED,
+                            decisions.overruled()));
+            return all;
         }
     }
 
@@ -135,21 +167,33 @@ public final class Baseline {
         return LoadedRow.ref(hidden.tuple().bytes(2));
     }
 
-    /** Edits the values in a hidden row, whatever their schema version. Empty if they stay. */
-    public static Optional<byte[]> edited(byte[] hidden, Function<byte[], Optional<byte[]>> edit) {
-        var row =
-                new HashMap<>(
-                        hidden.length == 0 ? Map.<Integer, Object>of() : CODEC.decode(hidden));
-        return Optional.ofNullable((Blob) row.get(VALUES))
-                .map(Blob::bytes)
-                .flatMap(edit)
-                .map(values -> {
-                    row.put(VALUES, new Blob(values));
-                    return CODEC.encode(row);
-                });
+    /**
+     * A hidden row without the values of some properties, whatever their schema version. Empty if
+     * it has none.
+     */
+    public static Optional<byte[]> without(byte[] hidden, Set<Integer> properties) {
+        Map<Integer, Object> old = CODEC.decode(hidden);
+        var row = new HashMap<>(old);
+        row.computeIfPresent(
+                VALUES,
+                (_, values) ->
+                        TypeRowCodec.without(((Blob) values).bytes(), properties)
+                                .<Object>map(Blob::new)
+                                .orElse(values));
+        row.computeIfPresent(OVERRULED, (_, _) -> decisions(old).without(properties).overruled());
+        return row.equals(old) ? Optional.empty() : Optional.of(CODEC.encode(row));
     }
 
-    /** The imported row; null if the files did not have it. */
+    private static RowDecisions decisions(Map<Integer, Object> hidden) {
+        return hidden.containsKey(ABSENT)
+                ? new RowDecisions(
+                        Objects.equals(hidden.get(ABSENT), true),
+                        Objects.equals(hidden.get(OUTLIVES_REMOVAL), true),
+                        OpenRow.names(hidden.get(OVERRULED)))
+                : RowDecisions.NONE;
+    }
+
+    /** The imported row, which can be absent now; null if the baseline lacks it. */
     public @Nullable Imported get(Ref ref) {
         byte[] key = LoadedRow.key(ref);
         if (!exists || moved.containsKey(key)) {
@@ -163,15 +207,29 @@ public final class Baseline {
                         .orElse(null));
     }
 
-    /** Whether the files had a row, or may have had it because the initial baseline is gone. */
+    /** Whether the files have a row, or may have it because the initial baseline is gone. */
     public boolean mayHave(Ref ref) {
+        return ifKept(
+                () ->
+                        Optional.ofNullable(get(ref))
+                                .filter(row -> !row.decisions().isAbsent())
+                                .isPresent(),
+                true);
+    }
+
+    /** The same as {@link #get}, but also empty if the initial baseline is gone. */
+    public Optional<Imported> find(Ref ref) {
+        return ifKept(() -> Optional.ofNullable(get(ref)), Optional.empty());
+    }
+
+    private static <T> T ifKept(Supplier<T> read, T otherwise) {
         try {
-            return get(ref) != null;
+            return read.get();
         } catch (HedgerowException e) {
             if (e.failure() != Failure.HISTORY_GONE) {
                 throw e;
             }
-            return true;
+            return otherwise;
         }
     }
 
@@ -200,7 +258,8 @@ public final class Baseline {
                         ? converter(version.intValue(), type).apply(values)
                         : BranchOverlay.TOMBSTONE,
                 Objects.equals(hidden.get(OWNED), true),
-                hidden.get(TABLE) instanceof String table ? table : "");
+                hidden.get(TABLE) instanceof String table ? table : "",
+                decisions(hidden));
     }
 
     /** Converts the keys and stored rows of the first import, in which each label had one table. */
@@ -255,7 +314,7 @@ public final class Baseline {
                     if (from == null || history.isReadableAs(old.schema(), to)) {
                         return UnaryOperator.identity();
                     }
-                    var converter = new RowConverter(history, version, from, to);
+                    var converter = RowConverter.casting(history, version, from, to);
                     return row -> {
                         Map<Integer, Object> values = converter.convert(old.of(from).decode(row));
                         values.values().removeIf(RowConverter.Failed.class::isInstance);
@@ -375,8 +434,10 @@ public final class Baseline {
             for (EdgeType type : exists ? rows.schema().edges() : List.<EdgeType>of()) {
                 join(
                         type,
-                        (key, _, stored) -> {
-                            if (stored == null && LoadedRow.ref(key) instanceof Ref.EdgeRef edge) {
+                        (key, imported, stored) -> {
+                            if (stored == null
+                                    && !Objects.requireNonNull(imported).decisions().isAbsent()
+                                    && LoadedRow.ref(key) instanceof Ref.EdgeRef edge) {
                                 for (Ref end :
                                         List.of(
                                                 rows.endOf(edge.type(), edge.from(), true),
@@ -432,7 +493,11 @@ public final class Baseline {
                         our.key(),
                         type.encode(RowParts.row(type, merged, type.decode(our.values()))),
                         isOwned,
-                        our.table())
+                        our.table(),
+                        our.decisions()
+                                .merge(
+                                        old == null ? RowDecisions.NONE : old.decisions(),
+                                        their.decisions()))
                 .stored(rows);
     }
 

@@ -3,6 +3,7 @@ package dev.hedgerow.graph.baseline;
 import dev.hedgerow.files.JsonTree;
 import dev.hedgerow.graph.Change;
 import dev.hedgerow.graph.Dataset;
+import dev.hedgerow.graph.Dataset.Consequence.Weight;
 import dev.hedgerow.graph.storage.BranchOverlay;
 import dev.hedgerow.graph.storage.GraphContext;
 import dev.hedgerow.graph.storage.Ref;
@@ -54,16 +55,31 @@ public final class DatasetChanges implements AutoCloseable {
         EDITED(
                 "replaces manual edits with imported values in %s. A later import changes these without a conflict"),
         RECORDED(
-                "records imported values that this merge does not write, for %s. A later import can overwrite the values that equal them, and keeps the others as manual edits");
+                "records imported values that this merge does not write, for %s. A later import can overwrite the values that equal them, and keeps the others as manual edits"),
+        OVERRULED("records new values of its files for %s, whose manual edits stay"),
+        ABSENT("remembers the manual edits of %s, which its files no longer have"),
+        RETURNED("has %s in its files again, and the manual edits stay");
 
         private final String sentence;
 
         Kind(String sentence) {
             this.sentence = sentence;
         }
+
+        Weight weight() {
+            return this == OVERRULED || this == ABSENT || this == RETURNED
+                    ? Weight.ROUTINE
+                    : Weight.WARNING;
+        }
     }
 
     private record Found(long rows, String example) {
+        String text() {
+            return rows == 1
+                    ? "the row " + example
+                    : "%,d rows, such as %s".formatted(rows, example);
+        }
+
         Found plus(Found other) {
             return new Found(
                     rows + other.rows,
@@ -141,6 +157,15 @@ public final class DatasetChanges implements AutoCloseable {
                                     ? Kind.DELETED
                                     : Kind.FORGOTTEN);
         }
+        if (now.decisions().isAbsent()) {
+            return Optional.of(
+                    old != null
+                                    && (now.decisions().outlivesRemoval()
+                                            || !baseline.parts(ref, old)
+                                                    .equals(RowParts.of(rows.of(ref), row.ours())))
+                            ? Kind.ABSENT
+                            : Kind.FORGOTTEN);
+        }
         boolean isInserted = row.base() == null && row.ours() == null && row.theirs() != null;
         boolean wasOwned = old != null && old.isOwned();
         boolean hasOtherTable = old != null && !old.table().equals(now.table());
@@ -150,21 +175,48 @@ public final class DatasetChanges implements AutoCloseable {
         if (!now.isOwned() && (wasOwned || isInserted)) {
             return Optional.of(Kind.FORGOTTEN);
         }
+        return ofValues(ref, baseline, old, now, row);
+    }
+
+    /** The kind for a row that the files have, and whose owner is no surprise. */
+    private Optional<Kind> ofValues(
+            Ref ref,
+            Baseline baseline,
+            Baseline.@Nullable Imported old,
+            Baseline.Imported now,
+            Visible row) {
         TypeRowCodec type = rows.of(ref);
+        Map<?, Object> known = baseline.parts(ref, old);
         Map<?, Object> recorded = baseline.parts(ref, now);
+        Map<?, Object> ours = RowParts.of(type, row.ours());
         Map<?, Object> theirs = RowParts.of(type, row.theirs());
         Set<Object> written = RowParts.differing(RowParts.of(type, row.base()), theirs);
-        written.retainAll(RowParts.differing(RowParts.of(type, row.ours()), theirs));
+        written.retainAll(RowParts.differing(ours, theirs));
         written.removeAll(RowParts.differing(recorded, theirs));
-        boolean isShown =
-                (isInserted || (old != null && wasOwned == now.isOwned()))
-                        && written.containsAll(
-                                RowParts.differing(baseline.parts(ref, old), recorded));
-        Set<Object> edited =
-                RowParts.differing(baseline.parts(ref, old), RowParts.of(type, row.ours()));
-        return isShown
-                ? Optional.of(Kind.EDITED).filter(_ -> !Collections.disjoint(written, edited))
-                : Optional.of(Kind.RECORDED);
+        Set<Object> unwritten = RowParts.differing(known, recorded);
+        unwritten.removeAll(written);
+        Set<Object> edited = RowParts.differing(known, ours);
+        boolean isKnown =
+                old == null
+                        ? row.base() == null && row.ours() == null && row.theirs() != null
+                        : old.isOwned() == now.isOwned();
+        // An edit stays one if it differed from the baseline, and still does.
+        boolean staysEdited =
+                (row.ours() == null && row.theirs() == null)
+                        || (edited.containsAll(unwritten)
+                                && RowParts.differing(recorded, ours).containsAll(unwritten));
+        if (!isKnown || (!unwritten.isEmpty() && (old == null || !staysEdited))) {
+            return Optional.of(Kind.RECORDED);
+        }
+        if (!Collections.disjoint(written, edited)) {
+            return Optional.of(Kind.EDITED);
+        }
+        RowDecisions earlier = old == null ? RowDecisions.NONE : old.decisions();
+        if (earlier.isAbsent()) {
+            return Optional.of(Kind.RETURNED);
+        }
+        return Optional.of(Kind.OVERRULED)
+                .filter(_ -> !unwritten.isEmpty() || now.decisions().exceeds(earlier));
     }
 
     private String describe(Ref.NodeRef hidden, Change change) {
@@ -279,35 +331,29 @@ public final class DatasetChanges implements AutoCloseable {
 
     /** One sentence for each change, in a fixed order. */
     public List<Dataset.Consequence> consequences() {
-        var sentences = new ArrayList<String>();
+        var all = new ArrayList<Dataset.Consequence>();
         found.forEach((dataset, kinds) ->
                 kinds.forEach((kind, each) ->
-                        sentences.add(
-                                "Dataset '%s' %s."
-                                        .formatted(
-                                                dataset,
-                                                kind.sentence.formatted(
-                                                        each.rows() == 1
-                                                                ? "the row " + each.example()
-                                                                : "%,d rows, such as %s"
-                                                                        .formatted(
-                                                                                each.rows(),
-                                                                                each
-                                                                                        .example()))))));
-        sentences.addAll(mappings);
+                        all.add(
+                                new Dataset.Consequence(
+                                        "Dataset '%s' %s."
+                                                .formatted(
+                                                        dataset,
+                                                        kind.sentence.formatted(each.text())),
+                                        kind.weight()))));
+        var sentences = new ArrayList<>(mappings);
         if (tables > TABLES_LISTED) {
             sentences.add(
                     "%,d more mappings change, which can make a later sync delete rows: compare 'hedgerow graph dataset list' of both branches."
                             .formatted(tables - mappings.size()));
         }
-        var all = new ArrayList<Dataset.Consequence>();
-        sentences.forEach(each -> all.add(new Dataset.Consequence(each, false)));
+        sentences.forEach(each -> all.add(new Dataset.Consequence(each, Weight.WARNING)));
         routine.forEach((dataset, count) ->
                 all.add(
                         new Dataset.Consequence(
                                 "Dataset '%s' records %,d changed %s as imported, so its later imports can change or delete them."
                                         .formatted(dataset, count, count == 1 ? "row" : "rows"),
-                                true)));
+                                Weight.VISIBLE)));
         return all;
     }
 

@@ -110,7 +110,14 @@ public final class Datasets implements AutoCloseable {
                 baseline(dataset)
                         .join(
                                 type.type(),
-                                (key, imported, stored) -> {
+                                (key, known, stored) -> {
+                                    Baseline.Imported imported =
+                                            known == null || known.decisions().isAbsent()
+                                                    ? null
+                                                    : known;
+                                    if (imported == null && stored == null) {
+                                        return;
+                                    }
                                     var parts = new LinkedHashMap<Object, Object>();
                                     if (stored != null
                                             && (imported == null

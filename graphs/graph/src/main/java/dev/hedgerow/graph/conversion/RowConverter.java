@@ -13,6 +13,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Supplier;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
@@ -48,7 +49,8 @@ public final class RowConverter {
     private record Input(EntityType owner, Property property) {}
 
     /** The version of the type that rows have. */
-    private record Origin(SchemaHistory history, int version, EntityType type) {}
+    private record Origin(
+            SchemaHistory history, int version, EntityType type, boolean prefersCasts) {}
 
     /**
      * @param version of the schema that has {@code from}
@@ -65,8 +67,20 @@ public final class RowConverter {
             EntityType from,
             EntityType to,
             List<Property> wanted) {
-        var origin = new Origin(history, version, from);
+        this(new Origin(history, version, from, false), to, wanted);
+    }
+
+    private RowConverter(Origin origin, EntityType to, List<Property> wanted) {
         wanted.forEach(each -> sources.put(each.number(), source(origin, to, each)));
+    }
+
+    /**
+     * A converter that runs the expression of a converted property only for values that cannot be
+     * cast.
+     */
+    public static RowConverter casting(
+            SchemaHistory history, int version, EntityType from, EntityType to) {
+        return new RowConverter(new Origin(history, version, from, true), to, to.properties());
     }
 
     /** The values by number in the other version, without nulls. Some can be {@link Failed}. */
@@ -108,7 +122,9 @@ public final class RowConverter {
             var other = new RowConverter(history, version, type, input.owner(), List.of());
             Source source =
                     other.input(
-                            new Origin(history, version, type), input.owner(), input.property());
+                            new Origin(history, version, type, false),
+                            input.owner(),
+                            input.property());
             if (!other.inputs.isEmpty() || source.of(Map.of()) != null) {
                 return Optional.of(input.property());
             }
@@ -144,16 +160,32 @@ public final class RowConverter {
         if (earlier.isEmpty()) {
             return _ -> null;
         }
-        return conversion
-                .expression()
-                .map(text -> computed(origin, earlier.get(), text, property, conversion.replaces()))
-                .orElseGet(() ->
+        Supplier<Source> cast =
+                () ->
                         cast(
                                 input(
                                         origin,
                                         earlier.get(),
                                         earlier.get().shape().property(conversion.replaces())),
-                                property));
+                                property);
+        if (conversion.expression().isEmpty()) {
+            return cast.get();
+        }
+        Source computed =
+                computed(
+                        origin,
+                        earlier.get(),
+                        conversion.expression().get(),
+                        property,
+                        conversion.replaces());
+        if (!origin.prefersCasts() || conversion.replaces() == 0) {
+            return computed;
+        }
+        Source plain = cast.get();
+        return row -> {
+            Object value = plain.of(row);
+            return value instanceof Failed ? computed.of(row) : value;
+        };
     }
 
     private Source input(Origin origin, EntityType owner, Property property) {

@@ -12,7 +12,7 @@ import dev.hedgerow.graph.MergeRequest.Resolution;
 import dev.hedgerow.graph.baseline.Baseline;
 import dev.hedgerow.graph.baseline.Datasets;
 import dev.hedgerow.graph.baseline.PlannedRows;
-import dev.hedgerow.graph.load.JoinedRows;
+import dev.hedgerow.graph.baseline.RowDecisions;
 import dev.hedgerow.graph.load.LoadedRow;
 import dev.hedgerow.graph.load.LoadedType;
 import dev.hedgerow.graph.load.LoadedTypes;
@@ -25,8 +25,6 @@ import dev.hedgerow.graph.storage.BranchOverlay;
 import dev.hedgerow.graph.storage.Ref;
 import dev.hedgerow.graph.storage.RowMapper;
 import dev.hedgerow.graph.storage.Sizes;
-import dev.hedgerow.graph.storage.TypeRowCodec;
-import dev.hedgerow.kernel.Ids;
 import dev.hedgerow.kernel.MemoryReservation;
 import dev.hedgerow.schema.EdgeType;
 import dev.hedgerow.schema.NodeType;
@@ -34,6 +32,7 @@ import dev.hedgerow.schema.OpenRow;
 import dev.hedgerow.schema.Schema;
 import dev.hedgerow.store.ExternalSorter;
 import dev.hedgerow.store.Tuple;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collections;
 import java.util.HashMap;
@@ -58,7 +57,7 @@ import org.jspecify.annotations.Nullable;
  * order. All nodes are decided before the first relationship, whose fate depends on its ends.
  *
  * <p>The baseline always advances to the files, whichever side wins. So a decision holds until the
- * files change that value again.
+ * files have a value that nobody has overruled yet: see {@link RowDecisions}.
  */
 final class ImportMerge implements AutoCloseable {
     private static final int KEY_BYTES = 150;
@@ -69,18 +68,19 @@ final class ImportMerge implements AutoCloseable {
     private final BranchOverlay branch;
     private final RowMapper rows;
     private final Baseline baseline;
-    private final List<Baseline> others;
+    private final ImportWrites writes;
     private final FileRows files;
     private final PlannedRows out;
     private final SourceLocations locations;
     private final ImportConflicts conflicts;
-    private final String incarnation;
+
     private final boolean hasReferences;
     private final int progressRows;
     private final Map<Integer, LoadedType> types = new LinkedHashMap<>();
     private final Map<Integer, String> typedTables = new HashMap<>();
+    private final Map<Integer, ConvertedKeys> convertedKeys = new HashMap<>();
     private final MemoryReservation memory = new MemoryReservation();
-    private final Counts.Tally counts = new Counts.Tally();
+
     private final Counts.Tally withdrawn = new Counts.Tally();
     private final MovedRelationships moved;
 
@@ -92,20 +92,6 @@ final class ImportMerge implements AutoCloseable {
 
     /** The nodes that the files and the graph disagree about. */
     private final Map<Ref, Fate> fates = new HashMap<>();
-
-    private long keptEdits;
-    private long overwrittenEdits;
-
-    private enum Fate {
-        /** A user has deleted it. */
-        DELETED,
-        /** A user has deleted it, and it returns for a relationship. */
-        NEEDED,
-        /** A user has deleted it, and it returns with its relationships. */
-        RESTORED,
-        /** The files have removed it, and it stays with its relationships. */
-        KEPT
-    }
 
     ImportMerge(
             ImportRequest request,
@@ -121,15 +107,8 @@ final class ImportMerge implements AutoCloseable {
         this.out = out;
         branch = datasets.state;
         rows = datasets.rows;
-        String name = request.files().after().name();
-        baseline = datasets.baseline(name);
-        others =
-                datasets.list().stream()
-                        .map(Dataset::name)
-                        .filter(each -> !each.equals(name))
-                        .map(datasets::baseline)
-                        .toList();
-        incarnation = OpenRow.newIncarnation(new Ids(datasets.context.environment()));
+        baseline = datasets.baseline(request.files().after().name());
+        writes = new ImportWrites(request, datasets, files.violations(), locations, out);
         hasReferences =
                 request.files().tables().values().stream()
                         .anyMatch(table -> table.kind().isReference());
@@ -137,6 +116,8 @@ final class ImportMerge implements AutoCloseable {
             if (!Schema.isSystem(type.type().name())) {
                 types.put(type.type().number(), type);
                 typedTables.put(type.type().number(), Dataset.nameOf(type.type()));
+                ConvertedKeys.of(datasets.context.history(), type.type())
+                        .ifPresent(keys -> convertedKeys.put(type.type().number(), keys));
             }
         }
         LoadRequest.Limits limits = datasets.context.loads();
@@ -181,15 +162,15 @@ final class ImportMerge implements AutoCloseable {
     }
 
     Counts counts() {
-        return counts.counts().minus(withdrawn.counts());
+        return writes.counts.counts().minus(withdrawn.counts());
     }
 
     long keptEdits() {
-        return keptEdits;
+        return writes.keptEdits;
     }
 
     long overwrittenEdits() {
-        return overwrittenEdits;
+        return writes.overwrittenEdits;
     }
 
     private void join(
@@ -269,10 +250,16 @@ final class ImportMerge implements AutoCloseable {
         fates.put(node, fate);
     }
 
+    private void rememberAbsent(MergedRow node, boolean isKept) {
+        remember(node.ref(), !node.isInGraph() ? Fate.DELETED : isKept ? Fate.KEPT : Fate.RELEASED);
+    }
+
     private void mergeNode(MergedRow row) {
         ImportRequest.Table table = table(row);
         if (!row.isInFiles()) {
-            if (table != null && request.files().syncs()) {
+            if (row.isAbsent()) {
+                rememberAbsent(row, row.decisions().outlivesRemoval());
+            } else if (table != null && request.files().syncs()) {
                 removeNode(row, table);
             } else if (!row.isInGraph()) {
                 remember(row.ref(), Fate.DELETED);
@@ -298,7 +285,7 @@ final class ImportMerge implements AutoCloseable {
         } else if (!isSettled(row)) {
             Map<Integer, Object> theirs = row.theirs();
             Map<Integer, Object> result = merged(row, theirs);
-            advance(row, theirs, result);
+            writes.advance(row, theirs, result);
             if (!row.isInGraph() && row.imported != null) {
                 remember(row.ref(), result == null ? Fate.DELETED : Fate.RESTORED);
             }
@@ -310,6 +297,17 @@ final class ImportMerge implements AutoCloseable {
     }
 
     private @Nullable Map<Integer, Object> merged(MergedRow row, Map<Integer, Object> theirs) {
+        ConvertedKeys keys = convertedKeys.get(row.type.type().number());
+        if (keys != null && row.imported == null && !row.isInGraph() && !request.overwrites()) {
+            keys.of(row.ref(), theirs)
+                    .filter(baseline::mayHave)
+                    .ifPresent(ref ->
+                            refuse(
+                                    row,
+                                    "has the key from before a @convert, which made it "
+                                            + rows.key(ref),
+                                    "convert the keys of the files in the same way"));
+        }
         if (theirs.equals(row.base())) {
             return !request.overwrites()
                     ? row.ours()
@@ -320,7 +318,11 @@ final class ImportMerge implements AutoCloseable {
         if (request.overwrites()) {
             return isReplaced || !row.isInGraph() ? theirs : row.onto(row.ours());
         }
-        return conflicts.merge(row.ref(), base, row.widened(row.ours(), theirs), theirs);
+        return conflicts.merge(
+                row.ref(),
+                row.widened(row.decidedBase(theirs), theirs),
+                row.widened(row.ours(), theirs),
+                theirs);
     }
 
     /** Whether a changed row of the files is the known entity. Otherwise, it may be rejected. */
@@ -341,74 +343,29 @@ final class ImportMerge implements AutoCloseable {
         return identity != Identity.POSITION;
     }
 
-    /** Writes the result for a row of the files, and its new baseline. */
-    private void advance(
-            MergedRow row, Map<Integer, Object> theirs, @Nullable Map<Integer, Object> result) {
-        write(row, result);
-        if (result == null || !(result.equals(theirs) || result.equals(row.onto(result)))) {
-            keptEdits++;
-        }
-        boolean isOwned =
-                row.isOwned() || request.overwrites() || (!row.isInGraph() && result != null);
-        if (row.imported == null
-                || isOwned != row.isOwned()
-                || !theirs.equals(row.base())
-                || !row.table().equals(row.imported.table())) {
-            byte[] values =
-                    row.type
-                            .rows()
-                            .encode(
-                                    row.withIdentity(
-                                            theirs, identity -> OpenRow.incarnated(identity, "")));
-            baseline.put(new Baseline.Imported(row.key, values, isOwned, row.table()), out);
-        }
-    }
-
-    /** Writes the result for a row that the files no longer have. */
-    private void forget(MergedRow row, @Nullable Map<Integer, Object> result) {
-        write(row, result);
-        if (row.imported != null) {
-            baseline.remove(row.ref(), out);
-        }
-    }
-
-    private void write(MergedRow row, @Nullable Map<Integer, Object> result) {
-        if (Objects.equals(result, row.ours())) {
-            return;
-        }
-        overwrittenEdits += row.losesEditTo(result) ? 1 : 0;
-        TypeRowCodec type = row.type.rows();
-        Map<Integer, Object> shown = Objects.requireNonNull(result == null ? row.ours() : result);
-        counts.add(
-                row.countedAs(shown),
-                result == null
-                        ? Change.Kind.DELETED
-                        : row.isInGraph() ? Change.Kind.UPDATED : Change.Kind.INSERTED);
-        if (result == null) {
-            out.set(row.key, null, row.location());
-            return;
-        }
-        Map<Integer, Object> values =
-                row.isInGraph()
-                        ? result
-                        : row.withIdentity(
-                                row.completed(result),
-                                identity -> OpenRow.incarnated(identity, incarnation));
-        byte[] encoded =
-                JoinedRows.encode(
-                        type, values, () -> locations.decode(row.location()), files.violations());
-        out.set(row.key, encoded, row.location());
-    }
-
-    private boolean mayDelete(MergedRow row) {
-        return row.isOwned() && mayReplace(row);
-    }
-
     /**
-     * A reference is a value of its row, so it changes regardless of who created the relationship.
+     * Writes the result for a row that the files no longer have. An edit that stays is remembered,
+     * unless the row's number was its key: another row can get that.
+     *
+     * @param isDecided whether somebody has resolved its removal
      */
-    private boolean mayReplace(MergedRow row) {
-        return row.isInGraph() && others.stream().noneMatch(each -> each.mayHave(row.ref()));
+    private void remove(MergedRow row, @Nullable Map<Integer, Object> result, boolean isDecided) {
+        ImportRequest.Table table = table(row);
+        if ((isDecided || row.isEdited())
+                && Objects.equals(result, row.ours())
+                && table != null
+                && table.identity() != Identity.POSITION) {
+            writes.retain(row, isDecided);
+            if (row.ref() instanceof Ref.NodeRef) {
+                rememberAbsent(row, isDecided || row.decisions().outlivesRemoval());
+            }
+        } else {
+            writes.forget(row, result);
+        }
+    }
+
+    private boolean outlivesRemoval(MergedRow row) {
+        return row.decisions().outlivesRemoval() && !request.overwrites();
     }
 
     private boolean isReference(MergedRow row) {
@@ -417,8 +374,8 @@ final class ImportMerge implements AutoCloseable {
     }
 
     private void removeNode(MergedRow row, ImportRequest.Table table) {
-        if (!mayDelete(row)) {
-            forget(row, row.ours());
+        if (!writes.mayDelete(row)) {
+            remove(row, row.ours(), false);
             return;
         }
         var node = (Ref.NodeRef) row.ref();
@@ -433,25 +390,32 @@ final class ImportMerge implements AutoCloseable {
                 rows.edges(branch, node)
                         .map(this::read)
                         .filter(each ->
-                                !(isReference(each) ? mayReplace(each) : mayDelete(each))
+                                !(isReference(each)
+                                                ? writes.mayReplace(each)
+                                                : writes.mayDelete(each))
                                         || !Objects.equals(each.base(), each.ours()))
                         .findFirst();
+        boolean isDisputed = foreign.isPresent() || row.isEdited();
         Map<Integer, Object> result =
-                foreign.isEmpty()
-                        ? conflicts.merge(node, row.base(), row.ours(), null)
-                        : conflicts.choose(
-                                node,
-                                row.base(),
-                                row.ours(),
-                                null,
-                                "it was removed from the files, and its relationship %s was added or changed in the graph"
-                                        .formatted(caption(foreign.get())));
-        forget(row, result);
+                isDisputed && outlivesRemoval(row)
+                        ? row.ours()
+                        : foreign.isEmpty()
+                                ? conflicts.merge(node, row.base(), row.ours(), null)
+                                : conflicts.choose(
+                                        node,
+                                        row.base(),
+                                        row.ours(),
+                                        null,
+                                        "it was removed from the files, and its relationship %s was added or changed in the graph"
+                                                .formatted(caption(foreign.get())));
+        remove(row, result, isDisputed);
         if (result == null) {
             rows.edges(branch, node).forEach(edge -> orphans.add(LoadedRow.key(edge), NEW));
         } else {
-            keptEdits++;
-            remember(node, Fate.KEPT);
+            writes.keptEdits++;
+        }
+        if (isDisputed) {
+            remember(node, result == null ? Fate.DISCARDED : Fate.KEPT);
         }
     }
 
@@ -481,15 +445,22 @@ final class ImportMerge implements AutoCloseable {
         if (isReplaced) {
             var _ = checkSameEntity(row);
         }
-        // A node that outlives its row keeps its references, like its other values.
+        // A node that outlives its row keeps its relationships, like its other values. Their
+        // baselines stay for its return, as do those of the references of any remembered node.
+        if (!isReplaced
+                && ((row.isInGraph() && hasEnd(row, Fate.KEPT))
+                        || (isReference(row) && fates.containsKey(ends(row).getFirst())))) {
+            return;
+        }
         boolean stays =
-                isReplaced
-                        ? !mayReplace(row)
-                        : isReference(row) || !mayDelete(row) || hasEnd(row, Fate.KEPT);
+                isReplaced ? !writes.mayReplace(row) : isReference(row) || !writes.mayDelete(row);
+        boolean isDisputed = !stays && row.isEdited();
         Map<Integer, Object> result =
-                stays ? row.ours() : conflicts.merge(row.ref(), row.base(), row.ours(), null);
-        keptEdits += !stays && result != null ? 1 : 0;
-        forget(row, result);
+                stays || (isDisputed && outlivesRemoval(row))
+                        ? row.ours()
+                        : conflicts.merge(row.ref(), row.base(), row.ours(), null);
+        writes.keptEdits += !stays && result != null ? 1 : 0;
+        remove(row, result, isDisputed);
     }
 
     /**
@@ -506,6 +477,10 @@ final class ImportMerge implements AutoCloseable {
         Map<Integer, Object> base = Objects.requireNonNull(from.base());
         if (base.equals(from.ours()) || to.isInGraph() || lacksEnd(to)) {
             removeRelationship(from, true);
+            if (!from.isInGraph()) {
+                // It has moved, so no deletion must wait for its return.
+                writes.forget(from, null);
+            }
             return;
         }
         var _ = checkSameEntity(from);
@@ -519,11 +494,13 @@ final class ImportMerge implements AutoCloseable {
                                 base,
                                 "the files change its endpoints, and it was %s in the graph"
                                         .formatted(from.isInGraph() ? "changed" : "deleted")));
-        forget(from, stays ? from.ours() : null);
-        if (stays) {
+        if (!stays) {
+            writes.forget(from, null);
+        } else {
+            remove(from, from.ours(), false);
             out.cancel(to.ref());
             withdrawn.add(from.countedAs(base), Change.Kind.INSERTED);
-            keptEdits++;
+            writes.keptEdits++;
         }
     }
 
@@ -550,17 +527,15 @@ final class ImportMerge implements AutoCloseable {
             for (Ref end : ends(row)) {
                 if (fates.replace(end, Fate.DELETED, Fate.NEEDED)) {
                     MergedRow node = read(end);
-                    write(node, node.base());
+                    writes.write(node, node.base());
                     Baseline.Imported old = Objects.requireNonNull(node.imported);
-                    if (!old.isOwned()) {
-                        baseline.put(
-                                new Baseline.Imported(old.key(), old.values(), true, old.table()),
-                                out);
+                    if (!old.isOwned() || !old.decisions().equals(RowDecisions.NONE)) {
+                        baseline.put(old.owned().with(RowDecisions.NONE), out);
                     }
                 }
             }
         }
-        advance(row, theirs, result);
+        writes.advance(row, theirs, result);
         return result != null;
     }
 
@@ -603,6 +578,11 @@ final class ImportMerge implements AutoCloseable {
         /** The tables whose reference for the current source is in both the files and the graph. */
         private final Set<String> agreed = new HashSet<>();
 
+        /**
+         * The single references of the current source that both the files and the graph gave up.
+         */
+        private final List<MergedRow> absent = new ArrayList<>();
+
         private byte[] source = {};
         private Tuple lastMissing = Tuple.of();
         private @Nullable MergedRow lastAdded;
@@ -613,13 +593,19 @@ final class ImportMerge implements AutoCloseable {
         }
 
         void merge(MergedRow row) {
-            if (row.isOrphan) {
+            if (row.isOrphan || (!row.isInFiles() && hasEnd(row, Fate.DISCARDED))) {
                 removeOrphan(row);
                 return;
             }
             ImportRequest.Table table = table(row);
             boolean syncs = table != null && request.files().syncs();
             Kind kind = table == null ? Kind.ROWS : table.kind();
+            if (row.isAbsent() && !row.isInFiles()) {
+                if (kind == Kind.REFERENCE && !row.isInGraph() && enterSource(row)) {
+                    absent.add(row);
+                }
+                return;
+            }
             if (table != null && kind == Kind.MOVABLE) {
                 moved.add(tableName(row), row.ownKey(table.key()), row);
             }
@@ -636,17 +622,15 @@ final class ImportMerge implements AutoCloseable {
                                 && isReplaced
                                 && Objects.requireNonNull(inFiles.peek()).value().length > 0
                                 && !row.isInGraph();
-                if (!canClash || added.putIfAbsent(tableName(row), row) != null) {
-                    var _ = mergeRelationship(row);
-                }
-                if (isReplaced && row.isInGraph()) {
+                boolean isDeferred = canClash && added.putIfAbsent(tableName(row), row) == null;
+                if (!isDeferred && mergeRelationship(row) && isReplaced) {
                     agreed.add(tableName(row));
                 }
             } else if (isReplaced || (syncs && kind != Kind.MOVABLE)) {
                 removed.put(isReplaced ? tableName(row) : "", row);
                 removeRelationship(row, isReplaced);
             } else if (!syncs && returnsWithEnd(row)) {
-                write(row, row.base());
+                writes.write(row, row.base());
             }
         }
 
@@ -663,10 +647,10 @@ final class ImportMerge implements AutoCloseable {
             if (row.isInFiles()) {
                 refuse(row, "refers to a node that the sync deletes", "add that node to the files");
             }
-            if (isReference(row) && enterSource(row)) {
+            if (isReference(row) && !row.isAbsent() && enterSource(row)) {
                 removed.put(tableName(row), row);
             }
-            forget(row, null);
+            writes.forget(row, null);
         }
 
         /**
@@ -675,10 +659,20 @@ final class ImportMerge implements AutoCloseable {
         void endSource() {
             added.forEach((table, row) -> setReference(removed.remove(table), row));
             removed.forEach((table, old) -> {
-                if (!table.isEmpty() && !old.isInGraph() && !agreed.contains(table)) {
-                    clearReference(old);
+                if (!table.isEmpty()
+                        && !old.isInGraph()
+                        && Objects.requireNonNull(table(old)).kind() == Kind.REFERENCE) {
+                    if (agreed.contains(table)) {
+                        writes.forget(old, null);
+                    } else {
+                        clearReference(old);
+                    }
                 }
             });
+            absent.stream()
+                    .filter(row -> agreed.contains(tableName(row)))
+                    .forEach(row -> writes.forget(row, null));
+            absent.clear();
             added.clear();
             removed.clear();
             agreed.clear();
@@ -686,15 +680,26 @@ final class ImportMerge implements AutoCloseable {
 
         private void setReference(@Nullable MergedRow old, MergedRow row) {
             // Beside the imported relationship, another one is an addition and no move.
-            boolean isIntact = old != null && mayReplace(old);
+            boolean isIntact = old != null && writes.mayReplace(old);
             MergedRow rival = isIntact ? null : rivals(row).findFirst().orElse(null);
             boolean isDeleted = old != null && !old.isInGraph() && !hasEnd(old, Fate.RESTORED);
             if (row.imported == null
                     && (rival != null || isDeleted)
                     && !filesWin(old, rival, row)) {
-                advance(row, row.theirs(), null);
-            } else if (mergeRelationship(row) && rival != null) {
-                rivals(row).forEach(each -> write(each, null));
+                writes.advance(row, row.theirs(), null);
+            } else if (mergeRelationship(isIntact && row.isAbsent() ? row.asNew() : row)) {
+                if (rival != null) {
+                    rivals(row).forEach(each -> writes.write(each, null));
+                }
+                follow(old, row);
+            }
+        }
+
+        /** The graph has the reference of the files again, which ends the decisions about it. */
+        private void follow(@Nullable MergedRow old, MergedRow row) {
+            agreed.add(tableName(row));
+            if (old != null && !old.isInGraph()) {
+                writes.forget(old, null);
             }
         }
 
@@ -702,14 +707,21 @@ final class ImportMerge implements AutoCloseable {
         private void clearReference(MergedRow old) {
             MergedRow rival = rivals(old).findFirst().orElse(null);
             if (rival == null
-                    || Objects.requireNonNull(table(old)).kind() != Kind.REFERENCE
-                    || rivals(old).anyMatch(each -> each.imported != null)) {
+                    || rivals(old).anyMatch(each -> each.imported != null && !each.isAbsent())) {
                 return;
             }
-            if (filesWin(old, rival, null)) {
-                rivals(old).forEach(each -> write(each, null));
+            boolean isDecided =
+                    Stream.concat(
+                                    Stream.of(old),
+                                    absent.stream()
+                                            .filter(each -> tableName(each).equals(tableName(old))))
+                            .anyMatch(ImportMerge.this::outlivesRemoval);
+            if (!isDecided && filesWin(old, rival, null)) {
+                rivals(old).forEach(each -> writes.write(each, null));
+                follow(old, old);
             } else {
-                keptEdits++;
+                writes.keptEdits++;
+                remove(old, null, true);
             }
         }
 
@@ -726,9 +738,9 @@ final class ImportMerge implements AutoCloseable {
             if (choice instanceof Resolution.Base) {
                 rivals(any)
                         .filter(each -> old == null || !each.ref().equals(old.ref()))
-                        .forEach(each -> write(each, null));
+                        .forEach(each -> writes.write(each, null));
                 if (old != null) {
-                    write(old, old.base());
+                    writes.write(old, old.base());
                 }
             }
             return choice instanceof Resolution.Theirs;
@@ -760,21 +772,15 @@ final class ImportMerge implements AutoCloseable {
             if (row.isInFiles()) {
                 lastAdded = row;
             } else {
-                lastMissing = parallels(row);
+                lastMissing = row.parallels();
             }
-            if (lastAdded != null && lastMissing.equals(parallels(lastAdded))) {
+            if (lastAdded != null && lastMissing.equals(lastAdded.parallels())) {
                 refuse(
                         lastAdded,
                         "is ambiguous: it could be new or changed, because the files omit an earlier relationship with the same endpoints",
                         "name their key (--by TYPE=PROPERTY, or @key in a schema), or replace them with --sync");
                 lastAdded = null;
             }
-        }
-
-        /** The key without the id. */
-        private static Tuple parallels(MergedRow row) {
-            Tuple key = row.ref().tuple();
-            return Tuple.ofAll(key.elements().subList(0, key.size() - 1));
         }
     }
 

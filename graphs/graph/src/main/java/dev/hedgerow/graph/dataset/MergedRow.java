@@ -3,6 +3,7 @@ package dev.hedgerow.graph.dataset;
 import dev.hedgerow.graph.Dataset;
 import dev.hedgerow.graph.baseline.Baseline;
 import dev.hedgerow.graph.baseline.PlannedRows;
+import dev.hedgerow.graph.baseline.RowDecisions;
 import dev.hedgerow.graph.baseline.RowParts;
 import dev.hedgerow.graph.load.JoinedRows;
 import dev.hedgerow.graph.load.LoadedRow;
@@ -22,6 +23,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
@@ -76,6 +78,27 @@ final class MergedRow {
         return imported != null && imported.isOwned();
     }
 
+    /** The same row, as if no release had had it. */
+    MergedRow asNew() {
+        var row = new MergedRow(type, key, null, Optional.empty());
+        row.files.addAll(files);
+        return row;
+    }
+
+    RowDecisions decisions() {
+        return imported == null ? RowDecisions.NONE : imported.decisions();
+    }
+
+    /** Whether an earlier release has removed it. */
+    boolean isAbsent() {
+        return decisions().isAbsent();
+    }
+
+    /** Whether a user has changed or deleted the imported row. */
+    boolean isEdited() {
+        return imported != null && !Objects.equals(base(), ours());
+    }
+
     private boolean isUnedited() {
         return stored != null
                 && imported != null
@@ -85,6 +108,7 @@ final class MergedRow {
     /** Whether all three versions are surely equal, as they are for most rows. */
     boolean isUnchanged() {
         return imported != null
+                && !isAbsent()
                 && files.size() == 1
                 && isUnedited()
                 && files.getFirst().table().equals(imported.table())
@@ -175,6 +199,52 @@ final class MergedRow {
         return RowParts.of(type.rows(), row);
     }
 
+    /** The base in which the files' return to a value that an edit has overruled is no change. */
+    @Nullable Map<Integer, Object> decidedBase(Map<Integer, Object> theirs) {
+        if (decisions().overruled().isEmpty()) {
+            return base();
+        }
+        Map<?, Object> next = parts(theirs);
+        Map<?, Object> our = parts(ours());
+        var parts = new LinkedHashMap<Object, Object>(parts(base()));
+        for (Object part : RowParts.differing(parts, next)) {
+            boolean isOwn = our.get(part) == null || !our.get(part).equals(parts.get(part));
+            if (isOwn && decisions().overrules(part, next.get(part))) {
+                parts.compute(part, (_, _) -> next.get(part));
+            }
+        }
+        return RowParts.row(type.rows(), parts, theirs);
+    }
+
+    /**
+     * Adds the values that the files give up and an edit has overruled, until the graph follows
+     * again.
+     */
+    RowDecisions decisionsAfter(
+            Map<Integer, Object> theirs, @Nullable Map<Integer, Object> result) {
+        RowDecisions decisions = decisions().present();
+        if (!isInGraph() && result != null) {
+            return RowDecisions.NONE;
+        }
+        if (!isEdited() && decisions.overruled().isEmpty()) {
+            return decisions;
+        }
+        Map<?, Object> old = parts(base());
+        Map<?, Object> next = parts(theirs);
+        Map<?, Object> our = parts(ours());
+        Map<?, Object> merged = parts(result);
+        for (Object part : RowParts.differing(old, next)) {
+            Object value = our.get(part);
+            if (!Objects.equals(value, merged.get(part))
+                    || (value != null && value.equals(next.get(part)))) {
+                decisions = decisions.without(Set.of(part));
+            } else if (result == null || !Objects.equals(value, old.get(part))) {
+                decisions = decisions.with(part, old.get(part));
+            }
+        }
+        return decisions;
+    }
+
     /** Whether a result undoes something that users have done to the row. */
     boolean losesEditTo(@Nullable Map<Integer, Object> result) {
         return !Objects.equals(base(), ours())
@@ -202,6 +272,12 @@ final class MergedRow {
     /** The encoded key of a relationship's source. */
     byte[] source() {
         return LoadedRow.nodeKeyAt(key, type.sortPrefix().length);
+    }
+
+    /** The key of a relationship without its id. */
+    Tuple parallels() {
+        var elements = ref().tuple().elements();
+        return Tuple.ofAll(elements.subList(0, elements.size() - 1));
     }
 
     /** The encoded key of a relationship among parallel ones. */

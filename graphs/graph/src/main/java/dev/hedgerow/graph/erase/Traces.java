@@ -144,13 +144,12 @@ public final class Traces {
 
     /** The stored row without the erased properties; empty if it has none of them. */
     Optional<byte[]> stripped(Ref ref, byte[] row) {
-        if (ref.type() == Schema.BASELINE.number()) {
-            return Baseline.edited(row, values -> stripped(Baseline.subject(ref), values));
+        boolean isBaseline = ref.type() == Schema.BASELINE.number();
+        Set<Integer> numbers = properties.get((isBaseline ? Baseline.subject(ref) : ref).type());
+        if (numbers == null || row.length == 0) {
+            return Optional.empty();
         }
-        Set<Integer> numbers = properties.get(ref.type());
-        return numbers == null || row.length == 0
-                ? Optional.empty()
-                : TypeRowCodec.without(row, numbers);
+        return isBaseline ? Baseline.without(row, numbers) : TypeRowCodec.without(row, numbers);
     }
 
     /** Whether the id of a merge conflict can be about the subject. */

@@ -175,7 +175,8 @@ final class PreviewedChanges implements ChangePage.Sink, AutoCloseable {
                             : "Migration %s no longer counts as applied, so 'apply' runs it again.";
             migrations.put(
                     ref.key().number(0),
-                    new Dataset.Consequence(sentence.formatted(file), false, true));
+                    new Dataset.Consequence(
+                            sentence.formatted(file), Dataset.Consequence.Weight.WARNING, true));
         }
         if (isMigration
                 || datasets.add(

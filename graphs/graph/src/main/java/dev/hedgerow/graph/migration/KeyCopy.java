@@ -58,7 +58,8 @@ public final class KeyCopy {
     private final RowMapper target;
     private final Map<Integer, Copy> copies = new LinkedHashMap<>();
 
-    private record Copy(EntityType before, TypeRowCodec after, RowConverter converter) {}
+    private record Copy(
+            EntityType before, TypeRowCodec after, RowConverter converter, RowConverter cells) {}
 
     /** The new rows, and the changes of the counters. */
     public record Result(Counts counts, Map<Key, Long> deltas) {}
@@ -82,6 +83,11 @@ public final class KeyCopy {
                             key.before(),
                             after,
                             new RowConverter(
+                                    history,
+                                    current.schema().version(),
+                                    key.before(),
+                                    after.type()),
+                            RowConverter.casting(
                                     history,
                                     current.schema().version(),
                                     key.before(),
@@ -218,11 +224,16 @@ public final class KeyCopy {
                 LoadedRow.key(
                         ref(copy, old, converted(copy, old, read.apply(old).orElseThrow()), read));
         Ref hidden = baseline.hidden(key);
+        // As in any baseline, only the key is converted with its expression.
+        Map<Integer, Object> cells = copy.cells().convert(current.values(old, row.values()));
+        Map<Integer, Object> whole = converted(copy, old, row.values());
+        copy.after()
+                .type()
+                .key()
+                .forEach(each -> cells.compute(each.number(), (number, _) -> whole.get(number)));
+        cells.values().removeIf(RowConverter.Failed.class::isInstance);
         byte[] values =
-                target.encode(
-                        hidden,
-                        row.with(key, copy.after().encode(converted(copy, old, row.values())))
-                                .stored(target));
+                target.encode(hidden, row.with(key, copy.after().encode(cells)).stored(target));
         out.add(
                 LoadedRow.key(hidden),
                 LoadedRow.value(

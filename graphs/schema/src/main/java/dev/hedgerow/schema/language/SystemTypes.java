@@ -96,7 +96,10 @@ public final class SystemTypes {
                     property(4, "values", Scalar.BLOB, true),
                     property(5, "version", Scalar.I64, true),
                     property(6, "owned", Scalar.BOOL, true),
-                    property(7, "table", Scalar.STRING, true));
+                    property(7, "table", Scalar.STRING, true),
+                    property(8, "absent", Scalar.BOOL, true),
+                    property(9, "outlivesRemoval", Scalar.BOOL, true),
+                    property(10, "overruled", new ValueType.ListOf(Scalar.STRING), true));
 
     /** A migration that a branch has had. */
     public static final NodeType MIGRATION =

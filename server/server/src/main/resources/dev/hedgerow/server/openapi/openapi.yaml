@@ -4962,7 +4962,7 @@ components:
     ReviewEffect:
       description: "What the merge of a review would do now, with its resolutions."
       type: object
-      required: [fromCommit, intoCommit, resolutions, version, counts, recreated, openConflicts, violations, failedChecks, checksNotRun, changedChecks, schema, datasets, brokenQueries, otherBranches, otherBranchCount]
+      required: [fromCommit, intoCommit, resolutions, version, counts, recreated, openConflicts, violations, failedChecks, checksNotRun, changedChecks, schema, datasets, datasetWarning, brokenQueries, otherBranches, otherBranchCount]
       properties:
         fromCommit: {type: string, description: "The newest merged commit of `from`"}
         intoCommit: {type: string, description: "The head of `into`"}
@@ -4978,6 +4978,7 @@ components:
         objection: {type: string, description: "Why the protection of `into` does not let the caller merge"}
         schema: {type: array, items: {$ref: "#/components/schemas/SchemaChange"}, description: "How the merge changes the schema"}
         datasets: {type: array, items: {type: string}, description: "How the merge changes what later imports or migrations do, one sentence for each change"}
+        datasetWarning: {type: boolean, description: "Whether `datasets` has more than the routine of a release"}
         brokenQueries: {type: array, items: {type: string}, description: "Names of the graph's queries that run now, and would fail after the merge"}
         otherBranches: {type: array, items: {type: string}, description: "The first 100 branches besides `from`, live or deleted, whose commits the merge brings"}
         otherBranchCount: {type: integer, description: "The number of all such branches"}

@@ -5,11 +5,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.hedgerow.harness.FileSearch;
 import dev.hedgerow.harness.SystemTier;
+import dev.hedgerow.kernel.Digests;
+import dev.hedgerow.schema.Values;
 import dev.hedgerow.server.live.LiveServer;
 import dev.hedgerow.server.live.LiveServer.Answer;
 import dev.hedgerow.server.live.uploads.ImportedGraph.Kind;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Consumer;
@@ -573,6 +576,60 @@ final class DatasetTest {
         assertThat(FileSearch.filesWith(server.data(), "Hd5rT2pQ8")).isEmpty();
         assertThat(sync(graph, "1,Ann,31").at("/written/counts/Person/updated").asInt())
                 .isEqualTo(1);
+    }
+
+    @Test
+    void hardDropErasesTheDigestsOfOverruledValues() {
+        ImportedGraph graph = create(Kind.TYPED);
+        graph.rows("MATCH (p:Person {id: 1}) SET p.name = 'Anna'");
+        ok(graph.load(Map.of("take", "ours"), FILE, people("1,Anne,30")));
+        String digest =
+                HexFormat.of()
+                        .formatHex(
+                                Digests.sha256(HexFormat.of().formatHex(Values.encode("Ann"))),
+                                0,
+                                12);
+        assertThat(FileSearch.filesWith(server.data(), digest)).isNotEmpty();
+        changeSchema(graph, true, text -> text.replaceFirst("name: String\\??", ""));
+        assertThat(FileSearch.filesWith(server.data(), digest)).isEmpty();
+    }
+
+    @ParameterizedTest
+    @EnumSource(names = {"TYPED", "TYPED_LARGE"})
+    void conversionIsAnEditThatUnchangedCellsLeaveAlone(Kind kind) {
+        ImportedGraph graph = create(kind);
+        changeSchema(
+                graph,
+                false,
+                text ->
+                        text.replaceFirst("name: String\\??", "$0 @convert(\"toUpper(name)\")")
+                                .replaceFirst("age: I64\\??", "$0 @convert(\"age * 12\")"));
+        String head = graph.head();
+        sync(graph, "1,Ann,30 2,Bob,40 3,Cy,50");
+        assertThat(graph.head()).isEqualTo(head);
+
+        sync(graph, "1,ANN,30 2,Bob,40 3,Cy,50 4,Di,60");
+        assertThat(graph.query(ALL)).isEqualTo("[[ANN,360],[BOB,480],[CY,600],[Di,60]]");
+        assertThat(graph.load(Map.of(), FILE, people("2,Bob,41")).code())
+                .isEqualTo("merge_conflict");
+    }
+
+    @Test
+    void filesMustHaveTheKeysThatAConversionHasMade() {
+        ImportedGraph graph = create(Kind.TYPED);
+        changeSchema(
+                graph,
+                false,
+                text ->
+                        text.replace("id: I64", "id: I64 @convert(\"id + 100\")")
+                                .replaceFirst(
+                                        "name: String\\??", "$0 @convert(\"toUpper(name)\")"));
+        assertThat(graph.load(SYNC, FILE, people("1,Ann,30 2,Bob,40 3,Cy,50")).body())
+                .contains("from before a @convert, which made it Person[101]");
+
+        sync(graph, "101,Ann,31 102,Bob,40 103,Cy,50 104,Di,60");
+
+        assertThat(graph.query(ALL)).isEqualTo("[[ANN,31],[BOB,40],[CY,50],[Di,60]]");
     }
 
     @ParameterizedTest

@@ -14,6 +14,7 @@ import java.util.Arrays;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Random;
 import java.util.Set;
 import java.util.TreeMap;
@@ -31,7 +32,7 @@ import org.junit.jupiter.api.io.TempDir;
  * Imports 30 releases of random files into typed and open graphs, between manual edits, branches,
  * reverts, forks, bad files and restarts. Git decides each value and conflict. The model adds the
  * two rules that Git lacks: a conflict with a deletion concerns the whole row, and only owned rows
- * are deleted.
+ * are deleted. It also takes what a team has decided out of the changes of the files.
  */
 @SystemTier
 @Timeout(300)
@@ -56,11 +57,29 @@ final class ReimportModelTest {
     /**
      * The values of a branch and of its baseline, as {@code key.column}, and the keys that the
      * dataset owns.
+     *
+     * @param decided {@code key absent}, {@code key kept}, and {@code key.column=value} for an
+     *     overruled value
      */
     private record State(
-            Map<String, String> graph, Map<String, String> baseline, Set<String> owned) {
+            Map<String, String> graph,
+            Map<String, String> baseline,
+            Set<String> owned,
+            Set<String> decided) {
         State copy() {
-            return new State(new TreeMap<>(graph), new TreeMap<>(baseline), new TreeSet<>(owned));
+            return new State(
+                    new TreeMap<>(graph),
+                    new TreeMap<>(baseline),
+                    new TreeSet<>(owned),
+                    new TreeSet<>(decided));
+        }
+
+        boolean isEdited(String file) {
+            return !Objects.equals(graph.get(file), baseline.get(file));
+        }
+
+        boolean hasEdit(String key) {
+            return COLUMNS.stream().anyMatch(column -> isEdited(key + "." + column));
         }
     }
 
@@ -81,7 +100,7 @@ final class ReimportModelTest {
             ImportedGraph.create(
                     server, name(kind), kind, "people.csv", csv(upstream), "towns.csv", TOWNS);
         }
-        State main = new State(upstream, upstream, keysOf(upstream)).copy();
+        State main = new State(upstream, upstream, keysOf(upstream), Set.of()).copy();
         for (int release = 0; release < RELEASES; release++) {
             for (int i = 0; i < 3; i++) {
                 edit(main, random.nextInt(5));
@@ -231,23 +250,82 @@ final class ReimportModelTest {
         return result;
     }
 
+    /** The baseline without the removals that delete nothing, and without decided changes. */
+    private static Map<String, String> base(
+            State state, Map<String, String> theirs, boolean overwrites) {
+        var base = new TreeMap<>(state.baseline());
+        base.keySet()
+                .removeIf(file -> {
+                    String key = keyOf(file);
+                    return !theirs.containsKey(file)
+                            && (!state.owned().contains(key)
+                                    || state.decided().contains(key + " absent")
+                                    || (!overwrites
+                                            && state.decided().contains(key + " kept")
+                                            && state.hasEdit(key)));
+                });
+        base.replaceAll((file, value) ->
+                !overwrites
+                                && state.isEdited(file)
+                                && state.decided().contains(file + "=" + theirs.get(file))
+                        ? theirs.get(file)
+                        : value);
+        return base;
+    }
+
+    /**
+     * Records what has stayed against the files, and keeps the baselines of edited rows that they
+     * lack.
+     */
+    private void decide(State old, State next, boolean overwrites) {
+        for (String key : keysOf(old.baseline())) {
+            boolean wasInGraph = keysOf(old.graph()).contains(key);
+            boolean isInGraph = keysOf(next.graph()).contains(key);
+            List<String> files = COLUMNS.stream().map(column -> key + "." + column).toList();
+            if (keysOf(upstream).contains(key)) {
+                next.decided().remove(key + " absent");
+                for (String file : files) {
+                    if (!Objects.equals(old.baseline().get(file), upstream.get(file))) {
+                        next.decided().add(file + "=" + old.baseline().get(file));
+                        if (!next.isEdited(file)) {
+                            next.decided().removeIf(each -> each.startsWith(file + "="));
+                        }
+                    }
+                }
+                if (overwrites || (isInGraph && !wasInGraph)) {
+                    next.decided().removeIf(each -> each.startsWith(key));
+                }
+            } else if (!keysOf(next.baseline()).contains(key)) {
+                boolean wasAbsent = old.decided().contains(key + " absent");
+                if (wasAbsent || (old.hasEdit(key) && isInGraph == wasInGraph)) {
+                    files.forEach(file -> next.baseline().put(file, old.baseline().get(file)));
+                    next.decided().add(key + " absent");
+                    if (!wasAbsent && isInGraph && old.owned().contains(key)) {
+                        next.decided().add(key + " kept");
+                    }
+                } else {
+                    next.decided().removeIf(each -> each.startsWith(key));
+                }
+            }
+        }
+    }
+
     private State imported(State state, String branch) throws Exception {
         boolean syncs = random.nextInt(3) > 0;
         boolean overwrites = random.nextInt(10) == 0;
         String policy = overwrites || random.nextBoolean() ? "theirs" : "ours";
         var theirs = new TreeMap<String, String>(syncs ? Map.of() : state.baseline());
+        theirs.keySet().removeIf(file -> state.decided().contains(keyOf(file) + " absent"));
         theirs.putAll(upstream);
-        var base = new TreeMap<>(state.baseline());
-        base.keySet()
-                .removeIf(
-                        file -> !theirs.containsKey(file) && !state.owned().contains(keyOf(file)));
+        Map<String, String> base = base(state, theirs, overwrites);
         GitMerge merge = GitMerge.of(folder.resolve("git"), base, state.graph(), theirs);
         conflicts += merge.conflicts().size();
         var next =
                 new State(
                         resolved(merge, state.graph(), theirs, policy),
                         theirs,
-                        new TreeSet<>(state.owned()));
+                        new TreeSet<>(state.owned()),
+                        new TreeSet<>(state.decided()));
         next.graph().putAll(overwrites ? upstream : Map.of());
         keysOf(upstream).stream()
                 .filter(key ->
@@ -255,7 +333,8 @@ final class ReimportModelTest {
                                 || (keysOf(next.graph()).contains(key)
                                         && !keysOf(state.graph()).contains(key)))
                 .forEach(next.owned()::add);
-        next.owned().retainAll(keysOf(theirs));
+        decide(state, next, overwrites);
+        next.owned().retainAll(keysOf(next.baseline()));
         String[] files =
                 Arrays.copyOf(
                         new String[] {"people.csv", csv(upstream), "towns.csv", TOWNS},
@@ -298,7 +377,8 @@ final class ReimportModelTest {
                     new State(
                             resolved(merge, main.graph(), result.graph(), policy),
                             result.baseline(),
-                            result.owned());
+                            result.owned(),
+                            result.decided());
             graphs("main")
                     .forEach(graph ->
                             graph.post("/merge", Map.of("from", "release", "take", policy)));
