@@ -58,9 +58,12 @@ export interface AppliedMigration {
     execution?: string;
 }
 
-/** A request to replace the policy. */
+/** A request with either `text` or `addRule`. */
 export interface ApplyPolicy {
-    text: string;
+    /** The new policy in YAML */
+    text?: string;
+    /** Appends a rule, and keeps the rest of the text. Nothing changes if a rule of the user has the same patterns and all of the actions. */
+    addRule?: UserRule;
     /** Only validate the policy and list the changes */
     dryRun?: boolean;
     /** Fails unless the current policy has this version */
@@ -3529,6 +3532,16 @@ export interface User {
 export interface UserPage {
     users: User[];
     next?: string;
+}
+
+/** A rule that grants one user actions. */
+export interface UserRule {
+    user: string;
+    actions: string[];
+    /** Names or patterns */
+    graphs: string[];
+    /** Names or patterns of the branches that the user may change; default: all */
+    branches?: string[];
 }
 
 /** A value and its frequency in a column. */

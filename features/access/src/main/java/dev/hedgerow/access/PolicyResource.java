@@ -32,6 +32,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -40,6 +41,7 @@ record PolicyResource(Core core) {
     private static final String MANAGE = "manage the policy";
     private static final int VERSIONS_KEPT = 100;
     private static final int NEAREST_MAX = 3;
+    private static final int ATTEMPTS_MAX = 10;
 
     /** Less than the audit log keeps of a text. */
     private static final int SUMMARY_MAX = 280;
@@ -111,22 +113,49 @@ record PolicyResource(Core core) {
     }
 
     private AccessPolicy apply(Call call, AccessPolicy.ApplyPolicy body) {
+        if (body.text().isPresent() == body.addRule().isPresent()) {
+            throw Call.invalid("The request must have either 'text' or 'addRule'");
+        }
+        for (int attempt = 1; ; attempt++) {
+            try {
+                return applyTo(present(call.principal()), call, body);
+            } catch (HedgerowException e) {
+                if (e.failure() != Failure.PRECONDITION_FAILED
+                        || body.ifVersion().isPresent()
+                        || attempt == ATTEMPTS_MAX) {
+                    throw e;
+                }
+            }
+        }
+    }
+
+    private AccessPolicy applyTo(Policies.Stored old, Call call, AccessPolicy.ApplyPolicy body) {
         Principal principal = call.principal();
-        Policies.Stored old = present(principal);
+        String text;
         Policy policy;
         try (var now = core.store().snapshot()) {
             // A name is never used again, so it stays that of this user.
-            policy =
-                    PolicyParser.parse(
-                            body.text(),
-                            name -> Users.find(now, principal.tenant(), name).isPresent(),
-                            name -> Users.isTaken(now, principal.tenant(), name));
+            Function<String, Policy> parser =
+                    yaml ->
+                            PolicyParser.parse(
+                                    yaml,
+                                    name -> Users.find(now, principal.tenant(), name).isPresent(),
+                                    name -> Users.isTaken(now, principal.tenant(), name));
+            text =
+                    body.text()
+                            .orElseGet(() ->
+                                    PolicyEditor.withRule(
+                                            old, body.addRule().orElseThrow(), parser));
+            policy = parser.apply(text);
         }
         Optional<List<String>> changes = Optional.of(changes(old.policy(), policy));
-        if (body.dryRun().orElse(false)) {
+        if (body.dryRun().orElse(false)
+                || (body.addRule().isPresent() && text.equals(old.text()))) {
             return new AccessPolicy(
-                    requireVersion(old, body), body.text(), changes, Optional.empty());
+                    requireVersion(old, body.ifVersion()), text, changes, Optional.empty());
         }
+        // An added rule must not undo a concurrent edit.
+        Optional<Long> expected = body.ifVersion().or(() -> body.addRule().map(_ -> old.version()));
         String version =
                 core.once()
                         .execute(
@@ -134,7 +163,8 @@ record PolicyResource(Core core) {
                                 call.key(),
                                 "policy " + body,
                                 tx -> {
-                                    long next = replace(tx, principal.tenant(), body, policy);
+                                    long next =
+                                            replace(tx, principal.tenant(), expected, text, policy);
                                     core.audit()
                                             .record(
                                                     tx,
@@ -148,7 +178,7 @@ record PolicyResource(Core core) {
                         .text();
         return new AccessPolicy(
                 Long.parseLong(version),
-                body.text(),
+                text,
                 changes,
                 Optional.of(core.accessTokens().confirmRevocations())
                         .filter(servers -> !servers.isEmpty()));
@@ -156,12 +186,12 @@ record PolicyResource(Core core) {
 
     /** Returns the new version. */
     private static long replace(
-            Transaction tx, String tenant, AccessPolicy.ApplyPolicy body, Policy policy) {
+            Transaction tx, String tenant, Optional<Long> expected, String text, Policy policy) {
         Policies.Stored old = Policies.read(tx, tenant);
-        long next = requireVersion(old, body) + 1;
+        long next = requireVersion(old, expected) + 1;
         tx.put(replaced(tenant, old.version()), Tuple.of(old.text()));
         tx.delete(replaced(tenant, next - VERSIONS_KEPT));
-        Policies.put(tx, tenant, new Policies.Stored(next, body.text(), policy));
+        Policies.put(tx, tenant, new Policies.Stored(next, text, policy));
         return next;
     }
 
@@ -179,8 +209,8 @@ record PolicyResource(Core core) {
                         : all.substring(0, all.lastIndexOf(", ", SUMMARY_MAX)) + ", …";
     }
 
-    private static long requireVersion(Policies.Stored present, AccessPolicy.ApplyPolicy body) {
-        if (body.ifVersion().filter(wanted -> wanted != present.version()).isPresent()) {
+    private static long requireVersion(Policies.Stored present, Optional<Long> expected) {
+        if (expected.filter(wanted -> wanted != present.version()).isPresent()) {
             throw HedgerowException.of(
                     Failure.PRECONDITION_FAILED,
                     "The policy has changed and is now at version %d; read it again"

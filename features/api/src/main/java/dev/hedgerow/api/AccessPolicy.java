@@ -18,12 +18,31 @@ public record AccessPolicy(
         Optional<List<String>> changes,
         Optional<List<String>> unconfirmed) {
     /**
-     * A request to replace the policy.
+     * A request with either {@code text} or {@code addRule}.
      *
+     * @param text the new policy in YAML
+     * @param addRule appends a rule, and keeps the rest of the text. Nothing changes if a rule of
+     *     the user has the same patterns and all of the actions.
      * @param dryRun only validate the policy and list the changes
      * @param ifVersion fails unless the current policy has this version
      */
-    public record ApplyPolicy(String text, Optional<Boolean> dryRun, Optional<Long> ifVersion) {}
+    public record ApplyPolicy(
+            Optional<String> text,
+            Optional<UserRule> addRule,
+            Optional<Boolean> dryRun,
+            Optional<Long> ifVersion) {}
+
+    /**
+     * A rule that grants one user actions.
+     *
+     * @param graphs names or patterns
+     * @param branches names or patterns of the branches that the user may change; default: all
+     */
+    public record UserRule(
+            String user,
+            List<String> actions,
+            List<String> graphs,
+            Optional<List<String>> branches) {}
 
     /**
      * Whether a user may do something.

@@ -67,8 +67,8 @@ public interface UserEndpoints {
     record ShowPolicyRequest(Optional<Long> version) {}
 
     /**
-     * Replaces the policy. An invalid policy is rejected with line numbers, and the old one stays
-     * in effect.
+     * Replaces the policy, or adds a rule to it. An invalid policy is rejected with line numbers,
+     * and the old one stays in effect.
      */
     Endpoint<AccessPolicy.ApplyPolicy, AccessPolicy> APPLY_POLICY =
             Endpoint.post("/v1/policy", AccessPolicy.ApplyPolicy.class, AccessPolicy.class);

@@ -155,9 +155,14 @@ final class PageExamplesTest {
     void tutorialForTeamsWorksAsWritten() throws IOException {
         var examples = new ArrayList<Example>();
         for (Example each : examples("docs/tutorial/team.md")) {
-            // The reader copies the merge command from the previous output.
+            // The reader copies the merge command from the previous output, and has no
+            // HEDGEROW_TOKEN that would take precedence over the login.
             String command =
                     each.command()
+                            .replaceAll(
+                                    ".* auth login .*",
+                                    "ADMIN=\\$HEDGEROW_TOKEN; unset HEDGEROW_TOKEN; $0")
+                            .replace("auth logout", "auth logout && export HEDGEROW_TOKEN=$ADMIN")
                             .replace("--since-last-review", "--since-last-review | tee shown")
                             .replaceAll(
                                     "(hedgerow review merge atlas 1 --if-version) .*",

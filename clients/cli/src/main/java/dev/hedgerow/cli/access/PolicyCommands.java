@@ -50,20 +50,42 @@ public final class PolicyCommands implements PlainCommand.Group {
         } catch (IOException e) {
             throw HedgerowException.ofFile(e, "Cannot read the policy file " + file);
         }
-        AccessPolicy policy =
-                session.server()
-                        .call(
-                                UserEndpoints.APPLY_POLICY,
-                                new AccessPolicy.ApplyPolicy(text, Optional.of(preview), version));
+        return apply(
+                new AccessPolicy.ApplyPolicy(
+                        Optional.of(text), Optional.empty(), Optional.of(preview), version));
+    }
+
+    @Command(name = "grant")
+    int grant(
+            @Parameters(paramLabel = "USER") String user,
+            @Parameters(paramLabel = "ACTIONS") String actions,
+            @Parameters(paramLabel = "GRAPH") String graph,
+            @Option(names = "--branch", paramLabel = "PATTERN") Optional<String> branch) {
+        var rule =
+                new AccessPolicy.UserRule(
+                        user,
+                        List.of(actions.split(",", -1)),
+                        List.of(graph),
+                        branch.map(List::of));
+        return apply(
+                new AccessPolicy.ApplyPolicy(
+                        Optional.empty(), Optional.of(rule), Optional.empty(), Optional.empty()));
+    }
+
+    private int apply(AccessPolicy.ApplyPolicy request) {
+        AccessPolicy policy = session.server().call(UserEndpoints.APPLY_POLICY, request);
         session.warnOfUnconfirmed(policy.unconfirmed());
         return session.answer(
                 policy,
                 _ -> {
-                    policy.changes()
-                            .orElse(List.of())
-                            .forEach(change -> session.print("It " + change));
+                    List<String> changes = policy.changes().orElse(List.of());
+                    if (request.addRule().isPresent() && changes.isEmpty()) {
+                        session.print("The policy already grants this. Nothing was changed.");
+                        return;
+                    }
+                    changes.forEach(change -> session.print("It " + change));
                     session.print(
-                            preview
+                            request.dryRun().orElse(false)
                                     ? "Nothing was changed. Apply it with --if-version "
                                             + policy.version()
                                     : "Applied version " + policy.version());

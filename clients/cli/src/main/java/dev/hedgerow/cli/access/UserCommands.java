@@ -65,7 +65,7 @@ public final class UserCommands implements PlainCommand.Group {
                 user,
                 _ ->
                         session.print(
-                                "Created the user %s. Give it grants with 'hedgerow auth policy apply'."
+                                "Created the user %s. Give it grants with 'hedgerow auth policy grant'."
                                         .formatted(name)));
     }
 

@@ -2344,7 +2344,7 @@ paths:
     post:
       tags: [User]
       operationId: applyPolicy
-      description: "Replaces the policy. An invalid policy is rejected with line numbers, and the old one stays in effect."
+      description: "Replaces the policy, or adds a rule to it. An invalid policy is rejected with line numbers, and the old one stays in effect."
       parameters:
         - {$ref: "#/components/parameters/idempotencyKey"}
       requestBody: {required: true, content: {"application/json": {schema: {$ref: "#/components/schemas/ApplyPolicy"}}}}
@@ -2693,11 +2693,11 @@ components:
         execution: {type: string, description: "A random id, if it has changed rows. Branches that have executed it separately conflict in a merge."}
       additionalProperties: false
     ApplyPolicy:
-      description: "A request to replace the policy."
+      description: "A request with either `text` or `addRule`."
       type: object
-      required: [text]
       properties:
-        text: {type: string}
+        text: {type: string, description: "The new policy in YAML"}
+        addRule: {$ref: "#/components/schemas/UserRule", description: "Appends a rule, and keeps the rest of the text. Nothing changes if a rule of the user has the same patterns and all of the actions."}
         dryRun: {type: boolean, description: "Only validate the policy and list the changes"}
         ifVersion: {type: integer, description: "Fails unless the current policy has this version"}
       additionalProperties: false
@@ -5675,6 +5675,16 @@ components:
       properties:
         users: {type: array, items: {$ref: "#/components/schemas/User"}}
         next: {type: string}
+    UserRule:
+      description: "A rule that grants one user actions."
+      type: object
+      required: [user, actions, graphs]
+      properties:
+        user: {type: string}
+        actions: {type: array, items: {type: string}}
+        graphs: {type: array, items: {type: string}, description: "Names or patterns"}
+        branches: {type: array, items: {type: string}, description: "Names or patterns of the branches that the user may change; default: all"}
+      additionalProperties: false
     ValueCount:
       description: "A value and its frequency in a column."
       type: object

@@ -23,6 +23,8 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.SplittableRandom;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executors;
 import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
@@ -65,6 +67,33 @@ final class PolicyTest {
         String jwt = provider.jwt(name, groups);
         assertThat(server.ask(jwt, "GET", "/v1/tokens/self", null).status()).isEqualTo(200);
         return jwt;
+    }
+
+    private Answer grant(String graph) {
+        var rule = Map.of("user", "mia", "actions", List.of("read"), "graphs", List.of(graph));
+        return server.post("/v1/policy", Map.of("addRule", rule));
+    }
+
+    @Test
+    void concurrentGrantsAreAllKeptAndARepeatedOneChangesNothing() {
+        var _ = user("mia");
+        server.policy("# ours\nrules: []");
+        List<String> graphs = IntStream.range(0, 8).mapToObj(n -> "g" + n).toList();
+        try (var threads = Executors.newVirtualThreadPerTaskExecutor()) {
+            var answers =
+                    graphs.stream()
+                            .map(graph ->
+                                    CompletableFuture.supplyAsync(() -> grant(graph), threads))
+                            .toList();
+            assertThat(answers)
+                    .allSatisfy(answer -> assertThat(answer.join().status()).isEqualTo(200));
+        }
+        assertThat(grant("g0").json().get("changes")).isEmpty();
+        Answer policy = server.get("/v1/policy");
+        assertThat(policy.text("text")).startsWith("# ours\n").contains(graphs);
+        assertThat(policy.json().get("version").asInt()).isEqualTo(9);
+        assertThat(server.post("/v1/policy", Map.of()).body())
+                .contains("either 'text' or 'addRule'");
     }
 
     private Answer post(String bearer, String path, Object... fields) {
