@@ -7,7 +7,7 @@ import type { Branch, Json, Property, Schema } from "../base/api";
 import { branchPath, get, graphPath } from "../base/data";
 import { NoAnswer, Problem, newKey, request } from "../base/request";
 import { type Row, type RowType, columns, idOf, isEdge, propertiesOf, keyColumns, present } from "./rows";
-import { STALE, statement } from "./statement";
+import { statement } from "./statement";
 import { written } from "./values";
 
 export interface Edit {
@@ -262,8 +262,9 @@ export async function commit(
             return;
         }
     }
+    const readHead = async () => (await get<Branch>(branchPath(graph, target), new AbortController().signal)).commit;
     for (let attempt = 0; attempt < ATTEMPTS; attempt++) {
-        const { commit: head } = await get<Branch>(branchPath(graph, target), new AbortController().signal);
+        const head = await readHead();
         const edits = await compared(graph, head, schema, read(graph, branch).edits);
         const open = edits.filter(isOpen).length;
         if (open > 0) {
@@ -282,10 +283,12 @@ export async function commit(
                 throw error;
             }
             write(graph, branch, { edits: error instanceof Problem ? marked(schema, edits, error) : edits });
-            if (!(
+            // The guards of a statement share their code, but only one that lost a race has a new head.
+            const lostRace =
                 error instanceof Problem &&
-                (error.code === "precondition_failed" || error.message.includes(STALE))
-            )) {
+                (error.code === "precondition_failed" ||
+                    (error.context.detail === "ProcedureCallFailed" && (await readHead()) !== head));
+            if (!lostRace) {
                 throw error;
             }
         }

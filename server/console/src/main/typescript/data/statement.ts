@@ -12,9 +12,6 @@ import type { Edit } from "./edits";
 import { ID, type RowType, endCaption, isEdge, propertiesOf } from "./rows";
 import { openValue } from "./values";
 
-/** The message of a statement that lost a race with another commit. */
-export const STALE = "the rows have changed meanwhile";
-
 /** Values as strings, which survive JSON unchanged. A prefix stands for a list, since an embedding is large. */
 const FINGERPRINT = "[k IN c.names | [v IN coalesce([] + e[k], [])[..100] | coalesce(toStringOrNull(v), '')]]";
 
@@ -33,7 +30,7 @@ function clauses(schema: Schema, type: RowType, edit: Edit): string {
     if (edit.op !== "insert") {
         return (
             `OPTIONAL ${match(type)} ` +
-            `CALL apoc.util.validate(e IS NULL OR ${FINGERPRINT} <> c.seen, '${STALE}', []) ` +
+            `CALL apoc.util.validate(e IS NULL OR ${FINGERPRINT} <> c.seen, 'the rows have changed meanwhile', []) ` +
             (edit.op === "update" ? "SET e += c.values" : "DETACH DELETE e")
         );
     }
