@@ -115,7 +115,9 @@ export const Placeholder = ({ lines = 4 }: { lines?: number }) => (
 );
 
 /** The sentence of the server about a failure, and what can be done about it. */
-export function Failure({ error, retry, place }: { error: Error; place?: ReactNode; retry?: () => void }) {
+type FailureOptions = { error: Error; place?: ReactNode; retry?: () => void; children?: ReactNode };
+
+export function Failure({ error, retry, place, children }: FailureOptions) {
     const violations = error instanceof Problem ? error.violations : [];
     const details = violations.filter((each) => !error.message.includes(each.problem));
     return (
@@ -136,6 +138,7 @@ export function Failure({ error, retry, place }: { error: Error; place?: ReactNo
                         ))}
                     </ul>
                 )}
+                {children}
                 {retry && !(error instanceof NoAnswer) && (
                     <Button small onClick={retry}>
                         Try again

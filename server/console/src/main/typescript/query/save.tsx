@@ -3,9 +3,10 @@ import { type FormEvent, useState } from "react";
 import { Bookmark } from "lucide-react";
 import type { Json } from "../base/api";
 import { client, graphPath } from "../base/data";
-import { Button, Failure } from "../base/parts";
+import { Button } from "../base/parts";
 import { newKey, request } from "../base/request";
 import { Dialog } from "../dialog";
+import { WriteFailure } from "../reviews/repeat";
 
 const kinds = [
     { value: "saved", name: "Saved", meaning: "Others find it with Ctrl K." },
@@ -26,6 +27,7 @@ export function SaveButton({
     parameters,
     title,
     writes,
+    onBranch,
 }: {
     graph: string;
     branch: string;
@@ -34,12 +36,14 @@ export function SaveButton({
     title: string;
     /** Whether the query changes the graph, so that it can only be a mutation. */
     writes: boolean;
+    onBranch: (branch: string) => void;
 }) {
     const [open, setOpen] = useState(false);
     const [error, setError] = useState<Error | null>(null);
     const save = async (event: FormEvent<HTMLFormElement>) => {
         event.preventDefault();
         const form = new FormData(event.currentTarget);
+        setError(null);
         try {
             const path = `${graphPath(graph)}/stored-queries/${encodeURIComponent(String(form.get("name")).trim())}`;
             const typed = Object.keys(parameters).map((name) => [name, String(form.get(`$${name}`)).trim()] as const);
@@ -90,7 +94,7 @@ export function SaveButton({
                                 />
                             </label>
                         ))}
-                        {error && <Failure error={error} />}
+                        {error && <WriteFailure {...{ graph, branch, error, onBranch }} />}
                         <div className="row">
                             <Button primary type="submit">
                                 Save

@@ -3,11 +3,12 @@ import { type FormEvent, useState } from "react";
 import type { StoredQuery, Json, QueryResult } from "../base/api";
 import { client, graphPath } from "../base/data";
 import { plural, short, totals } from "../base/format";
-import { Button, Failure } from "../base/parts";
+import { Button } from "../base/parts";
 import { go } from "../base/place";
 import { newKey, request } from "../base/request";
 import { text } from "../base/values";
 import { Dialog } from "../dialog";
+import { WriteFailure } from "../reviews/repeat";
 import { Brief } from "./vector";
 
 const ROWS_MAX = 100;
@@ -57,6 +58,7 @@ function Outcome({ result }: { result: QueryResult }) {
 
 export function RunStored({ graph, query, onClose }: { graph: string; query: StoredQuery; onClose: () => void }) {
     const [outcome, setOutcome] = useState<QueryResult | Error | "running" | null>(null);
+    const [at, setAt] = useState("main");
     const types = Object.entries(query.types ?? {});
     const writes = query.kind === "mutation";
     const run = async (event: FormEvent<HTMLFormElement>) => {
@@ -69,7 +71,7 @@ export function RunStored({ graph, query, onClose }: { graph: string; query: Sto
             const parameters = Object.fromEntries(given.map(([name, type]) => [name, argument(type, typed(name))]));
             const path = `${graphPath(graph)}/stored-queries/${encodeURIComponent(query.name)}/run?numbers=safe&values=typed`;
             // the text that this dialog shows is that of main
-            const body = { parameters, at: form.get("at"), definedAt: "main", maxRows: ROWS_MAX };
+            const body = { parameters, at, definedAt: "main", maxRows: ROWS_MAX };
             setOutcome(await request<QueryResult>("POST", path, { body, key: newKey() }));
             if (writes) {
                 await client.invalidateQueries();
@@ -105,9 +107,17 @@ export function RunStored({ graph, query, onClose }: { graph: string; query: Sto
                 ))}
                 <label className="stored-field">
                     {writes ? "Changes the branch" : "Reads the branch, commit or time"}
-                    <input name="at" required defaultValue="main" spellCheck={false} />
+                    <input
+                        name="at"
+                        required
+                        value={at}
+                        onChange={(event) => setAt(event.target.value)}
+                        spellCheck={false}
+                    />
                 </label>
-                {outcome instanceof Error && <Failure error={outcome} />}
+                {outcome instanceof Error && (
+                    <WriteFailure graph={graph} branch={at} error={outcome} onBranch={setAt} />
+                )}
                 {outcome && outcome !== "running" && !(outcome instanceof Error) && <Outcome result={outcome} />}
                 <div className="row">
                     <Button primary type="submit" disabled={outcome === "running"}>

@@ -9,6 +9,7 @@ import { PickerButton } from "../base/picker";
 import { type Place, type Result as Shown, address, rename } from "../base/place";
 import { captionProperty } from "../base/values";
 import { Bar } from "../frame";
+import { WriteFailure } from "../reviews/repeat";
 import { CommitLink } from "../views/commits";
 import { AtPicker, BasePicker } from "./at";
 import { Timeline } from "./timeline";
@@ -267,6 +268,14 @@ export default function QueryView({ place }: { place: QueryPlace }) {
             start({ cypher: tab.text, at, parameters: parameterValues(tab, parameters) });
         }
     };
+    /** Continues with the refused statement, since those before it may have committed. */
+    const repeat = (branch: string) => {
+        const rest = results.slice(results.indexOf(result!)).map((each) => each.query.cypher);
+        update({ branch, moment: undefined });
+        ran.current = keyOf(branch, tab.text);
+        rename({ view: "query", graph, base, at: branch, show, text: tab.text });
+        start({ ...result!.query, cypher: rest.join("\n;\n"), at: branch });
+    };
     /** Shows the same query at another commit, if it only reads. */
     const travel = (moment: string | undefined) => {
         const next = moment ?? tab.branch;
@@ -329,6 +338,7 @@ export default function QueryView({ place }: { place: QueryPlace }) {
                             graph={graph}
                             branch={tab.branch}
                             cypher={tab.text}
+                            onBranch={(branch) => update({ branch, moment: undefined })}
                             title={tab.text.trim() === "" ? "" : title(tab.text)}
                             parameters={parameterValues(tab, parameters)}
                             writes={checked?.writes ?? false}
@@ -378,7 +388,10 @@ export default function QueryView({ place }: { place: QueryPlace }) {
                 </ResultBar>
             )}
             {result?.error && (
-                <Failure
+                <WriteFailure
+                    graph={graph}
+                    branch={result.query.at}
+                    onBranch={repeat}
                     error={result.error}
                     place={results.length > 1 && `Statement ${results.indexOf(result) + 1}: `}
                 />

@@ -107,6 +107,8 @@ function ComparisonRow({ comparison, ...options }: RowOptions & { comparison: Co
     );
 }
 
+export const hasComparisons = ({ done, running, error }: Comparisons): boolean => done.length > 0 || running || !!error;
+
 export function EffectSections({
     graph,
     from,
@@ -121,6 +123,9 @@ export function EffectSections({
     schema: Schema | undefined;
 }) {
     const { done, running, error } = comparisons;
+    if (!hasComparisons(comparisons)) {
+        return null;
+    }
     const checks = done.filter((each) => each.kind === "check");
     const watched = done.filter((each) => each.kind !== "check");
     const ms = done.reduce((sum, each) => sum + each.ms, 0);
@@ -155,12 +160,6 @@ export function EffectSections({
             {error && <Failure error={error} />}
             {done.length === 0 && running && <Placeholder lines={3} />}
             {checks.length > 0 && table("Check", checks)}
-            {!running && !error && checks.length === 0 && (
-                <p className="muted">
-                    The graph has no checks yet. A check is a query that finds what must not exist. Save one in the
-                    query view, and each review runs it.
-                </p>
-            )}
             {watched.length > 0 && (
                 <>
                     <h2>Watched queries</h2>

@@ -1,12 +1,21 @@
 /** Changes for a protected branch: they go to a new branch, with a request to merge it. */
 import type { Branch, Self } from "../base/api";
-import { client, graphPath } from "../base/data";
+import { branchPath, client, graphPath } from "../base/data";
 import { go } from "../base/place";
 import { newKey, request } from "../base/request";
 import { reviewPath } from "./data";
 
 /** Whether the caller changes the branch only by reviews. */
 export const isReviewed = (branch: Branch): boolean => branch.protected || !branch.may.includes("write");
+
+/** Creates a branch for a change, and returns its name, which begins with `kind`. */
+export async function newBranch(graph: string, from: string, kind: string): Promise<string> {
+    // a token for some branches says how their names begin
+    const prefix = client.getQueryData<Self>(["caller"])?.branches ?? "";
+    const name = `${prefix}${kind}-${newKey().slice(0, 6)}`;
+    await request("POST", `${graphPath(graph)}/branches`, { body: { name, from }, key: newKey() });
+    return name;
+}
 
 /**
  * Opens the review of a change.
@@ -21,15 +30,11 @@ export async function propose(
     message: string,
     write: (branch: string) => Promise<unknown>,
 ): Promise<void> {
-    const path = `${graphPath(graph)}/branches`;
-    // a token for some branches says how their names begin
-    const prefix = client.getQueryData<Self>(["caller"])?.branches ?? "";
-    const from = `${prefix}${kind}-${newKey().slice(0, 6)}`;
-    await request("POST", path, { body: { name: from, from: into }, key: newKey() });
+    const from = await newBranch(graph, into, kind);
     try {
         await write(from);
     } catch (failure) {
-        await request("DELETE", `${path}/${encodeURIComponent(from)}`);
+        await request("DELETE", branchPath(graph, from));
         throw failure;
     }
     const { id } = await request<{ id: string }>("POST", reviewPath(graph), {

@@ -8,19 +8,27 @@ export function ReviewTabs({
     conflicts,
     changes,
     comments,
+    isCompared,
 }: {
     effect: ReviewEffect;
     conflicts: number;
     changes: number;
     comments: number;
+    /** Whether checks or watched queries run on the merge. */
+    isCompared: boolean;
 }) {
     const { failedChecks, openConflicts, schema } = effect;
     const tabs = [
         {
             id: "effect",
             title: "Effect",
-            exists: true,
-            note: failedChecks.length > 0 && <Chip tone="bad">{count(failedChecks.length)} failing</Chip>,
+            exists: isCompared,
+            note:
+                failedChecks.length > 0 ? (
+                    <Chip tone="bad">{count(failedChecks.length)} failing</Chip>
+                ) : (
+                    !isCompared && "no checks"
+                ),
         },
         { id: "schema", title: "Schema", exists: schema.length > 0, note: schema.length || "same" },
         {

@@ -12,7 +12,7 @@ import { ChangeSection } from "./changes";
 import { ConflictSection } from "./conflicts";
 import { decide, type Seen, hasEntries, reviewPath, useComparisons, useConflicts, useGroups, useReview } from "./data";
 import { DrawingCard } from "./drawing";
-import { EffectSections } from "./effect";
+import { EffectSections, hasComparisons } from "./effect";
 import { Groups } from "./groups";
 import { ReviewTabs } from "./tabs";
 import { changedRows } from "./neighbourhood";
@@ -263,6 +263,7 @@ function OpenReview({
             <div className="review-main">
                 <Heading review={review} />
                 <ReviewTabs
+                    isCompared={hasComparisons(comparisons)}
                     comments={review.timeline?.filter(({ text }) => text).length ?? 0}
                     effect={effect}
                     changes={changeCount}

@@ -30,6 +30,8 @@ public enum Reason {
     EXISTING_ROWS("rows"),
     /** FORBIDDEN: the caller who lacks the right. */
     ACTOR("actor"),
+    /** FORBIDDEN: the branch is protected, so the same write may succeed on another one. */
+    PROTECTED("protected"),
     /** UNAUTHENTICATED: the kind of the rejected credential, {@code password} or {@code jwt}. */
     CREDENTIAL("credential"),
     /** UNAUTHENTICATED: the user name or the password is wrong. */

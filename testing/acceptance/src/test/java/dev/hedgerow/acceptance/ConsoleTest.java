@@ -134,6 +134,12 @@ final class ConsoleTest {
     }
 
     @Test
+    @SystemTier
+    void refusedWriteIsRepeatedInABrowser() throws IOException {
+        assertThat(run("protected.js", PackagedServer.distribution())).endsWith(PASSED);
+    }
+
+    @Test
     @LongTier
     void consoleWorksInABrowser() throws IOException {
         assertThat(run("console.js", PackagedServer.distribution())).endsWith(PASSED);

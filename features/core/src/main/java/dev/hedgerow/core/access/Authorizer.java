@@ -589,7 +589,13 @@ public final class Authorizer {
                             Failure.FORBIDDEN,
                             "The branch %s of %s is protected: %s on another branch, and open a review of it"
                                     .formatted(name, graph.entry().name(), what),
-                            Map.of(Reason.ACTOR.key(), principal.actor(), "branch", name)));
+                            Map.of(
+                                    Reason.ACTOR.key(),
+                                    principal.actor(),
+                                    "branch",
+                                    name,
+                                    Reason.PROTECTED.key(),
+                                    true)));
         }
     }
 
