@@ -247,6 +247,7 @@ def _review_lines(review: models.Review) -> list[str]:
         # the text of that event is the former title
         text = f": {event.text}" if event.text and event.kind != "retitled" else ""
         lines.append(f"{_time(event.at)}  {event.actor}, {event.kind}{text}")
+        lines += [f"    {line}" for line in event.changes if event.change]
     return [*lines, f"All changes: reviews.groups({review.id})"]
 
 

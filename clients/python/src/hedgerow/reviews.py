@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 import re
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
 from html import escape
 from typing import Any, Literal
 
@@ -52,18 +52,27 @@ class ChangeGroups:
         from_commit: The head of the branch that they show.
         summary: All changes by label.
         next: The ``after`` of the next page.
+        comments: The comments on single changes, which are printed below them.
     """
 
     from_commit: str
     summary: dict[str, Counts]
     groups: tuple[ChangeGroup, ...]
     next: str | None = None
+    comments: tuple[ReviewEvent, ...] = ()
 
     def __repr__(self) -> str:
         lines = [plain(counts_text(self.summary))] if self.summary or not self.groups else []
         for each in self.groups:
             text = plain_lines(each.text).replace("\n", "\n" + " " * 14)
             lines.append(f"{plain(each.kind if each.steps else each.id):12}  {text}")
+            subjects = {row.view.id: f" on {row.view.subject}" for row in each.samples if row.view}
+            subjects[each.id] = ""
+            lines += [
+                plain(f"{'':16}> {comment.actor}{subjects[comment.change]}: {comment.text}")
+                for comment in self.comments
+                if comment.change in subjects
+            ]
         return "\n".join([*lines, "…"] if self.next else lines)
 
     def _repr_html_(self) -> str:
@@ -129,7 +138,9 @@ class Reviews:
         query = {"limit": limit} | ({"after": after} if after else {}) | _target(review)
         query |= self._since(review) if since_last_review else {}
         call = Call("GET", self._path(_id(review), "groups"), query)
-        return build(ChangeGroups, self._transport.json(call))
+        groups = build(ChangeGroups, self._transport.json(call))
+        comments = (each for each in self._whole(review).timeline if each.change and each.text)
+        return replace(groups, comments=tuple(comments))
 
     def leave_out(
         self,
@@ -283,8 +294,11 @@ class Reviews:
         found = pages(self._transport, self._path(), "reviews", limit, state=state)
         return [build(Review, each) for each in found]
 
+    def _whole(self, review: Review | int | str) -> Review:
+        return review if isinstance(review, Review) and review.timeline else self.get(review)
+
     def _since(self, review: Review | int | str) -> dict[str, int]:
-        whole = review if isinstance(review, Review) and review.timeline else self.get(review)
+        whole = self._whole(review)
         if whole.last_review is None:
             raise InvalidRequestError(
                 f"Review {whole.id} must be open, and you must have reviewed it before",

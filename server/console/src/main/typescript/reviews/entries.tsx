@@ -3,7 +3,7 @@ import { Fragment } from "react";
 import { CalendarDays, FolderGit2, Pin, TriangleAlert } from "lucide-react";
 import type { ChangeGroup, ReviewEntry } from "../base/api";
 import { isSingleKey } from "../overlays";
-import { RowActions, type RowOptions, Sign } from "./row";
+import { Comments, RowActions, type RowOptions, Sign, commentsOn } from "./row";
 import { Text, beginning } from "./text";
 
 /** Characters of a text in the name of its button. */
@@ -99,6 +99,7 @@ function Entry({ group, options }: { group: ChangeGroup; options: RowOptions }) 
                 ))}
             </div>
             <RowActions id={group.id} what={what} options={options} />
+            <Comments of={commentsOn(options, group.id)} />
         </div>
     );
 }

@@ -8,7 +8,7 @@ import { Dialog } from "../dialog";
 import { ColumnSummaries } from "./columns";
 import { CHANGES, type Seen, changesPath, isStale, reviewPath, useGroupRows } from "./data";
 import { Entries, EntryTexts } from "./entries";
-import { ChangeRow, Ends, RowActions, type RowOptions, Sign } from "./row";
+import { ChangeRow, Comments, Ends, RowActions, type RowOptions, Sign, commentsOn } from "./row";
 import { StepGroups } from "./steps";
 import { ChangeTable, ROWS_MIN, tableKey } from "./table";
 import { CommentForm, type Topic } from "./timeline";
@@ -71,6 +71,7 @@ function Group({ group, seen, options: given }: { group: ChangeGroup; seen: Seen
                         {recreated ? <span className="muted">{title}</span> : <b>{title}</b>}
                     </div>
                     <RowActions id={id} what={title!} options={given} />
+                    <Comments of={commentsOn(options, id)} />
                 </div>
             )}
             {many ? (
@@ -295,6 +296,7 @@ export function Groups({
     const [chosen, setChosen] = useState<Chosen | null>(null);
     const options = {
         ...given,
+        comments: review.timeline?.filter(({ change, text }) => change && text) ?? [],
         whole: async (change: Change) => (await request<Diff>("GET", changesPath(seen, change.view.id))).changes[0]!,
         comment:
             refusals.comment || selectionRefusal ? undefined : (id: string, what: string) => setTopic({ id, what }),

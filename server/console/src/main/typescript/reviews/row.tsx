@@ -1,14 +1,14 @@
 /** One changed row, as the server presents it. */
 import { type KeyboardEvent, createContext, use, useState } from "react";
 import { ArrowRight, CircleMinus, MessageSquare } from "lucide-react";
-import type { Caption, Change, ChangedField, Json, Schema } from "../base/api";
-import { Button, Failure, Link, TypeName } from "../base/parts";
+import type { Caption, Change, ChangedField, Json, ReviewEvent, Schema } from "../base/api";
+import { Button, Failure, Link, Time, TypeName } from "../base/parts";
 import { hue, keyText } from "../base/values";
 import { isSingleKey } from "../overlays";
 import { AllValues } from "../query/vector";
 import { EditableValue } from "./edit";
 import { isTypable } from "./input";
-import { Text, beginning, hasLines } from "./text";
+import { Text, beginning, escaped, hasLines } from "./text";
 
 const SIGNS = {
     insert: { sign: "+", tone: "added", word: "new" },
@@ -33,6 +33,8 @@ export interface RowOptions {
     /** Why `leaveOut` is absent, for a caller who may otherwise decide the review. */
     leaveOutRefusal?: string | undefined;
     comment?: ((id: string, what: string) => void) | undefined;
+    /** The comments that refer to a row or a group. */
+    comments?: ReviewEvent[];
     draw?: ((change: Change) => void) | undefined;
 }
 
@@ -73,6 +75,19 @@ export function RowActions({ id, what, options }: { id: string; what: string; op
         </span>
     );
 }
+
+export const commentsOn = ({ comments = [] }: RowOptions, ...ids: (string | undefined)[]): ReviewEvent[] =>
+    comments.filter(({ change }) => ids.includes(change));
+
+export const Comments = ({ of }: { of: ReviewEvent[] }) =>
+    of.map(({ id, actor, at, text }) => (
+        <div key={id} className="change-comment">
+            <span className="muted">
+                <b>{actor}</b> · <Time of={at} />:
+            </span>{" "}
+            <Text of={escaped(text!)} />
+        </div>
+    ));
 
 const Name = ({ of }: { of: Caption }) => (
     <>
@@ -290,6 +305,7 @@ export function ChangeRow({
                     {list(folded)}
                 </details>
             )}
+            <Comments of={commentsOn(options, id, group?.id)} />
         </div>
     );
 }

@@ -4,6 +4,7 @@ import type { Change, ChangedField } from "../base/api";
 import { text } from "../base/values";
 import {
     ChangeRow,
+    Comments,
     Cut,
     Field,
     RowActions,
@@ -11,6 +12,7 @@ import {
     Sign,
     Subject,
     Value,
+    commentsOn,
     hasActions,
     isQuery,
     rowKeys,
@@ -44,6 +46,7 @@ function Row({ change, columns, options }: { change: Change; columns: string[]; 
                     <Sign op={change.op} />
                     <Subject change={change} options={options} />
                 </div>
+                <Comments of={commentsOn(options, id)} />
             </th>
             {columns.map((key) => {
                 const [field, kept] = [changed.get(key), all.get(key) ?? null];

@@ -16,11 +16,21 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /** Prints the changes of a review, each after its id, and leaves some out. */
-record ReviewChangeList(Session session, String graph, String review, Optional<String> since) {
+record ReviewChangeList(
+        Session session,
+        String graph,
+        String review,
+        Optional<String> since,
+        List<Review.Event> timeline) {
     private static final String INDENT = " ".repeat(16);
 
     ReviewChangeList(Session session, String graph, String review) {
-        this(session, graph, review, Optional.empty());
+        this(session, graph, review, Optional.empty(), List.of());
+    }
+
+    /** Also prints each comment below its change. */
+    ReviewChangeList(Session session, Review review, Optional<String> since) {
+        this(session, review.graph(), review.id(), since, review.timeline().orElseThrow());
     }
 
     private ChangeView.Groups page(
@@ -108,6 +118,28 @@ record ReviewChangeList(Session session, String graph, String review, Optional<S
                             .formatted(
                                     group.hasRows() ? group.id() : group.kind(),
                                     group.text().replace("\n", "\n" + INDENT)));
+            printComments(group.id(), "");
+            group.samples().stream()
+                    .map(History.Change::view)
+                    .filter(row -> !row.id().equals(group.id()))
+                    .forEach(row -> printComments(row.id(), " on " + row.subject()));
+        }
+    }
+
+    private void printComments(String id, String subject) {
+        for (Review.Event event : timeline) {
+            if (event.change().equals(Optional.of(id))) {
+                event.text().stream()
+                        .flatMap(String::lines)
+                        .forEach(line ->
+                                session.print(
+                                        "%s> %s%s: %s"
+                                                .formatted(
+                                                        INDENT,
+                                                        event.actor(),
+                                                        subject,
+                                                        TextFormat.plain(line))));
+            }
         }
     }
 

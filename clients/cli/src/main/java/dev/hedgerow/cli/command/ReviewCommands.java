@@ -141,7 +141,7 @@ public final class ReviewCommands implements PlainCommand.Group {
                     ended -> {
                         print(ended);
                         ended.approvals().map(ReviewChangeList::describe).ifPresent(session::print);
-                        new ReviewChangeList(session, ended.graph(), id)
+                        new ReviewChangeList(session, ended, Optional.empty())
                                 .printEnded(ended.standing());
                     });
         }
@@ -179,7 +179,7 @@ public final class ReviewCommands implements PlainCommand.Group {
             return;
         }
         Review.Conflicts conflicts = graph.reviewConflicts(id, Optional.empty());
-        var changes = new ReviewChangeList(session, review.graph(), id);
+        var changes = new ReviewChangeList(session, review, Optional.empty());
         ChangeView.Groups groups =
                 changes.first(Optional.of(effect.intoCommit()), review.standing());
         boolean isMemory = review.standing() || ReviewChangeList.hasEntries(groups);
@@ -211,7 +211,7 @@ public final class ReviewCommands implements PlainCommand.Group {
     }
 
     private void printSince(Review review, Review.Effect effect, Optional<String> since) {
-        var changes = new ReviewChangeList(session, review.graph(), review.id(), since);
+        var changes = new ReviewChangeList(session, review, since);
         ChangeView.Groups groups =
                 changes.first(Optional.of(effect.intoCommit()), review.standing());
         session.print(
@@ -291,7 +291,8 @@ public final class ReviewCommands implements PlainCommand.Group {
                         isSince
                                 ? lastReview(
                                         session.server().graph(graphAddress.graph()).review(id))
-                                : Optional.empty());
+                                : Optional.empty(),
+                        List.of());
         group.ifPresentOrElse(changes::printRows, () -> changes.printAll(label));
         return 0;
     }

@@ -3,14 +3,17 @@ package dev.hedgerow.server.live.cli;
 import static dev.hedgerow.server.live.GraphTour.ok;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import dev.hedgerow.api.ChangeView;
 import dev.hedgerow.api.schema.Constraint;
 import dev.hedgerow.cli.Main;
 import dev.hedgerow.cli.terminal.Terminal;
+import dev.hedgerow.harness.Repository;
 import dev.hedgerow.harness.SystemTier;
 import dev.hedgerow.server.live.LiveServer;
 import java.io.ByteArrayOutputStream;
+import java.io.File;
 import java.io.IOException;
 import java.io.PrintStream;
 import java.nio.file.Files;
@@ -19,6 +22,7 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -29,11 +33,21 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import tools.jackson.databind.JsonNode;
 
-/** The groups, the command line and MCP show all that the digest of a review covers. */
-@Timeout(120)
+/**
+ * The command line, MCP, Python and the console show all that the digest of a review covers. Each
+ * kind of group needs a case, and each case is looked for in all four clients.
+ */
+@Timeout(300)
 @SystemTier
 final class ReviewConformanceTest {
-    private record Expected(String kind, String text) {}
+    /**
+     * @param inConsole a regular expression for the text of the page
+     */
+    private record Expected(String kind, String text, String inConsole) {
+        Expected(String kind, String text) {
+            this(kind, text, text);
+        }
+    }
 
     private static final List<Expected> EVERYTHING =
             List.of(
@@ -43,8 +57,19 @@ final class ReviewConformanceTest {
                     new Expected("schema", "drop uniqueness constraint 'one_name'"),
                     new Expected("import", "Dataset 'default'"),
                     new Expected("migration", "Migration 001_tea.cypher counts as applied"),
-                    new Expected("resolution", ".price = theirs"));
+                    // An open review has the chosen value beside its conflict.
+                    new Expected(
+                            "resolution",
+                            ".price = theirs",
+                            "price = theirs|1 of 1 conflict resolved.*price 3"));
     private static final Expected GONE = new Expected("unavailable", "cannot be shown");
+
+    private static final String PYTHON =
+            """
+            import html, sys, hedgerow
+            groups = hedgerow.connect().graph(sys.argv[1]).reviews.groups(1)
+            print(groups, html.unescape(groups._repr_html_()), sep="\\f")
+            """;
 
     @TempDir static Path folder;
     private static LiveServer server;
@@ -68,18 +93,81 @@ final class ReviewConformanceTest {
         Files.writeString(folder.resolve(name), text);
     }
 
+    private static Map<String, String> variables() {
+        return Map.of(
+                "HEDGEROW_URL",
+                "http://127.0.0.1:" + server.port(),
+                "HEDGEROW_TOKEN",
+                server.token(),
+                "HOME",
+                folder.toString());
+    }
+
+    private static String program(String... names) {
+        Optional<Path> found =
+                Stream.of(System.getenv("PATH").split(File.pathSeparator, -1))
+                        .flatMap(
+                                directory -> Stream.of(names).map(name -> Path.of(directory, name)))
+                        .filter(Files::isExecutable)
+                        .findFirst();
+        assumeTrue(found.isPresent(), () -> "There is no " + String.join(" or ", names));
+        return found.orElseThrow().toString();
+    }
+
+    private static String output(List<String> command, Map<String, String> variables)
+            throws IOException, InterruptedException {
+        var builder = new ProcessBuilder(command).redirectErrorStream(true);
+        builder.environment().putAll(variables());
+        builder.environment().putAll(variables);
+        Process process = builder.start();
+        try {
+            String output = new String(process.getInputStream().readAllBytes(), UTF_8);
+            assertThat(process.waitFor()).as(output).isZero();
+            return output;
+        } finally {
+            process.destroy();
+        }
+    }
+
+    /** The text, and the HTML for a notebook. */
+    private static List<String> python(String graph) throws IOException, InterruptedException {
+        String sources = Repository.file("clients/python/src").toString();
+        return List.of(
+                output(
+                                List.of(
+                                        program("python3"),
+                                        "-B",
+                                        "-X",
+                                        "utf8",
+                                        "-c",
+                                        PYTHON,
+                                        graph),
+                                Map.of("PYTHONPATH", sources))
+                        .split("\f", -1));
+    }
+
+    private static void assertInConsole(String graph, List<Expected> all)
+            throws IOException, InterruptedException {
+        var command = new ArrayList<String>();
+        command.add(program("node"));
+        command.add(Repository.file("server/console/src/test/browser/shows.js").toString());
+        command.add("/g/%s/reviews/1".formatted(graph));
+        all.forEach(each -> command.add(each.inConsole()));
+        var variables =
+                Map.of(
+                        "CHROMIUM",
+                        program("chromium", "chromium-browser", "google-chrome"),
+                        "SERVER_URL",
+                        "http://127.0.0.1:" + server.port(),
+                        "SERVER_TOKEN",
+                        server.token());
+        assertThat(output(command, variables)).endsWith("all as expected\n");
+    }
+
     private static String run(String... words) {
         var out = new ByteArrayOutputStream();
         var terminal = Terminal.plain(out, new PrintStream(out, true, UTF_8));
-        var variables =
-                Map.of(
-                        "HEDGEROW_URL",
-                        "http://127.0.0.1:" + server.port(),
-                        "HEDGEROW_TOKEN",
-                        server.token(),
-                        "HOME",
-                        folder.toString());
-        int code = Main.run(List.of(words), terminal, server.environment(), variables);
+        int code = Main.run(List.of(words), terminal, server.environment(), variables());
         assertThat(code).as(out.toString(UTF_8)).isZero();
         return out.toString(UTF_8);
     }
@@ -100,7 +188,8 @@ final class ReviewConformanceTest {
         return all;
     }
 
-    private static void assertShown(String graph, List<Expected> all) {
+    private static void assertShown(String graph, List<Expected> all)
+            throws IOException, InterruptedException {
         List<JsonNode> groups = groups(graph);
         String printed = run("review", "show", graph, "1");
         String told =
@@ -108,6 +197,7 @@ final class ReviewConformanceTest {
                         .json()
                         .at("/result/structuredContent/changes")
                         .asString();
+        List<String> python = python(graph);
         for (Expected each : all) {
             assertThat(groups)
                     .filteredOn(group -> group.get("kind").asString().equals(each.kind()))
@@ -115,6 +205,9 @@ final class ReviewConformanceTest {
                     .anySatisfy(text -> assertThat(text).contains(each.text()));
             assertThat(printed).contains(each.text());
             assertThat(told).contains(each.text());
+            assertThat(python)
+                    .hasSize(2)
+                    .allSatisfy(text -> assertThat(text).contains(each.text()));
         }
     }
 
@@ -148,10 +241,14 @@ final class ReviewConformanceTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"merge", "close"})
-    void everythingIsShownBeforeAndAfterTheEnd(String end) {
+    void everythingIsShownBeforeAndAfterTheEnd(String end)
+            throws IOException, InterruptedException {
         String graph = "to-" + end;
         openReviewOfEverything(graph);
         assertShown(graph, EVERYTHING);
+        if (end.equals("merge")) {
+            assertInConsole(graph, EVERYTHING);
+        }
         JsonNode drop = groups(graph).getFirst();
         assertThat(drop.at("/steps/0/before").asString()).contains("@unique");
         assertThat(
@@ -172,5 +269,79 @@ final class ReviewConformanceTest {
         assertShown(graph, rest);
         run("branch", "create", graph, "next");
         assertShown(graph, rest);
+        assertInConsole(graph, rest);
+    }
+
+    @Test
+    void commentIsShownBesideItsChange() throws IOException, InterruptedException {
+        String graph = "comments";
+        ok(server.post("/v1/graphs", Map.of("name", graph)));
+        run("branch", "create", graph, "next");
+        run(
+                "query",
+                graph + "@next",
+                "CREATE (:Cup {name: 'Mug'})-[:HOLDS]->(:Tea {name: 'Sencha'})");
+        run("query", graph + "@next", "UNWIND range(1, 30) AS n CREATE (:Pot {name: 'p' + n})");
+        run("review", "open", graph, "next");
+        List<JsonNode> groups = groups(graph);
+        JsonNode pots =
+                groups.stream()
+                        .filter(each -> each.get("many").asBoolean())
+                        .findAny()
+                        .orElseThrow();
+        JsonNode cup =
+                groups.stream()
+                        .filter(each -> each.get("text").asString().contains("Mug"))
+                        .findFirst()
+                        .orElseThrow();
+        String pot = pots.at("/samples/0/view/subject").asString();
+        run(
+                "review",
+                "comment",
+                graph,
+                "1",
+                "--change",
+                cup.get("id").asString(),
+                "-m",
+                "Why this?");
+        run(
+                "review",
+                "comment",
+                graph,
+                "1",
+                "--change",
+                pots.get("id").asString(),
+                "-m",
+                "So many?");
+        run(
+                "review",
+                "comment",
+                graph,
+                "1",
+                "--change",
+                pots.at("/samples/0/view/id").asString(),
+                "-m",
+                "Cracked");
+
+        var shown = new ArrayList<>(python(graph));
+        shown.add(run("review", "show", graph, "1"));
+        for (String text : shown) {
+            assertThat(text.replaceAll("\\s+", " "))
+                    .contains(
+                            (cup.get("text").asString() + " > admin: Why this?")
+                                    .replaceAll("\\s+", " "))
+                    .contains(
+                            (pots.get("text").asString()
+                                            + " > admin: So many? > admin on "
+                                            + pot
+                                            + ": Cracked")
+                                    .replaceAll("\\s+", " "));
+        }
+        assertInConsole(
+                graph,
+                List.of(
+                        new Expected("rows", "(Mug|Sencha)[^·]* admin · [^·]* Why this"),
+                        new Expected("rows", "30 [^·]* admin · [^·]* So many"),
+                        new Expected("rows", "p\\d+ admin · [^·]* Cracked")));
     }
 }
