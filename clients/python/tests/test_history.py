@@ -73,6 +73,27 @@ def test_merge_conflict_is_settled(shop: Graph) -> None:
     assert _visits(shop) == 2
 
 
+def test_log_shows_summaries_and_the_review_of_a_merge(shop: Graph) -> None:
+    _set(shop, 1)
+    shop.create_branch("draft")
+    _set(shop, 2, at="draft")
+    number = shop.reviews.open("draft", message="More visits").id
+    shop.reviews.merge(shop.reviews.get(f"#{number}"))
+
+    assert shop.log("main")[0].review == shop.history("Customer", "a")[0].review == number
+    assert f"Review #{number}: More visits" in repr(shop.log())
+    _set(shop, 3)
+    assert 'Update Customer "a": visits' in repr(shop.log())
+
+
+def test_blame_lists_the_nodes_of_an_ambiguous_caption(shop: Graph) -> None:
+    shop.rules.caption("Customer", "visits")
+    shop.query("UNWIND ['a', 'b'] AS id CREATE (:Customer {id_: id, visits: 7})")
+
+    with pytest.raises(hedgerow.InvalidRequestError, match=r"(?s)Customer a.*Customer b"):
+        shop.blame("Customer", "7")
+
+
 def test_release_pins_what_readers_see(shop: Graph) -> None:
     _set(shop, 1)
     first = shop.promote()

@@ -112,7 +112,7 @@ class HistoryMethods(GraphBase):
     ) -> list[ValueOrigin]:
         """Who created a node or relationship, and who wrote each of its values.
 
-        Pass a node or a relationship of a result, or the type and the key of a node.
+        Pass a node or a relationship of a result, or the type and the key or caption of a node.
         """
         query: dict[str, Any] = {"at": view(at)}
         if not isinstance(entity, Relationship):

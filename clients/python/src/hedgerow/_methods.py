@@ -70,7 +70,7 @@ def _commit_table(commit: models.Commit) -> _Table:
     rows = [(name, n.inserted, n.updated, n.deleted) for name, n in commit.counts.items()]
     if not rows:
         return (), rows, str(commit)
-    what = [f"{commit.branch} at {commit.commit}", _time(commit.at), commit.actor, commit.message]
+    what = [f"{commit.branch} at {commit.commit}", _time(commit.at), _by(commit), _title(commit)]
     what += [*commit.schema, *commit.queries]
     foot = ", ".join(filter(None, ["dry run" if commit.dry_run else "", *what]))
     return ("type", "inserted", "updated", "deleted"), rows, foot
@@ -80,9 +80,22 @@ def _time(at: datetime | None) -> str:
     return "" if at is None else f"{str(at)[:19]} UTC"
 
 
+def _by(commit: models.Commit) -> str:
+    is_merged = commit.merged_from and commit.author not in (None, commit.actor)
+    return f"{commit.author} (merged by {commit.actor})" if is_merged else commit.actor
+
+
+def _title(commit: models.Commit) -> str:
+    return commit.summary or _with_review(commit)
+
+
+def _with_review(commit: models.Commit | models.NodeChange) -> str:
+    return f"Review #{commit.review}: {commit.message}" if commit.review else commit.message
+
+
 def _commit_rows(commit: models.Commit) -> list[Sequence[Any]]:
     rows = Verbatim(counts_text(commit.counts) if commit.counts else "")
-    return [(commit.commit, _time(commit.at), commit.actor, commit.message, rows)]
+    return [(commit.commit, _time(commit.at), _by(commit), _title(commit), rows)]
 
 
 def commit_list(commits: Iterable[models.Commit]) -> list[models.Commit]:
@@ -91,7 +104,7 @@ def commit_list(commits: Iterable[models.Commit]) -> list[models.Commit]:
 
 def _history_rows(commit: models.NodeChange) -> list[Sequence[Any]]:
     authors = ", ".join(dict.fromkeys(each.author or "(unknown)" for each in commit.blame))
-    head = commit.commit, _time(commit.at), authors, commit.actor, commit.message
+    head = commit.commit, _time(commit.at), authors, commit.actor, _with_review(commit)
     cells = [each._cells() for each in commit.changes] or [("", "", "")]
     return [(*head, op, node, Verbatim(details)) for op, node, details in cells]
 
@@ -209,7 +222,7 @@ def merge_preview_repr_html(self: models.MergePreview) -> str:
                 map(
                     value_text,
                     (
-                        each.entity,
+                        each.caption or each.entity,
                         each.property,
                         each.base.value,
                         each.ours.value,

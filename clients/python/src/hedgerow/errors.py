@@ -64,6 +64,10 @@ class HedgerowError(Exception):
 class InvalidRequestError(HedgerowError):
     """An argument is not valid."""
 
+    def __str__(self) -> str:
+        listed = (f"  {each}" for each in self.violations[:20] if each.problem not in self.message)
+        return "\n".join([super().__str__(), *listed])
+
 
 class NotFoundError(HedgerowError):
     """The graph, branch, commit or other object does not exist."""

@@ -143,6 +143,14 @@ class Commit:
     readable: bool = True
     #: In a clone, the commit of the origin whose rows, time, actor and message it has
     origin: str | None = None
+    #: Its effect in one line, if it has no message. It names the rows of a small commit among the
+    #: first 100 of a log's page, and otherwise has the counts.
+    summary: str | None = None
+    #: Who wrote all its values, whereas the actor of a merge only merged them. Absent if several
+    #: did, or if that is unknown.
+    author: str | None = None
+    #: The review that it merges
+    review: str | None = None
     #: Whether this is the first response to a repeated request
     replayed: bool = False
     #: For a load, the number of rows read, also rows without a change
@@ -242,6 +250,8 @@ class NodeChange:
     #: Who wrote all of the change, whereas the actor of a merge only merged it. Absent if several
     #: did, if that is unknown, and within ``merged``.
     author: str | None = None
+    #: The review that the commit merges
+    review: str | None = None
 
 
 @dataclass(frozen=True, slots=True, repr=False)
@@ -309,7 +319,7 @@ class Conflict:
     ours: Side = Side()
     #: The merged branch
     theirs: Side = Side()
-    #: The entity's display name, in an open graph
+    #: The row for people, as a review names it. Absent if only keys name it.
     caption: str | None = None
     problem: str = ""
     #: A digest of the three values. A stored resolution applies while it stays the same.

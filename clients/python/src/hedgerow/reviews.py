@@ -341,4 +341,4 @@ def _seen(
 
 
 def _id(review: Review | int | str) -> str:
-    return review.id if isinstance(review, Review) else str(review)
+    return review.id if isinstance(review, Review) else str(review).removeprefix("#")

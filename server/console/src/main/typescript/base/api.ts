@@ -627,6 +627,12 @@ export interface Commit {
     readable: boolean;
     /** In a clone, the commit of the origin whose rows, time, actor and message it has */
     origin?: string;
+    /** Its effect in one line, if it has no message. It names the rows of a small commit among the first 100 of a log's page, and otherwise has the counts. */
+    summary?: string;
+    /** Who wrote all its values, whereas the actor of a merge only merged them. Absent if several did, or if that is unknown. */
+    author?: string;
+    /** The review that it merges */
+    review?: string;
 }
 
 /** A page of commits of a branch, newest first. `next` is the position of the next page, with older commits. */
@@ -710,8 +716,10 @@ export interface Conflict {
     type: string;
     /** As text: the key of a node, or those of a relationship's source and target, followed by its own if it has one */
     keys: string[];
-    /** The entity's display name, in an open graph */
+    /** The row for people, as a review names it. Absent if only keys name it. */
     caption?: string;
+    /** In an open graph, the first label of a node, or the type of a relationship */
+    label?: string;
     /** `duplicate` has no resolution: its nodes must be unified */
     kind: string;
     property?: string;
@@ -1837,6 +1845,8 @@ export interface NodeChange {
     author?: string;
     /** Who wrote each part of the change; empty within `merged` */
     blame: ValueOrigin[];
+    /** The review that the commit merges */
+    review?: string;
 }
 
 /** A page of commits that changed one node, newest first, each with this change. */

@@ -27,8 +27,8 @@ const branchChoices = (branches: { name: string }[], chosen: string | undefined,
 const commitChoices = (commits: Commit[], chosen: string | undefined, choose: Choose): Choice[] =>
     commits.map((each) => ({
         id: each.commit,
-        text: `${each.message ?? ""} ${each.actor} ${each.commit}`,
-        label: each.message || short(each.commit),
+        text: `${each.summary ?? each.message} ${each.actor} ${each.commit}`,
+        label: each.message || each.summary || short(each.commit),
         hint: `${each.actor}, ${ago(each.at)}`,
         icon: <GitCommitHorizontal />,
         chosen: each.commit === chosen,

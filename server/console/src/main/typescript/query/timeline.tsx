@@ -18,7 +18,8 @@ function height(commit: Commit): number {
     return Math.min(HEIGHT, LOWEST + 5 * Math.log10(1 + inserted + updated + deleted));
 }
 
-const described = (commit: Commit): string => `${commit.message || "No message"}, ${commit.actor}, ${ago(commit.at)}`;
+const described = (commit: Commit): string =>
+    `${commit.message || commit.summary || "No message"}, ${commit.actor}, ${ago(commit.at)}`;
 
 interface TimelineOptions {
     graph: string;

@@ -2,11 +2,11 @@
 import { type ReactNode, useEffect, useState } from "react";
 import { CircleCheck, PenLine } from "lucide-react";
 import type { Conflict, ConflictSide, Json, ReviewConflict, Schema } from "../base/api";
-import { graphPath, useNode } from "../base/data";
+import { graphPath } from "../base/data";
 import { plural } from "../base/format";
 import { Button, Failure, Time } from "../base/parts";
 import { newKey, request } from "../base/request";
-import { caption, differing, hue, text } from "../base/values";
+import { differing, hue, text } from "../base/values";
 import { brief } from "../query/vector";
 import { isSingleKey } from "../overlays";
 import type { Take } from "./data";
@@ -59,8 +59,8 @@ function shown(conflict: Conflict, value: Json): ReactNode {
 }
 
 /** Two agents have replaced one fact of a memory, or one has replaced what the other has forgotten. */
-const isRivalry = ({ caption, kind, property }: Conflict): boolean =>
-    (caption?.startsWith("Fact ") ?? false) && (property === "text" || kind === "deleted-and-changed");
+const isRivalry = ({ label, kind, property }: Conflict): boolean =>
+    label === "Fact" && (property === "text" || kind === "deleted-and-changed");
 
 /** The whole text of a side of a rivalry. A whole fact also has its scope, time and pin. */
 function rival(conflict: Conflict, value: Json): ReactNode {
@@ -144,7 +144,7 @@ function OpenConflict({
     next,
     ...options
 }: ConflictOptions & { item: ReviewConflict; next: (() => void) | undefined }) {
-    const { graph, branches, schema, decide } = options;
+    const { branches, schema, decide } = options;
     const { conflict, resolution } = item;
     const [take, setTake] = useState<Take | "value" | null>(resolution?.take ?? null);
     const [typed, setTyped] = useState(resolution?.take === "value" ? text(resolution.value) : "");
@@ -152,9 +152,6 @@ function OpenConflict({
     const [busy, setBusy] = useState(false);
     const [type, key] = entity(conflict);
     const rivals = options.isMemory && isRivalry(conflict);
-    const isNode = schema?.nodes.some((each) => !schema.open && each.name === type) ?? false;
-    const node = useNode(graph, type, key, branches.into, isNode).data?.node;
-    const name = conflict.caption ?? (node && caption(node));
 
     const resolve = async () => {
         if (take === null || busy || options.refusal) {
@@ -216,9 +213,9 @@ function OpenConflict({
             ) : (
                 <header>
                     <span className={`type ${hue(schema, type)}`}>
-                        <b>{name ?? `${type} ${key}`}</b>
+                        <b>{conflict.caption ?? `${type} ${key}`}</b>
                     </span>
-                    {name && !conflict.caption && (
+                    {conflict.caption && !conflict.label && (
                         <span className="faint">
                             {type} {key}
                         </span>

@@ -40,7 +40,7 @@ function CommitCard({ graph, branch, ahead, upTo }: { graph: string; branch: str
                 </h2>
                 {commits.slice(0, COMMITS).map((each) => (
                     <Link key={each.commit} to={{ view: "commit", graph, id: each.commit }} className="commit-line">
-                        <span className="ellipsis">{each.message || "No message"}</span>
+                        <span className="ellipsis">{each.message || each.summary || "No message"}</span>
                         <span className="mono">
                             {sum(each).inserted > 0 && <span className="added">+{count(sum(each).inserted)} </span>}
                             {sum(each).updated > 0 && <span className="changed">~{count(sum(each).updated)} </span>}

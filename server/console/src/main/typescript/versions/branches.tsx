@@ -211,7 +211,9 @@ function BranchItem({ above, isPlaced, isFolded, onFold, ...options }: RowOption
                         {deleteOnMerge && <Chip>ends with its merge</Chip>}
                     </span>
                     {options.reviews.length === 0 ? (
-                        <span className="muted ellipsis">{branch && (last?.message || "No message")}</span>
+                        <span className="muted ellipsis">
+                            {branch && (last?.message || last?.summary || "No message")}
+                        </span>
                     ) : (
                         <span className="branch-reviews">
                             {options.reviews.map(({ id, state, title }) => (

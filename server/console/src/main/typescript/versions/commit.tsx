@@ -18,10 +18,12 @@ export default function CommitView({ graph, id }: { graph: string; id: string })
             <Loaded of={log}>
                 {({ commits: [commit] }) => (
                     <div className="commit-page">
-                        <h2>{commit.message || "No message"}</h2>
+                        <h2>{commit.message || commit.summary || "No message"}</h2>
                         <p className="muted">
                             {commit.actor} {commit.mergedFrom ? "merged into" : "committed to"} {commit.branch},{" "}
                             <Time of={commit.at} />
+                            {commit.mergedFrom && commit.author && `. Written by ${commit.author}`}
+                            {commit.review && `. Review #${commit.review}`}
                         </p>
                         <CommitDetails graph={graph} commit={commit} />
                     </div>

@@ -10,6 +10,7 @@ import { PickerButton } from "../base/picker";
 import { go } from "../base/place";
 import { Page } from "../frame";
 import { bytes } from "../operate/data";
+import { MergedBy, author } from "../views/commits";
 import { Difference } from "./difference";
 import { LanePicture, type Lanes, lanes, lanesWidth } from "./lanes";
 import { PickButton } from "./pick";
@@ -125,11 +126,13 @@ function CommitItem({
                         <TagChip key={name} name={name} />
                     ))}
                     {commit.mergedFrom && <GitMerge />}
-                    {commit.message || "No message"}
+                    {commit.review && `#${commit.review} `}
+                    {commit.message || commit.summary || "No message"}
+                    <MergedBy commit={commit} />
                     {!commit.readable && <span className="faint"> (expired)</span>}
                 </span>
                 <CommitCounts commit={commit} />
-                <span className="muted ellipsis">{commit.actor}</span>
+                <span className="muted ellipsis">{author(commit)}</span>
                 <span className="mono faint">{short(commit.commit)}</span>
                 <span className="muted time">
                     <Time of={commit.at} />

@@ -10,6 +10,12 @@ export const CommitLink = ({ graph, id }: { graph: string; id: string }) => (
     </Link>
 );
 
+/** Who wrote a commit. The actor of a merge has only merged it. */
+export const author = (commit: Commit): string => (commit.mergedFrom && commit.author) || commit.actor;
+
+export const MergedBy = ({ commit }: { commit: Commit }) =>
+    author(commit) !== commit.actor && <span className="faint"> (merged by {commit.actor})</span>;
+
 export function CommitRow({ graph, commit }: { graph: string; commit: Commit }) {
     const { inserted, updated, deleted } = totals(commit.counts);
     return (
@@ -21,14 +27,16 @@ export function CommitRow({ graph, commit }: { graph: string; commit: Commit }) 
         >
             <span className="ellipsis">
                 {commit.mergedFrom && <GitMerge />}
-                {commit.message || "No message"}
+                {commit.review && `#${commit.review} `}
+                {commit.message || commit.summary || "No message"}
+                <MergedBy commit={commit} />
             </span>
             <span className="counts mono">
                 {inserted > 0 && <span className="added">+{count(inserted)}</span>}
                 {updated > 0 && <span className="changed">~{count(updated)}</span>}
                 {deleted > 0 && <span className="removed">−{count(deleted)}</span>}
             </span>
-            <span className="muted">{commit.actor}</span>
+            <span className="muted">{author(commit)}</span>
             <span className="mono faint">{short(commit.commit)}</span>
             <span className="muted time">
                 <Time of={commit.at} />

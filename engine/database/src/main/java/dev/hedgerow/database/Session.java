@@ -59,7 +59,7 @@ public final class Session {
 
     /**
      * Returns a session on the same address whose commits of rows have this message. The default
-     * message is the first statement that writes, without its values.
+     * message is empty.
      *
      * @param text at most 4,096 characters
      */

@@ -4,7 +4,6 @@ import dev.hedgerow.cypher.Cypher;
 import dev.hedgerow.cypher.Dbms;
 import dev.hedgerow.graph.MergeRequest;
 import dev.hedgerow.kernel.CommitTimestamp;
-import dev.hedgerow.query.slow.QueryText;
 import java.time.Duration;
 import java.util.Collections;
 import java.util.LinkedHashMap;
@@ -69,11 +68,6 @@ public record QueryRequest(
                 Optional.empty(),
                 "",
                 Dbms.NONE);
-    }
-
-    /** The text on one line, with {@code ?} for each number and string, which can be sensitive. */
-    public String withoutValues() {
-        return QueryText.withoutValues(text);
     }
 
     public QueryRequest in(Cypher.Language other) {

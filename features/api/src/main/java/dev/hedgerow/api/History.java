@@ -126,6 +126,11 @@ public final class History {
      * @param counts the numbers of inserted, changed and deleted rows by type
      * @param readable false if its state is older than the retention of the graph
      * @param origin in a clone, the commit of the origin whose rows, time, actor and message it has
+     * @param summary its effect in one line, if it has no message. It names the rows of a small
+     *     commit among the first 100 of a log's page, and otherwise has the counts.
+     * @param author who wrote all its values, whereas the actor of a merge only merged them. Absent
+     *     if several did, or if that is unknown.
+     * @param review the review that it merges
      */
     public record Commit(
             String commit,
@@ -136,7 +141,10 @@ public final class History {
             String message,
             Map<String, Counts> counts,
             boolean readable,
-            Optional<String> origin) {}
+            Optional<String> origin,
+            Optional<String> summary,
+            Optional<String> author,
+            Optional<String> review) {}
 
     /**
      * A page of commits of a branch, newest first. {@code next} is the position of the next page,
@@ -253,7 +261,8 @@ public final class History {
      * @param type the stored type of the row
      * @param keys as text: the key of a node, or those of a relationship's source and target,
      *     followed by its own if it has one
-     * @param caption the entity's display name, in an open graph
+     * @param caption the row for people, as a review names it. Absent if only keys name it.
+     * @param label in an open graph, the first label of a node, or the type of a relationship
      * @param kind {@code duplicate} has no resolution: its nodes must be unified
      * @param base the state before both changes
      * @param ours the branch that gets the merge
@@ -267,6 +276,7 @@ public final class History {
             String type,
             List<String> keys,
             Optional<String> caption,
+            Optional<String> label,
             @Constraint(examples = {"property", "deleted-and-changed", "duplicate", "id-collision"})
                     String kind,
             @JsonInclude(JsonInclude.Include.NON_EMPTY) String property,
@@ -344,6 +354,7 @@ public final class History {
      * @param author who wrote all of the change, whereas the actor of a merge only merged it.
      *     Absent if several did, if that is unknown, and within {@code merged}.
      * @param blame who wrote each part of the change; empty within {@code merged}
+     * @param review the review that the commit merges
      */
     public record NodeChange(
             String commit,
@@ -355,7 +366,8 @@ public final class History {
             List<NodeChange> merged,
             boolean mergedTruncated,
             Optional<String> author,
-            List<ValueOrigin> blame) {}
+            List<ValueOrigin> blame,
+            Optional<String> review) {}
 
     /**
      * Who wrote each value of a node or relationship.

@@ -141,7 +141,8 @@ public interface RowEndpoints {
 
     /**
      * The request of {@link #BLAME}. A composite key is a JSON array, and in an open graph, keys
-     * are element ids.
+     * are element ids. A text that is no node's key is taken as a caption. If several nodes have
+     * it, the error's context has up to five {@code candidates}, each with its {@code key}.
      *
      * @param type a node type, label or relationship type
      * @param key the key of a node, or the key or element id of one of several relationships

@@ -18,12 +18,14 @@ import dev.hedgerow.graph.MergeConflict;
 import dev.hedgerow.graph.MergeOutcome;
 import dev.hedgerow.graph.MergeRequest;
 import dev.hedgerow.graph.Node;
+import dev.hedgerow.graph.ViewAddress;
 import dev.hedgerow.kernel.CommitTimestamp;
 import dev.hedgerow.kernel.Failure;
 import dev.hedgerow.kernel.HedgerowException;
 import dev.hedgerow.schema.OpenRow;
 import dev.hedgerow.schema.OpenValues;
 import dev.hedgerow.schema.Values;
+import dev.hedgerow.store.Store;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -35,7 +37,16 @@ import org.jspecify.annotations.Nullable;
 public final class ConflictViews {
     private ConflictViews() {}
 
-    public static History.Conflict conflict(MergeConflict conflict) {
+    /**
+     * @param target the state that gets the merge
+     */
+    static List<History.Conflict> conflicts(
+            Store store, Graph graph, ViewAddress target, List<MergeConflict> conflicts) {
+        var captions = new ConflictCaptions(store, graph, target, conflicts);
+        return conflicts.stream().map(each -> conflict(each, captions)).toList();
+    }
+
+    private static History.Conflict conflict(MergeConflict conflict, ConflictCaptions captions) {
 
         return new History.Conflict(
                 conflict.id(),
@@ -44,14 +55,15 @@ public final class ConflictViews {
                         : conflict.entity().toString(),
                 conflict.entity().type(),
                 keys(conflict.entity()),
-                conflict.row().map(OpenRow::caption).map(ValueTexts::escaped),
+                captions.of(conflict),
+                conflict.row().map(OpenRow::type),
                 conflict.kind().name().toLowerCase(Locale.ROOT).replace('_', '-'),
                 conflict.property().orElse(""),
-                side(conflict, conflict.base(), null),
-                side(conflict, conflict.ours(), conflict.base().value()),
-                side(conflict, conflict.theirs(), conflict.base().value()),
+                side(conflict, conflict.base(), null, captions),
+                side(conflict, conflict.ours(), conflict.base().value(), captions),
+                side(conflict, conflict.theirs(), conflict.base().value(), captions),
                 conflict.digest(),
-                conflict.problem());
+                captions.problem(conflict));
     }
 
     private static List<String> keys(EntityKey entity) {
@@ -67,13 +79,18 @@ public final class ConflictViews {
     }
 
     private static History.Side side(
-            MergeConflict conflict, MergeConflict.Side side, @Nullable Object base) {
+            MergeConflict conflict,
+            MergeConflict.Side side,
+            @Nullable Object base,
+            ConflictCaptions captions) {
+        Optional<String> target =
+                conflict.kind() == MergeConflict.Kind.TO_ONE && side.value() instanceof String text
+                        ? Optional.of(captions.mentioned(conflict, text))
+                        : Optional.empty();
         return new History.Side(
-                value(side.value(), conflict.row().isPresent()),
-                conflict.kind() == MergeConflict.Kind.TO_ONE
-                                && side.value() instanceof String target
-                        ? Excerpts.cut(ValueTexts.escaped(target), ChangeViews.VALUE_MAX)
-                        : ChangeViews.side(base, side.value()),
+                target.isPresent() ? target.get() : value(side.value(), conflict.row().isPresent()),
+                target.map(text -> Excerpts.cut(ValueTexts.visible(text), ChangeViews.VALUE_MAX))
+                        .orElseGet(() -> ChangeViews.side(base, side.value())),
                 side.commit().map(commit -> commit.id().toString()),
                 side.commit().flatMap(Commit::author),
                 side.commit().map(commit -> ResponseFormats.time(commit.time())),
@@ -96,7 +113,7 @@ public final class ConflictViews {
     }
 
     /** The result of a merge. Any other outcome throws, conflicts with their list. */
-    public static WriteResult written(Graph open, String into, MergeOutcome outcome) {
+    public static WriteResult written(Store store, Graph open, String into, MergeOutcome outcome) {
         String graph = open.entry().name();
         return switch (outcome) {
             case MergeOutcome.Merged(CommitTimestamp commit, Counts counts, boolean replayed, _) ->
@@ -104,14 +121,15 @@ public final class ConflictViews {
                             .with(RowViews.schemaSteps(open, into, commit));
             case MergeOutcome.UpToDate(CommitTimestamp head) ->
                     written(graph, into, head, Counts.NONE, false);
-            case MergeOutcome.Conflicts conflicts -> throw refused(conflicts);
+            case MergeOutcome.Conflicts conflicts -> throw refused(store, open, into, conflicts);
             case MergeOutcome.Rejected rejected -> throw rejected.failure();
             case MergeOutcome.HeadMoved moved -> throw moved.failure();
         };
     }
 
     /** The failure MERGE_CONFLICT, with the listed conflicts. */
-    public static HedgerowException refused(MergeOutcome.Conflicts conflicts) {
+    public static HedgerowException refused(
+            Store store, Graph graph, String into, MergeOutcome.Conflicts conflicts) {
         int listed = conflicts.conflicts().size();
         return HedgerowException.of(
                 Failure.MERGE_CONFLICT,
@@ -134,7 +152,8 @@ public final class ConflictViews {
                                         : ""),
                 Map.of(
                         "conflicts",
-                        conflicts.conflicts().stream().map(ConflictViews::conflict).toList()));
+                        conflicts(
+                                store, graph, new ViewAddress.Head(into), conflicts.conflicts())));
     }
 
     private static WriteResult written(

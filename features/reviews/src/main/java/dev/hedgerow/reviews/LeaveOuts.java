@@ -406,7 +406,7 @@ final class LeaveOuts {
             if (request.withDependents().orElse(false) || !request.splitMoves().orElse(false)) {
                 keys.addAll(moves.involving(keys));
             }
-            var trimmed = new TrimmedMerge(graph, merge, opened);
+            var trimmed = new TrimmedMerge(core.store(), graph, merge, opened);
             List<EntityKey> removed =
                     trimmed.verify(
                             keys,

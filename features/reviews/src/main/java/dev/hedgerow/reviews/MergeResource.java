@@ -34,6 +34,7 @@ import dev.hedgerow.graph.MergeOutcome;
 import dev.hedgerow.graph.MergePreview;
 import dev.hedgerow.graph.MergeRequest;
 import dev.hedgerow.graph.MergeRequest.Source;
+import dev.hedgerow.graph.ViewAddress;
 import dev.hedgerow.graph.WriteRequest;
 import dev.hedgerow.kernel.CommitTimestamp;
 import dev.hedgerow.kernel.Failure;
@@ -177,7 +178,8 @@ final class MergeResource {
                                 preview.changes(),
                                 List.of(preview.into(), preview.from())),
                 preview.describedSteps().stream().map(ReviewViews::text).toList(),
-                conflicts.stream().map(ConflictViews::conflict).toList(),
+                ConflictViews.conflicts(
+                        core.store(), open, new ViewAddress.AtCommit(preview.into()), conflicts),
                 preview.inConflict(),
                 preview.violations(),
                 preview.isTruncated(),
@@ -338,7 +340,10 @@ final class MergeResource {
                         .filter(_ -> merge.source() == Source.BRANCH);
         if (review.isEmpty()) {
             return ConflictViews.written(
-                    open, merge.into(), unreviewed(principal, open, merge, reason, progress));
+                    core.store(),
+                    open,
+                    merge.into(),
+                    unreviewed(principal, open, merge, reason, progress));
         }
 
         var seen = new MergeRules.Seen(merge.ifHeads().from(), Optional.empty(), Map.of());
@@ -348,6 +353,7 @@ final class MergeResource {
                                 reviews.effects(), principal, open, review.get(), merge, effect);
         var gate = new Gate(review.get(), reason, rules);
         return ConflictViews.written(
+                core.store(),
                 open,
                 merge.into(),
                 replayed(open, merge)
@@ -445,7 +451,7 @@ final class MergeResource {
                         .part(review.part());
         Optional<MergeOutcome> earlier = replayed(open, merge);
         if (earlier.isPresent()) {
-            return ConflictViews.written(open, merge.into(), earlier.get());
+            return ConflictViews.written(core.store(), open, merge.into(), earlier.get());
         }
         var _ = review.requireOpen();
         var seen = new MergeRules.Seen(heads.from(), requested.ifResolutions(), decisions);
@@ -466,7 +472,10 @@ final class MergeResource {
                                 tx, principal, open, review, commit, digest.get(), gate.reason());
         var policy = authorizer.guard(principal, open, review.into()).ofReview().and(approved);
         return ConflictViews.written(
-                open, merge.into(), checked(policy, principal, open, merge, gate, progress));
+                core.store(),
+                open,
+                merge.into(),
+                checked(policy, principal, open, merge, gate, progress));
     }
 
     /** The merge that an earlier request with the same idempotency key has made. */

@@ -75,7 +75,8 @@ record ReviewConflicts(Core core, ReviewResource reviews) {
         Map<String, Decision> decisions = reviews.decisions(open, review);
         var merge = review.merge(decisions);
         return ReviewViews.conflicts(
-                open.entry().name(),
+                core.store(),
+                open,
                 core.preview(principal, open, () -> open.previewMerge(merge, listing)),
                 decisions,
                 request.page().limit());

@@ -1,5 +1,6 @@
 package dev.hedgerow.reviews;
 
+import dev.hedgerow.api.History;
 import dev.hedgerow.api.Review;
 import dev.hedgerow.core.access.Principal;
 import dev.hedgerow.core.catalog.GraphViews;
@@ -10,6 +11,7 @@ import dev.hedgerow.graph.Graph;
 import dev.hedgerow.graph.MergeConflict;
 import dev.hedgerow.graph.MergePreview;
 import dev.hedgerow.graph.MergeRequest;
+import dev.hedgerow.graph.ViewAddress;
 import dev.hedgerow.kernel.CommitTimestamp;
 import dev.hedgerow.kernel.HeapSize;
 import dev.hedgerow.kernel.MemoryReservation;
@@ -17,6 +19,7 @@ import dev.hedgerow.kernel.ResourceAccount;
 import dev.hedgerow.reviews.StoredReview.End;
 import dev.hedgerow.schema.DescribedStep;
 import dev.hedgerow.store.Reader;
+import dev.hedgerow.store.Store;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -160,16 +163,21 @@ final class ReviewViews {
      * @param limit of the page
      */
     static Review.Conflicts conflicts(
-            String graph,
+            Store store,
+            Graph graph,
             MergePreview preview,
             Map<String, StoredReview.Decision> decisions,
             int limit) {
         List<MergeConflict> conflicts = preview.conflicts();
         return new Review.Conflicts(
-                graph,
+                graph.entry().name(),
                 preview.from().toString(),
                 preview.into().toString(),
-                conflicts.stream().map(each -> conflict(each, decisions)).toList(),
+                ConflictViews.conflicts(
+                                store, graph, new ViewAddress.AtCommit(preview.into()), conflicts)
+                        .stream()
+                        .map(each -> conflict(each, decisions))
+                        .toList(),
                 preview.inConflict(),
                 conflicts.size() == limit
                         ? Optional.of(conflicts.getLast().id())
@@ -177,9 +185,9 @@ final class ReviewViews {
     }
 
     private static Review.ReviewConflict conflict(
-            MergeConflict conflict, Map<String, StoredReview.Decision> decisions) {
+            History.Conflict conflict, Map<String, StoredReview.Decision> decisions) {
         return new Review.ReviewConflict(
-                ConflictViews.conflict(conflict),
+                conflict,
                 Optional.ofNullable(decisions.get(conflict.id()))
                         .filter(decision -> decision.digest().equals(conflict.digest()))
                         .map(StoredReview.Decision::view));

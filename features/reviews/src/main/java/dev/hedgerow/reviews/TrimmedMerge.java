@@ -9,11 +9,13 @@ import dev.hedgerow.graph.Graph;
 import dev.hedgerow.graph.MergeConflict;
 import dev.hedgerow.graph.MergePreview;
 import dev.hedgerow.graph.MergeRequest;
+import dev.hedgerow.graph.ViewAddress;
 import dev.hedgerow.graph.WriteOutcome;
 import dev.hedgerow.kernel.Failure;
 import dev.hedgerow.kernel.HedgerowException;
 import dev.hedgerow.kernel.Violation;
 import dev.hedgerow.reviews.ReviewIndex.Row;
+import dev.hedgerow.store.Store;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
@@ -32,6 +34,7 @@ import java.util.stream.Stream;
  * new conflict or violation. Other rows that it lacks are the dependents.
  */
 final class TrimmedMerge {
+    private final Store store;
     private final Graph graph;
     private final MergeRequest merge;
     private final ReviewChanges.Opened opened;
@@ -42,7 +45,8 @@ final class TrimmedMerge {
     /**
      * @param opened the index of that merge, with its rows
      */
-    TrimmedMerge(Graph graph, MergeRequest merge, ReviewChanges.Opened opened) {
+    TrimmedMerge(Store store, Graph graph, MergeRequest merge, ReviewChanges.Opened opened) {
+        this.store = store;
         this.graph = graph;
         this.merge = merge;
         this.opened = opened;
@@ -157,7 +161,13 @@ final class TrimmedMerge {
                     throw HedgerowException.of(
                             Failure.WRONG_STATE,
                             "Cannot leave these rows out: the merge would get a new conflict (%s). To keep the rows as they are, resolve their conflict with 'ours', or request changes from the author"
-                                    .formatted(conflict.problem()));
+                                    .formatted(
+                                            new ConflictCaptions(
+                                                            store,
+                                                            graph,
+                                                            new ViewAddress.AtCommit(now.into()),
+                                                            List.of(conflict))
+                                                    .problem(conflict)));
                 }
             }
         }

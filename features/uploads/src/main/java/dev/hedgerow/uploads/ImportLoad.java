@@ -202,7 +202,7 @@ record ImportLoad(
                     "Imported rows of '%s' changed during the import; nothing was written: import again"
                             .formatted(branch()));
         }
-        return ConflictViews.written(graph, branch(), outcome).commit();
+        return ConflictViews.written(core.store(), graph, branch(), outcome).commit();
     }
 
     /** A caller who needs a review can still see a preview. */
@@ -391,7 +391,8 @@ record ImportLoad(
                         switch (graph.importFiles(policy, commit, merge)) {
                             case ImportRequest.Imported done -> done;
                             case ImportRequest.Conflicted(var conflicts) ->
-                                    throw ConflictViews.refused(conflicts);
+                                    throw ConflictViews.refused(
+                                            core.store(), graph, branch, conflicts);
                         };
         ImportRequest.Imported done =
                 isPreview()

@@ -3,6 +3,7 @@ package dev.hedgerow.graph;
 import dev.hedgerow.kernel.Failure;
 import dev.hedgerow.kernel.HedgerowException;
 import dev.hedgerow.schema.OpenRow;
+import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
@@ -19,6 +20,7 @@ import org.jspecify.annotations.Nullable;
  *     while this hash stays the same
  * @param problem one sentence for people
  * @param row in an open graph, the entity on the target branch, or else on the merged branch
+ * @param mentions the other rows that the problem or a to-one value names
  */
 public record MergeConflict(
         String id,
@@ -30,7 +32,8 @@ public record MergeConflict(
         Side theirs,
         String digest,
         String problem,
-        Optional<OpenRow> row) {
+        Optional<OpenRow> row,
+        List<Mention> mentions) {
     /** The maximum number of conflicts that a merge or one page of a preview lists. */
     public static final int LISTED_MAX = 1_000;
 
@@ -83,10 +86,21 @@ public record MergeConflict(
         }
     }
 
+    /**
+     * A row, and the text that stands for it. This module does not know a graph's captions, so the
+     * server replaces such texts.
+     */
+    public record Mention(String text, EntityKey entity) {}
+
+    /** The text for the entity, with which the problem begins. */
+    public String subject() {
+        return row.map(OpenRow::caption).orElseGet(entity::toString);
+    }
+
     /** The same conflict with another sentence. */
     public MergeConflict withProblem(String sentence) {
         return new MergeConflict(
-                id, kind, entity, property, base, ours, theirs, digest, sentence, row);
+                id, kind, entity, property, base, ours, theirs, digest, sentence, row, mentions);
     }
 
     /** The same conflict with the commits of its sides. */
@@ -102,7 +116,8 @@ public record MergeConflict(
                 new Side(theirs.value(), ofTheirs),
                 digest,
                 problem,
-                row);
+                row,
+                mentions);
     }
 
     /**

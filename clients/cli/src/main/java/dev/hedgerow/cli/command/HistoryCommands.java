@@ -116,7 +116,7 @@ public final class HistoryCommands {
                 change.op(),
                 change.view().subject(),
                 change.view().details(),
-                commit.commit(),
+                commit.commit() + commit.review().map(" (review #%s)"::formatted).orElse(""),
                 commit.message());
     }
 

@@ -391,23 +391,18 @@ public final class ReviewCommands implements PlainCommand.Group {
     }
 
     /**
-     * In an open graph, a conflict is also named by its caption, or with all others of its first
+     * A conflict is also named by its caption, or in an open graph with all others of its first
      * label and property.
      */
     private static Stream<String> names(History.Conflict conflict) {
         String property = conflict.property().isEmpty() ? "" : "." + conflict.property();
-        return Stream.concat(
-                Stream.of(conflict.id()),
-                conflict.caption().stream()
-                        .flatMap(caption ->
-                                property.isEmpty()
-                                        ? Stream.of(caption)
-                                        : Stream.of(
-                                                caption + property,
-                                                ":"
-                                                        + caption.replaceFirst(
-                                                                "(?s) (\\{.*|[0-9a-f-]{36})$", "")
-                                                        + property)));
+        return Stream.of(
+                        Optional.of(conflict.id()),
+                        conflict.caption().map(caption -> caption + property),
+                        conflict.label()
+                                .filter(_ -> !property.isEmpty())
+                                .map(label -> ":" + label + property))
+                .flatMap(Optional::stream);
     }
 
     private static boolean isOpen(Review review) {

@@ -15,7 +15,7 @@ record RivalFacts(Session session, Review review) {
 
     /** Two agents have replaced one fact, or one has changed what the other has forgotten. */
     static boolean matches(History.Conflict conflict) {
-        return conflict.caption().filter(caption -> caption.startsWith("Fact ")).isPresent()
+        return conflict.label().filter("Fact"::equals).isPresent()
                 && (conflict.property().equals(TEXT)
                         || conflict.kind().equals("deleted-and-changed"));
     }

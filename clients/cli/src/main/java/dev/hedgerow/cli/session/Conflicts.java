@@ -4,6 +4,7 @@ import dev.hedgerow.api.History;
 import dev.hedgerow.cli.terminal.Table;
 import dev.hedgerow.client.ClientException;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
 
@@ -26,7 +27,7 @@ public final class Conflicts {
                                     "Resolve one with --resolve '%s=theirs'%s, or all with --take theirs"
                                             .formatted(
                                                     address(first),
-                                                    first.caption().isPresent()
+                                                    first.label().isPresent()
                                                                     && !first.property().isEmpty()
                                                             ? ", those of a label with --resolve ':LABEL.%s=theirs'"
                                                                     .formatted(first.property())
@@ -49,7 +50,7 @@ public final class Conflicts {
     public static void explain(Session session, ClientException refusal) {
         for (History.Conflict each :
                 session.json() ? List.<History.Conflict>of() : refusal.conflicts()) {
-            if (each.property().isEmpty() || each.caption().isPresent()) {
+            if (each.property().isEmpty() || each.label().isPresent()) {
                 session.print("  " + each.problem());
                 session.print("    --resolve '%s=theirs'".formatted(address(each)));
             }
@@ -88,14 +89,30 @@ public final class Conflicts {
     }
 
     public static Table table(List<History.Conflict> conflicts) {
-        Table table = Table.of("CONFLICT", "PROPERTY", "BASE", "OURS", "THEIRS");
+        // Without a caption, the first two columns are the id. That of an open graph is too long.
+        boolean showsIds =
+                conflicts.stream()
+                        .anyMatch(each -> each.caption().isPresent() && each.label().isEmpty());
+        int columns = showsIds ? 6 : 5;
+        Table table =
+                Table.of(
+                        Arrays.copyOf(
+                                new String[] {
+                                    "CONFLICT", "PROPERTY", "BASE", "OURS", "THEIRS", "ID"
+                                },
+                                columns));
         for (History.Conflict conflict : conflicts) {
             table.row(
-                    conflict.caption().orElse(conflict.entity()),
-                    conflict.property().isEmpty() ? conflict.kind() : conflict.property(),
-                    conflict.base().text(),
-                    conflict.ours().text(),
-                    conflict.theirs().text());
+                    List.of(
+                                    conflict.caption().orElse(conflict.entity()),
+                                    conflict.property().isEmpty()
+                                            ? conflict.kind()
+                                            : conflict.property(),
+                                    conflict.base().text(),
+                                    conflict.ours().text(),
+                                    conflict.theirs().text(),
+                                    address(conflict))
+                            .subList(0, columns));
         }
         return table;
     }

@@ -94,6 +94,8 @@ public final class SubcommandBinder {
                     throw UsageErrors.of(
                             "This command does not accept '@%s' after the graph name; see its --help for how to specify a branch"
                                     .formatted(address.branch()));
+            case String number when argument.paramLabel().equals("REVIEW") ->
+                    number.replaceFirst("^#", "");
             case GraphAddress graphAddress -> currentGraph.resolved(graphAddress);
             case Optional<?> some when some.orElse(null) instanceof GraphAddress graphAddress ->
                     Optional.of(currentGraph.resolved(graphAddress));

@@ -10,7 +10,7 @@ import java.util.function.Function;
 
 /**
  * Shows a log. An application makes a commit for each transaction, so runs with one author and
- * message are folded into a line.
+ * message or summary are folded into a line.
  */
 public final class CommitTable {
     /** The commits of a further page. */
@@ -47,9 +47,15 @@ public final class CommitTable {
                     table.row(
                             newest.origin().orElse(newest.commit()),
                             TextFormat.moment(newest.at()),
-                            newest.actor(),
+                            newest.author()
+                                    .filter(author ->
+                                            !author.equals(newest.actor())
+                                                    && newest.mergedFrom().isPresent())
+                                    .map(author ->
+                                            "%s (merged by %s)".formatted(author, newest.actor()))
+                                    .orElse(newest.actor()),
                             what(run),
-                            newest.message());
+                            title(newest));
                 });
         return table;
     }
@@ -69,9 +75,13 @@ public final class CommitTable {
         return lines;
     }
 
+    private static String title(History.Commit commit) {
+        return commit.summary().orElse(commit.message());
+    }
+
     private static boolean repeats(History.Commit one, History.Commit other) {
-        return !one.message().isEmpty()
-                && one.message().equals(other.message())
+        return !title(one).isEmpty()
+                && title(one).equals(title(other))
                 && one.actor().equals(other.actor())
                 && one.readable() == other.readable()
                 && one.mergedFrom().or(other::mergedFrom).isEmpty();
@@ -92,7 +102,11 @@ public final class CommitTable {
                                                         a.deleted() + b.deleted()))));
         return (run.size() == 1 ? "" : TextFormat.plural(run.size(), "commit") + ": ")
                 + CellFormat.counts(counts)
-                + run.getFirst().mergedFrom().map(from -> " (merge of " + from + ")").orElse("")
+                + run.getFirst()
+                        .review()
+                        .map(" (review #%s)"::formatted)
+                        .or(() -> run.getFirst().mergedFrom().map(" (merge of %s)"::formatted))
+                        .orElse("")
                 + (run.getFirst().readable() ? "" : " (expired)");
     }
 }

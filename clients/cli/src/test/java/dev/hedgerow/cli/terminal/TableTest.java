@@ -70,6 +70,9 @@ class TableTest {
                                 message,
                                 counts,
                                 true,
+                                Optional.empty(),
+                                Optional.empty(),
+                                Optional.empty(),
                                 Optional.empty());
         var first =
                 new History.Log(

@@ -55,7 +55,7 @@ import org.jspecify.annotations.Nullable;
  * only sets the reason of its end and cancels it.
  */
 public final class CheckedTransaction implements AutoCloseable {
-    private static final int MESSAGE_MAX = 200;
+
     private static final int COMMANDS_MAX = 1_000;
 
     /** No erasure, with its commits and rewritten files, begins and succeeds within this time. */
@@ -87,13 +87,12 @@ public final class CheckedTransaction implements AutoCloseable {
 
     private volatile @Nullable HedgerowException endReason;
 
-    /** The text of the first statement that writes, which is the default commit message. */
-    private Optional<String> firstWrite = Optional.empty();
+    private boolean hasWritten;
 
     /**
      * The settings of a transaction.
      *
-     * @param message of its commit; if empty, its first statement that writes, without values
+     * @param message of its commit
      * @param minCommit a commit of the branch that it must see. If a release hides it, it reads the
      *     head.
      * @param cancellation ends its running statement, and all later ones
@@ -233,11 +232,6 @@ public final class CheckedTransaction implements AutoCloseable {
         return settings.request().isPresent() && settings.isAutoCommit();
     }
 
-    /** Cuts a query to the length of a default commit message. */
-    private static String shortened(String line) {
-        return line.length() <= MESSAGE_MAX ? line : line.substring(0, MESSAGE_MAX) + "…";
-    }
-
     /**
      * Begins a statement whose result has no limit.
      *
@@ -262,7 +256,7 @@ public final class CheckedTransaction implements AutoCloseable {
         if (databaseCommand != null || hasChangedBranches) {
             throw forbidden(ONLY_STATEMENT);
         }
-        QueryStream stream = guarded(() -> transaction.run(request, writeAccess(request)));
+        QueryStream stream = guarded(() -> transaction.run(request, writeAccess()));
         dependencies.add(stream.version().epoch());
         if (stream.command().orElse(null) instanceof Command.Call procedure) {
             return new Statement(
@@ -277,7 +271,7 @@ public final class CheckedTransaction implements AutoCloseable {
     /** Runs the statement of an auto-commit transaction, and buffers its rows. */
     public QueryAnswer answer(QueryRequest request) {
         long begun = engine.environment().clock().nanos();
-        QueryAnswer answer = guarded(() -> transaction.answer(request, writeAccess(request)));
+        QueryAnswer answer = guarded(() -> transaction.answer(request, writeAccess()));
         if (answer.command().orElse(null) instanceof Command.Call procedure) {
             return callProcedure(procedure, answer);
         }
@@ -301,14 +295,12 @@ public final class CheckedTransaction implements AutoCloseable {
                 .orElse(answer);
     }
 
-    private WriteAccess writeAccess(QueryRequest request) {
+    private WriteAccess writeAccess() {
         return branch -> {
             if (pendingSchema.isPresent()) {
                 throw forbidden(ROWS_OR_SCHEMA);
             }
-            if (firstWrite.isEmpty()) {
-                firstWrite = Optional.of(shortened(request.withoutValues()));
-            }
+            hasWritten = true;
             return authorizeWrite(branch);
         };
     }
@@ -408,7 +400,7 @@ public final class CheckedTransaction implements AutoCloseable {
         if (edited.isEmpty()) {
             return false;
         }
-        if (firstWrite.isPresent()) {
+        if (hasWritten) {
             throw forbidden(ROWS_OR_SCHEMA);
         }
         edits.addAll(added);
@@ -569,15 +561,14 @@ public final class CheckedTransaction implements AutoCloseable {
         return new WriteAccess.Author(
                 policy,
                 access.origin().actor(),
-                settings.message().or(() -> firstWrite).orElse(""),
+                settings.message().orElse(""),
                 key,
                 settings.request().flatMap(OfRequest::act));
     }
 
     /** Commits an explicit transaction. */
     public void commit(Duration timeout) {
-        assert edits.isEmpty() || firstWrite.isEmpty()
-                : "a commit of the schema would drop written rows";
+        assert edits.isEmpty() || !hasWritten : "a commit of the schema would drop written rows";
         assert edits.isEmpty() || databaseCommand == null
                 : "a command for a database would drop edits of the schema";
         if (databaseCommand != null || !edits.isEmpty()) {

@@ -3,14 +3,19 @@ package dev.hedgerow.core.branch;
 import dev.hedgerow.api.BranchEndpoints;
 import dev.hedgerow.api.BranchEndpoints.RevertToRequest;
 import dev.hedgerow.api.BranchEndpoints.ShowLogRequest;
+import dev.hedgerow.api.Excerpts;
 import dev.hedgerow.api.History;
 import dev.hedgerow.api.WriteResult;
 import dev.hedgerow.core.access.Authorizer;
 import dev.hedgerow.core.access.CommitGuard;
 import dev.hedgerow.core.access.Principal;
 import dev.hedgerow.core.access.Privilege;
+import dev.hedgerow.core.catalog.GraphSettings;
 import dev.hedgerow.core.catalog.GraphViews;
 import dev.hedgerow.core.catalog.StorageResource;
+import dev.hedgerow.core.change.Captions;
+import dev.hedgerow.core.change.ChangedRow;
+import dev.hedgerow.core.change.ValueTexts;
 import dev.hedgerow.core.route.Call;
 import dev.hedgerow.core.route.IdempotentExecutor;
 import dev.hedgerow.core.route.Parameters;
@@ -22,6 +27,7 @@ import dev.hedgerow.core.row.RowViews;
 import dev.hedgerow.core.stored.GraphQueries;
 import dev.hedgerow.database.host.Engine;
 import dev.hedgerow.database.host.RequestOperation;
+import dev.hedgerow.graph.Change;
 import dev.hedgerow.graph.Commit;
 import dev.hedgerow.graph.CommitPolicy;
 import dev.hedgerow.graph.Counts;
@@ -34,12 +40,24 @@ import dev.hedgerow.graph.WriteOutcome;
 import dev.hedgerow.kernel.CommitTimestamp;
 import dev.hedgerow.kernel.Failure;
 import dev.hedgerow.kernel.HedgerowException;
+import dev.hedgerow.schema.OpenRow;
 import dev.hedgerow.schema.Schema;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** The log of a branch, and reverts to an earlier state. */
 public final class CommitResource {
     private static final String REVERT = "revert";
+
+    /** A summary names the rows of a commit that changes at most so many. */
+    private static final int NAMED_ROWS_MAX = 3;
+
+    /** Only the first commits of a page get such a summary, because each costs a diff. */
+    private static final int NAMED_COMMITS_MAX = 100;
 
     private final Engine engine;
     private final Authorizer authorizer;
@@ -67,24 +85,83 @@ public final class CommitResource {
                         RowResource.READ_HISTORY,
                         request.graph());
         String branch = Parameters.branch(request.on());
-        List<Commit> commits =
+        int limit = request.page().limit();
+        // One more, which is the parent of the last.
+        List<Commit> log =
                 graph.log(
                         ViewAddress.parse(branch),
                         request.page().after().map(Parameters::commit),
-                        request.page().limit());
+                        limit + 1);
+        List<Commit> commits = log.subList(0, Math.min(limit, log.size()));
         CommitTimestamp horizon =
                 engine.store().transact(tx -> StorageResource.scope(tx, graph)).horizon();
+        Map<String, String> captions = GraphSettings.captions(engine.store(), graph.id());
+        var shown = new ArrayList<History.Commit>();
+        for (Commit each : commits) {
+            int parent = shown.size() + 1;
+            boolean readable = !horizon.isAfter(each.id()) || isReadable(graph, each.id());
+            Optional<String> rows =
+                    readable && parent < log.size() && parent <= NAMED_COMMITS_MAX
+                            ? summary(graph, log.get(parent), each, new Captions(captions))
+                            : Optional.empty();
+            shown.add(GraphViews.commit(each, readable, rows));
+        }
         return new History.Log(
                 graph.entry().name(),
                 branch,
-                commits.stream()
-                        .map(each ->
-                                GraphViews.commit(
-                                        each,
-                                        !horizon.isAfter(each.id())
-                                                || isReadable(graph, each.id())))
-                        .toList(),
+                shown,
                 request.page().next(commits, last -> last.id().toString()));
+    }
+
+    /**
+     * Names the rows of a small commit without a message. The text is never stored, so an erasure
+     * has no copy to find. It shows a part of the commit's diff, which needs the same right as the
+     * log.
+     */
+    private static Optional<String> summary(
+            Graph graph, Commit parent, Commit commit, Captions captions) {
+        if (!commit.message().isEmpty()
+                || commit.schemaVersion() != parent.schemaVersion()
+                || commit.counts().total() - commit.counts().of(OpenRow.RETIRED).total()
+                        > NAMED_ROWS_MAX) {
+            return Optional.empty();
+        }
+        try (GraphView before = graph.view(new ViewAddress.AtCommit(parent.id()));
+                GraphView after = graph.view(new ViewAddress.AtCommit(commit.id()))) {
+            List<ChangedRow> rows =
+                    graph
+                            .diff(
+                                    before.address(),
+                                    after.address(),
+                                    Commit.Difference.Selection.first(2 * NAMED_ROWS_MAX))
+                            .changes()
+                            .stream()
+                            .filter(RowViews::isShown)
+                            .map(ChangedRow::of)
+                            .toList();
+            rows.forEach(captions::add);
+            var _ = captions.complete(List.of(after, before));
+            return rows.stream()
+                    .map(row -> summary(row, captions))
+                    .reduce((one, other) -> one + "; " + other);
+        } catch (HedgerowException _) {
+            // The log outlives the states that it lists, such as a parent before the retention.
+            return Optional.empty();
+        }
+    }
+
+    private static String summary(ChangedRow row, Captions captions) {
+        String text =
+                RowViews.op(row.change().kind()) + " " + captions.subject(row.nodes(), row.label());
+        if (row.change().kind() != Change.Kind.UPDATED) {
+            return text;
+        }
+        String changed =
+                Stream.concat(
+                                row.effectsOnRow().stream(),
+                                row.differing().stream().map(ValueTexts::property))
+                        .collect(Collectors.joining(", "));
+        return text + ": " + Excerpts.cut(changed, Captions.LENGTH_MAX);
     }
 
     /**

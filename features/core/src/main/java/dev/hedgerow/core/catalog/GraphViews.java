@@ -3,12 +3,15 @@ package dev.hedgerow.core.catalog;
 import static dev.hedgerow.schema.Schema.HIDDEN;
 
 import dev.hedgerow.api.Counts;
+import dev.hedgerow.api.Excerpts;
 import dev.hedgerow.api.Graph;
 import dev.hedgerow.api.History;
 import dev.hedgerow.api.Release;
 import dev.hedgerow.api.Schema;
 import dev.hedgerow.columns.ObservedSchema;
 import dev.hedgerow.core.change.Captions;
+import dev.hedgerow.core.change.ChangeViews;
+import dev.hedgerow.core.change.ValueTexts;
 import dev.hedgerow.core.operation.OperationViews;
 import dev.hedgerow.core.route.ResponseFormats;
 import dev.hedgerow.database.host.RowSearch;
@@ -25,12 +28,15 @@ import dev.hedgerow.schema.Property;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.StringJoiner;
 import java.util.TreeMap;
 
 /** Converts graphs, schemas, branches and commits to records of the API. */
 public final class GraphViews {
+    private static final List<String> VERBS = List.of("insert", "update", "delete");
     private static final List<Graph.Omission> NOT_IN_DUMPS =
             List.of(
                     new Graph.Omission(
@@ -212,7 +218,10 @@ public final class GraphViews {
                 .toList();
     }
 
-    public static History.Commit commit(Commit commit, boolean readable) {
+    /**
+     * @param rows a summary that names the changed rows; without it, the summary has the counts
+     */
+    public static History.Commit commit(Commit commit, boolean readable, Optional<String> rows) {
         return new History.Commit(
                 commit.id().toString(),
                 commit.branch(),
@@ -225,7 +234,34 @@ public final class GraphViews {
                 commit.message(),
                 counts(commit.counts()),
                 readable,
-                commit.provenance().origin().map(CommitTimestamp::toString));
+                commit.provenance().origin().map(CommitTimestamp::toString),
+                commit.message().isEmpty()
+                        ? rows.or(() -> summary(counts(commit.counts())))
+                                .map(text ->
+                                        Character.toUpperCase(text.charAt(0)) + text.substring(1))
+                        : Optional.empty(),
+                commit.author(),
+                commit.provenance().review());
+    }
+
+    private static Optional<String> summary(Map<String, Counts> counts) {
+        var parts = new StringJoiner(", ");
+        counts.forEach((type, count) -> {
+            long[] rows = {count.inserted(), count.updated(), count.deleted()};
+            for (int i = 0; i < rows.length; i++) {
+                if (rows[i] > 0) {
+                    parts.add(
+                            String.format(
+                                    Locale.ROOT,
+                                    "%s %,d %s",
+                                    VERBS.get(i),
+                                    rows[i],
+                                    ValueTexts.escaped(type)));
+                }
+            }
+        });
+        return Optional.of(Excerpts.cut(parts.toString(), ChangeViews.VALUE_MAX))
+                .filter(text -> !text.isEmpty());
     }
 
     public static Map<String, Counts> counts(dev.hedgerow.graph.Counts counts) {

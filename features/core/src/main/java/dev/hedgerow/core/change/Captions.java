@@ -338,9 +338,19 @@ public final class Captions {
                 .collect(Collectors.joining(", "));
     }
 
+    /** Whether the caption of a node only repeats its key. */
+    public boolean isKey(NodeKey node) {
+        return text(node).equals(Excerpts.cut(key(node), LENGTH_MAX));
+    }
+
     /** The caption without its key, by which rows are ordered. */
     public String text(NodeKey node) {
         return Objects.requireNonNull(texts.get(node));
+    }
+
+    /** The {@link #line} of one node, or a relationship with those of its two ends. */
+    public String subject(List<NodeKey> nodes, String type) {
+        return nodes.stream().map(this::line).collect(Collectors.joining(" -" + type + "-> "));
     }
 
     /** The label and the caption, with the key if it needs one. */

@@ -71,18 +71,12 @@ public final class ChangeViews {
                                         ? -field.after().or(field::before).orElseThrow().length()
                                         : 0));
         List<Caption> nodes = row.nodes().stream().map(captions::of).toList();
-        String subject =
-                nodes.size() == 1
-                        ? text(nodes.getFirst())
-                        : "%s -%s-> %s"
-                                .formatted(
-                                        text(nodes.getFirst()), row.label(), text(nodes.getLast()));
         return new ChangeView(
                 ChangedRow.id(row.change().key()),
                 row.label(),
                 nodes,
                 fields,
-                subject,
+                captions.subject(row.nodes(), row.label()),
                 details(row, captions, nodes, fields));
     }
 

@@ -1,11 +1,16 @@
 package dev.hedgerow.core.row;
 
+import dev.hedgerow.api.Excerpts;
 import dev.hedgerow.api.History;
 import dev.hedgerow.api.RowEndpoints;
 import dev.hedgerow.api.RowEndpoints.BlameRequest;
 import dev.hedgerow.columns.VisibleChanges;
 import dev.hedgerow.core.access.Authorizer;
 import dev.hedgerow.core.access.Privilege;
+import dev.hedgerow.core.catalog.GraphSettings;
+import dev.hedgerow.core.change.Captions;
+import dev.hedgerow.core.change.ChangeViews;
+import dev.hedgerow.core.change.ChangedRow;
 import dev.hedgerow.core.route.Call;
 import dev.hedgerow.core.route.Parameters;
 import dev.hedgerow.core.route.Route;
@@ -20,18 +25,27 @@ import dev.hedgerow.graph.ViewAddress;
 import dev.hedgerow.kernel.Failure;
 import dev.hedgerow.kernel.HedgerowException;
 import dev.hedgerow.kernel.ResourceAccount;
+import dev.hedgerow.kernel.Violation;
 import dev.hedgerow.schema.EdgeType;
 import dev.hedgerow.schema.NodeType;
+import dev.hedgerow.schema.OpenRow;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.function.BiFunction;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import java.util.stream.StreamSupport;
+import tools.jackson.databind.json.JsonMapper;
 
 /** Shows who wrote each value of a node or relationship. */
 record BlameResource(Engine engine, Authorizer authorizer) {
-    /** The maximum number of parallel relationships that an error lists. */
+    /** The maximum number of nodes or parallel relationships that an error lists. */
     private static final int LISTED_MAX = 5;
+
+    /** No index has captions, so their search scans a type. It refuses a larger one. */
+    private static final int SCANNED_MAX = 250_000;
 
     Route route() {
         return Route.of(RowEndpoints.BLAME, this::blame);
@@ -52,16 +66,18 @@ record BlameResource(Engine engine, Authorizer authorizer) {
         }
         String address = graph.entry().name() + "@" + at;
         try (GraphView view = engine.queries().releases().view(graph, at)) {
+            var captions = new Captions(GraphSettings.captions(engine.store(), graph.id()));
+            BiFunction<String, String, Optional<Node>> byCaption =
+                    (type, text) ->
+                            engine.charged(
+                                    call.principal().account(),
+                                    () -> named(view, captions, type, text));
             Change row =
                     Change.between(
                             null,
                             isEdge
-                                    ? edge(view, request, address)
-                                    : RowResource.node(
-                                            view,
-                                            request.type(),
-                                            request.key().orElseThrow(),
-                                            address));
+                                    ? edge(view, request, address, byCaption)
+                                    : node(view, request, address, byCaption));
             return new History.Blame(
                     graph.entry().name(),
                     view.commit().toString(),
@@ -69,16 +85,133 @@ record BlameResource(Engine engine, Authorizer authorizer) {
         }
     }
 
-    /** Finds the one relationship that a request names. */
-    static Edge edge(GraphView view, BlameRequest request, String address) {
+    private static Node node(
+            GraphView view,
+            BlameRequest request,
+            String address,
+            BiFunction<String, String, Optional<Node>> byCaption) {
+        String type = request.type();
+        String text = request.key().orElseThrow();
+        try {
+            return RowResource.node(view, type, text, address);
+        } catch (HedgerowException e) {
+            // A caption need not have the type of the key.
+            boolean isMissing =
+                    e.failure() == Failure.ENTITY_NOT_FOUND
+                            || e.failure() == Failure.INVALID_REQUEST;
+            if (!isMissing || (!view.schema().isOpen() && view.schema().node(type).isEmpty())) {
+                throw e;
+            }
+            return byCaption
+                    .apply(type, text)
+                    .orElseThrow(() ->
+                            HedgerowException.of(
+                                    Failure.ENTITY_NOT_FOUND,
+                                    "There is no %s in %s: no node has this key or caption"
+                                            .formatted(
+                                                    RowResource.nodeKey(type, text, view.schema()),
+                                                    address)));
+        }
+    }
+
+    /**
+     * The node of a type or label that has a caption.
+     *
+     * @throws HedgerowException INVALID_REQUEST with {@code candidates} if several have it
+     */
+    private static Optional<Node> named(
+            GraphView view, Captions captions, String type, String text) {
+        NodeType stored =
+                view.schema().node(view.schema().isOpen() ? OpenRow.NODE : type).orElseThrow();
+        if (view.count(stored) > SCANNED_MAX) {
+            throw HedgerowException.of(
+                    Failure.ENTITY_NOT_FOUND,
+                    "There is no %s with the key '%s', and captions are not searched among more than %,d nodes: find its key with a query"
+                            .formatted(type, text, SCANNED_MAX));
+        }
+        Optional<String> wanted = Optional.of(Excerpts.cut(text, Captions.LENGTH_MAX));
+        List<Node> found =
+                StreamSupport.stream(view.nodes(stored).spliterator(), false)
+                        .filter(node -> {
+                            ResourceAccount.current().checkpoint();
+                            return RowResource.isOf(type, node)
+                                    && captions.name(
+                                                    ChangedRow.State.of(node.type(), node.values()))
+                                            .equals(wanted);
+                        })
+                        .limit(LISTED_MAX + 1)
+                        .toList();
+        if (found.size() < 2) {
+            return found.stream().findFirst();
+        }
+        List<Map<String, String>> candidates =
+                found.stream()
+                        .limit(LISTED_MAX)
+                        .map(node ->
+                                Map.of(
+                                        "key",
+                                        node.key().size() == 1
+                                                ? String.valueOf(RowViews.key(node.key()))
+                                                : JsonMapper.shared()
+                                                        .writeValueAsString(
+                                                                RowViews.key(node.key())),
+                                        "text",
+                                        ChangeViews.side(null, node)))
+                        .toList();
+        boolean isTruncated = found.size() > LISTED_MAX;
+        throw HedgerowException.refused(
+                Failure.INVALID_REQUEST,
+                "%s %d nodes have the caption '%s': name one by its key"
+                        .formatted(isTruncated ? "More than" : "These", candidates.size(), text),
+                Map.of("candidates", candidates, "truncated", isTruncated),
+                candidates.stream()
+                        .map(each ->
+                                new Violation(
+                                        type + " " + each.get("key"),
+                                        String.valueOf(each.get("text")),
+                                        ""))
+                        .toList());
+    }
+
+    /**
+     * Finds the one relationship that a request names.
+     *
+     * @param byCaption finds an end by its type and a text that is not its key
+     */
+    static Edge edge(
+            GraphView view,
+            BlameRequest request,
+            String address,
+            BiFunction<String, String, Optional<Node>> byCaption) {
         boolean isOpen = view.schema().isOpen();
-        List<Edge> edges =
+        List<EdgeType> types =
                 view.schema().edges().stream()
                         .filter(type ->
                                 isOpen
                                         || List.of(type.declaredName(), type.qualifiedName())
                                                 .contains(request.type()))
-                        .flatMap(type -> edges(view, type, request))
+                        .toList();
+        Map<String, Node> sources =
+                ends(
+                        view,
+                        types.stream().map(EdgeType::from).toList(),
+                        request.from().orElseThrow(),
+                        byCaption);
+        Map<String, Node> targets =
+                ends(
+                        view,
+                        types.stream().map(EdgeType::to).toList(),
+                        request.to().orElseThrow(),
+                        byCaption);
+        List<Edge> edges =
+                types.stream()
+                        .flatMap(type ->
+                                edges(
+                                        view,
+                                        type,
+                                        request,
+                                        Optional.ofNullable(sources.get(type.from().name())),
+                                        Optional.ofNullable(targets.get(type.to().name()))))
                         .limit(LISTED_MAX)
                         .toList();
         if (edges.size() == 1) {
@@ -116,9 +249,12 @@ record BlameResource(Engine engine, Authorizer authorizer) {
                                         .collect(Collectors.joining(" or "))));
     }
 
-    private static Stream<Edge> edges(GraphView view, EdgeType type, BlameRequest request) {
-        Optional<Node> from = end(view, type.from(), request.from());
-        Optional<Node> to = end(view, type.to(), request.to());
+    private static Stream<Edge> edges(
+            GraphView view,
+            EdgeType type,
+            BlameRequest request,
+            Optional<Node> from,
+            Optional<Node> to) {
         if (from.isEmpty() || to.isEmpty()) {
             return Stream.empty();
         }
@@ -153,8 +289,21 @@ record BlameResource(Engine engine, Authorizer authorizer) {
                 });
     }
 
-    private static Optional<Node> end(GraphView view, NodeType type, Optional<String> key) {
-        return key.flatMap(
-                text -> RowViews.find(view, RowResource.nodeKey(type.name(), text, view.schema())));
+    /** By type, the node with a key. Only if no type has one, the text is a caption. */
+    private static Map<String, Node> ends(
+            GraphView view,
+            List<NodeType> types,
+            String text,
+            BiFunction<String, String, Optional<Node>> byCaption) {
+        List<String> names = types.stream().map(NodeType::name).distinct().toList();
+        var ends = new HashMap<String, Node>();
+        names.forEach(type ->
+                RowViews.find(view, RowResource.nodeKey(type, text, view.schema()))
+                        .ifPresent(node -> ends.put(type, node)));
+        if (ends.isEmpty()) {
+            names.forEach(
+                    type -> byCaption.apply(type, text).ifPresent(node -> ends.put(type, node)));
+        }
+        return ends;
     }
 }

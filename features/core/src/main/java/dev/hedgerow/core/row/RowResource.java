@@ -289,7 +289,7 @@ public final class RowResource {
         return schema.isOpen() ? new EntityKey.NodeKey(OpenRow.NODE, node.key()) : node;
     }
 
-    private static boolean isOf(String type, Node node) {
+    static boolean isOf(String type, Node node) {
         return !OpenRow.isOpen(node.type())
                 || type.equals(OpenRow.NODE)
                 || OpenRow.of(node.values()).labels().contains(type);
@@ -370,7 +370,12 @@ public final class RowResource {
                         request.on());
         try (GraphView view = open.view(ViewAddress.parse(on))) {
             EntityKey edge =
-                    BlameResource.edge(view, named, open.entry().name() + "@" + on).entity();
+                    BlameResource.edge(
+                                    view,
+                                    named,
+                                    open.entry().name() + "@" + on,
+                                    (_, _) -> Optional.empty())
+                            .entity();
             return historyPage(
                     open,
                     on,

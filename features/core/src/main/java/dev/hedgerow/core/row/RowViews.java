@@ -209,7 +209,8 @@ public final class RowViews {
                 change.merged().stream().map(RowViews::nodeChange).toList(),
                 change.mergedTruncated(),
                 change.author(),
-                blame(change.blame(), change.change()));
+                blame(change.blame(), change.change()),
+                change.commit().provenance().review());
     }
 
     /** Renders the origins of the values that a row has after a change. */

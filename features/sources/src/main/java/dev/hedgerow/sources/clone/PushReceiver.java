@@ -316,13 +316,17 @@ final class PushReceiver {
                         });
         MergeRequest merge =
                 MergeRequest.of(side, name, caller.actor())
-                        .message(message)
+                        // The default would name the temporary branch.
+                        .message(message.isEmpty() ? "Push to " + name : message)
                         .ifHeads(
                                 new MergeRequest.Heads(
                                         copy, Optional.of(previous.copy()).filter(_ -> isExact)));
         var _ =
                 ConflictViews.written(
-                        graph, name, core.merge(policy, caller, graph, merge, operation::progress));
+                        core.store(),
+                        graph,
+                        name,
+                        core.merge(policy, caller, graph, merge, operation::progress));
         return true;
     }
 

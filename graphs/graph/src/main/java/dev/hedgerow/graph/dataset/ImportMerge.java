@@ -8,6 +8,7 @@ import dev.hedgerow.graph.ImportRequest;
 import dev.hedgerow.graph.ImportRequest.Identity;
 import dev.hedgerow.graph.ImportRequest.Kind;
 import dev.hedgerow.graph.LoadRequest;
+import dev.hedgerow.graph.MergeConflict.Mention;
 import dev.hedgerow.graph.MergeRequest.Resolution;
 import dev.hedgerow.graph.baseline.Baseline;
 import dev.hedgerow.graph.baseline.Datasets;
@@ -407,7 +408,10 @@ final class ImportMerge implements AutoCloseable {
                                         row.ours(),
                                         null,
                                         "it was removed from the files, and its relationship %s was added or changed in the graph"
-                                                .formatted(caption(foreign.get())));
+                                                .formatted(caption(foreign.get())),
+                                        new Mention(
+                                                caption(foreign.get()),
+                                                rows.key(foreign.get().ref())));
         remove(row, result, isDisputed);
         if (result == null) {
             rows.edges(branch, node).forEach(edge -> orphans.add(LoadedRow.key(edge), NEW));

@@ -228,7 +228,8 @@ final class Conflicts {
                                         side.apply(row.theirs()),
                                         digest,
                                         problem,
-                                        Optional.empty()),
+                                        Optional.empty(),
+                                        List.of()),
                                 row,
                                 number));
         if (choice != null
@@ -313,7 +314,8 @@ final class Conflicts {
                                                         .formatted(
                                                                 caption(row),
                                                                 codec.describe(taken)),
-                                                open(row)),
+                                                open(row),
+                                                List.of()),
                                         row,
                                         RowVersions.WHOLE_ROW,
                                         our.ref(),

@@ -14,7 +14,6 @@ import dev.hedgerow.graph.storage.BranchSnapshot;
 import dev.hedgerow.graph.storage.GraphContext;
 import dev.hedgerow.graph.storage.Ref;
 import dev.hedgerow.graph.storage.Violations;
-import dev.hedgerow.schema.OpenRow;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -94,11 +93,13 @@ public final class ImportConflicts {
             @Nullable Map<Integer, Object> base,
             @Nullable Map<Integer, Object> ours,
             @Nullable Map<Integer, Object> theirs,
-            String problem) {
+            String problem,
+            MergeConflict.Mention... mentions) {
         return switch (merge.wholeRow(
                 new RowVersions(ref, base, ours, theirs),
                 MergeConflict.Kind.DELETED_AND_CHANGED,
-                problem)) {
+                problem,
+                mentions)) {
             case MergeRequest.Resolution.Theirs _ -> theirs;
             case MergeRequest.Resolution.Base _ -> base;
             case null, default -> ours;
@@ -129,14 +130,12 @@ public final class ImportConflicts {
 
     /** The files have no commit, and are no branch. */
     private static MergeConflict ofImport(MergeConflict conflict) {
-        String caption =
-                conflict.row().map(OpenRow::caption).orElseGet(conflict.entity()::toString);
         return conflict.withCommits(Optional.empty(), conflict.ours().commit(), Optional.empty())
                 .withProblem(
                         conflict.property()
                                 .map(name ->
                                         "%s: the graph and the files have set %s to different values"
-                                                .formatted(caption, name))
+                                                .formatted(conflict.subject(), name))
                                 .orElseGet(conflict::problem));
     }
 }

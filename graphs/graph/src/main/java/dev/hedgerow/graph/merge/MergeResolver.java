@@ -4,6 +4,7 @@ import com.github.benmanes.caffeine.cache.Cache;
 import com.github.benmanes.caffeine.cache.Caffeine;
 import dev.hedgerow.disk.KeyedBytes;
 import dev.hedgerow.graph.LoadRequest;
+import dev.hedgerow.graph.MergeConflict.Mention;
 import dev.hedgerow.graph.MergeRequest.Resolution;
 import dev.hedgerow.graph.load.JoinedRow;
 import dev.hedgerow.graph.load.LoadedRow;
@@ -268,11 +269,14 @@ final class MergeResolver implements AutoCloseable {
         if (sides.edges(sides.ours(), node).limit(deletedEdges + 1).count() == deletedEdges) {
             return false;
         }
-        Optional<String> problem =
-                remainingEdge(node)
-                        .map(mapper::key)
-                        .map("it was deleted there, and has the relationship %s here"::formatted);
-        if (problem.isPresent() && !threeWay.settleWhole(row, problem.get())) {
+        Optional<Mention> edge =
+                remainingEdge(node).map(mapper::key).map(key -> new Mention(key.toString(), key));
+        if (edge.isPresent()
+                && !threeWay.settleWhole(
+                        row,
+                        "it was deleted there, and has the relationship %s here"
+                                .formatted(edge.get().text()),
+                        edge.get())) {
             return true;
         }
         sides.edges(sides.ours(), node).forEach(this::delete);

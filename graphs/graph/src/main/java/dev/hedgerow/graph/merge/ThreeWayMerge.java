@@ -2,6 +2,7 @@ package dev.hedgerow.graph.merge;
 
 import dev.hedgerow.graph.EntityKey;
 import dev.hedgerow.graph.MergeConflict;
+import dev.hedgerow.graph.MergeConflict.Mention;
 import dev.hedgerow.graph.MergeConflict.Side;
 import dev.hedgerow.graph.MergePreview;
 import dev.hedgerow.graph.MergeRequest;
@@ -468,7 +469,8 @@ final class ThreeWayMerge {
                         digest(row, part),
                         "%s: both branches changed %s"
                                 .formatted(conflicts.caption(row), part.name()),
-                        conflicts.open(row)),
+                        conflicts.open(row),
+                        List.of()),
                 row,
                 part.stored().number());
     }
@@ -490,8 +492,8 @@ final class ThreeWayMerge {
     /**
      * Whether their version replaces the whole row. Without a resolution, the conflict is recorded.
      */
-    boolean settleWhole(RowVersions row, String problem) {
-        if (wholeRow(row, MergeConflict.Kind.DELETED_AND_CHANGED, problem)
+    boolean settleWhole(RowVersions row, String problem, Mention... mentions) {
+        if (wholeRow(row, MergeConflict.Kind.DELETED_AND_CHANGED, problem, mentions)
                 instanceof Resolution.Theirs) {
             return true;
         }
@@ -500,7 +502,8 @@ final class ThreeWayMerge {
     }
 
     /** The choice for a conflict of whole rows; null if there is none. */
-    Resolution.@Nullable Choice wholeRow(RowVersions row, MergeConflict.Kind kind, String problem) {
+    Resolution.@Nullable Choice wholeRow(
+            RowVersions row, MergeConflict.Kind kind, String problem, Mention... mentions) {
         EntityKey key = rowMapper.key(row.ref());
         String id = key.toString();
         // a policy for all conflicts must not fuse two entities
@@ -508,7 +511,7 @@ final class ThreeWayMerge {
                 kind == MergeConflict.Kind.ID_COLLISION && !conflicts.isResolved(id)
                         ? null
                         : conflicts.choice(id, () -> conflicts.digest(row, RowVersions.WHOLE_ROW));
-        conflicts.add(id, choice, () -> conflict(row, key, kind, problem));
+        conflicts.add(id, choice, () -> conflict(row, key, kind, problem, mentions));
         return ofWholeRows(
                 id,
                 choice,
@@ -554,7 +557,11 @@ final class ThreeWayMerge {
     }
 
     private ConflictRow conflict(
-            RowVersions row, EntityKey key, MergeConflict.Kind kind, String problem) {
+            RowVersions row,
+            EntityKey key,
+            MergeConflict.Kind kind,
+            String problem,
+            Mention... mentions) {
         return new ConflictRow(
                 new MergeConflict(
                         key.toString(),
@@ -569,7 +576,8 @@ final class ThreeWayMerge {
                         Side.of(rowMapper.entity(row.ref(), RowConverter.shown(row.theirs()))),
                         conflicts.digest(row, RowVersions.WHOLE_ROW),
                         conflicts.caption(row) + ": " + problem,
-                        conflicts.open(row)),
+                        conflicts.open(row),
+                        List.of(mentions)),
                 row,
                 RowVersions.WHOLE_ROW);
     }

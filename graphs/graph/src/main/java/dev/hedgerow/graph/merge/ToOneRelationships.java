@@ -329,11 +329,21 @@ public final class ToOneRelationships {
                                 .formatted(
                                         conflicts.caption(dispute.source()),
                                         property(dispute).substring(1)),
-                        conflicts.open(dispute.source())),
+                        conflicts.open(dispute.source()),
+                        dispute.versions().map(this::target).toList()),
                 sides.stored(old),
                 RowVersions.WHOLE_ROW,
                 dispute.ours() == null ? old : dispute.ours().edge(),
                 dispute.first());
+    }
+
+    private MergeConflict.Mention target(Version version) {
+        RowVersions target = sides.stored(sides.ends(version.edge()).getLast());
+        if (target.ours() == null && target.theirs() == null) {
+            target = new RowVersions(target.ref(), null, JoinedRow.settled(target.base()), null);
+        }
+        return new MergeConflict.Mention(
+                threeWay.conflicts().caption(target), rows.key(target.ref()));
     }
 
     /** The caption of the target, and the properties of the relationship if it has any. */
@@ -342,10 +352,6 @@ public final class ToOneRelationships {
             return Side.of(null);
         }
         EdgeRef edge = version.edge();
-        RowVersions target = sides.stored(sides.ends(edge).getLast());
-        if (target.ours() == null && target.theirs() == null) {
-            target = new RowVersions(target.ref(), null, JoinedRow.settled(target.base()), null);
-        }
         EntityType type = rows.of(edge).type();
         Map<Integer, Object> values = RecreatedRows.comparable(type, version.values());
         var properties = new TreeMap<String, Object>();
@@ -357,7 +363,6 @@ public final class ToOneRelationships {
                     .forEach(each -> properties.put(each.name(), values.get(each.number())));
         }
         return Side.of(
-                threeWay.conflicts().caption(target)
-                        + (properties.isEmpty() ? "" : " with " + properties));
+                target(version).text() + (properties.isEmpty() ? "" : " with " + properties));
     }
 }

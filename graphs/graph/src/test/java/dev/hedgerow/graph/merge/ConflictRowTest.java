@@ -38,7 +38,8 @@ final class ConflictRowTest {
                         none,
                         "",
                         "",
-                        Optional.of(source));
+                        Optional.of(source),
+                        List.of());
         var edge =
                 new RowVersions(
                         new Ref.EdgeRef(2, Tuple.of(id), Tuple.of(id), Tuple.of("In")),

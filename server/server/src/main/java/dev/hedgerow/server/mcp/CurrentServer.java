@@ -306,14 +306,17 @@ final class CurrentServer {
         var fields = new LinkedHashMap<String, Object>();
         for (Map<String, Object> conflict : conflicts) {
             Object property = conflict.get("property");
-            String name = conflict.get("entity") + (property == null ? "" : "." + property);
+            String suffix = property == null ? "" : "." + property;
+            String name = conflict.get("entity") + suffix;
             fields.put(
                     name,
                     Map.of(
                             "type",
                             "string",
                             "title",
-                            ControlCharacters.escaped(name),
+                            ControlCharacters.escaped(
+                                    conflict.getOrDefault("caption", conflict.get("entity"))
+                                            + suffix),
                             "description",
                             "ours: %s, theirs: %s, before: %s"
                                     .formatted(

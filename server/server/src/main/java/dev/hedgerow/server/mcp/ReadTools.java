@@ -358,7 +358,7 @@ final class ReadTools {
 
     private static Map<String, Object> commit(Object commit) {
         Map<?, ?> all = (Map<?, ?>) commit;
-        var shown = fields(all, "commit", "branch", "at", "actor", "author", "message");
+        var shown = fields(all, "commit", "branch", "at", "actor", "author", "review", "message");
         shown.put("changes", brief(all));
         shown.put("merged", list(all, "merged").stream().map(ReadTools::commit).toList());
         return shown;

@@ -27,7 +27,7 @@ final class ReviewTool {
         if (call.optional("group").isPresent()) {
             return rows(call, call.text("group"));
         }
-        Optional<String> id = call.optional("review");
+        Optional<String> id = number(call);
         var page = new PageRequest(PAGE, call.optional("after"));
         Map<String, Object> response =
                 id.isPresent()
@@ -104,6 +104,10 @@ final class ReviewTool {
                                         "It was already merged.")));
     }
 
+    private static Optional<String> number(ToolCall call) {
+        return call.optional("review").map(text -> text.replaceFirst("^#", ""));
+    }
+
     static ToolAnswer comment(ToolCall call) {
         var body =
                 new Review.Comment(
@@ -113,7 +117,7 @@ final class ReviewTool {
                         call.send(
                                 ReviewEndpoints.COMMENT_ON_REVIEW,
                                 new ReviewEndpoints.CommentRequest(
-                                        call.graph(), call.text("review"), body)),
+                                        call.graph(), number(call).orElseThrow(), body)),
                         "graph",
                         "state"));
     }
@@ -193,7 +197,7 @@ final class ReviewTool {
                         ReviewEndpoints.LIST_REVIEW_CHANGES,
                         new ReviewEndpoints.ListReviewChangesRequest(
                                 call.graph(),
-                                call.optional("review")
+                                number(call)
                                         .orElseThrow(() ->
                                                 Call.invalid(
                                                         "The argument 'group' requires 'review'")),

@@ -3183,6 +3183,9 @@ components:
         counts: {type: object, additionalProperties: {$ref: "#/components/schemas/Counts"}, description: "The numbers of inserted, changed and deleted rows by type"}
         readable: {type: boolean, description: "False if its state is older than the retention of the graph"}
         origin: {type: string, description: "In a clone, the commit of the origin whose rows, time, actor and message it has"}
+        summary: {type: string, description: "Its effect in one line, if it has no message. It names the rows of a small commit among the first 100 of a log's page, and otherwise has the counts."}
+        author: {type: string, description: "Who wrote all its values, whereas the actor of a merge only merged them. Absent if several did, or if that is unknown."}
+        review: {type: string, description: "The review that it merges"}
     CommitPage:
       description: "A page of commits of a branch, newest first. `next` is the position of the next page, with older commits."
       type: object
@@ -3245,7 +3248,8 @@ components:
         entity: {type: string, examples: ["Airport ABE"], description: "The row. Repeat it in a resolution."}
         type: {type: string, description: "The stored type of the row"}
         keys: {type: array, items: {type: string}, description: "As text: the key of a node, or those of a relationship's source and target, followed by its own if it has one"}
-        caption: {type: string, description: "The entity's display name, in an open graph"}
+        caption: {type: string, description: "The row for people, as a review names it. Absent if only keys name it."}
+        label: {type: string, description: "In an open graph, the first label of a node, or the type of a relationship"}
         kind: {type: string, examples: [property, deleted-and-changed, duplicate, id-collision], description: "`duplicate` has no resolution: its nodes must be unified"}
         property: {type: string}
         base: {$ref: "#/components/schemas/ConflictSide", description: "The state before both changes"}
@@ -4204,6 +4208,7 @@ components:
         mergedTruncated: {type: boolean, description: "Whether it contains more"}
         author: {type: string, description: "Who wrote all of the change, whereas the actor of a merge only merged it. Absent if several did, if that is unknown, and within `merged`."}
         blame: {type: array, items: {$ref: "#/components/schemas/ValueOrigin"}, description: "Who wrote each part of the change; empty within `merged`"}
+        review: {type: string, description: "The review that the commit merges"}
     NodeHistory:
       description: "A page of commits that changed one node, newest first, each with this change."
       type: object

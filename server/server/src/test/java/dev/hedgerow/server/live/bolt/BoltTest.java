@@ -250,7 +250,7 @@ final class BoltTest {
 
         assertThat(server.get(path + "/log").json().get("commits").findValuesAsString("message"))
                 .hasSize(3)
-                .startsWith("by hand", "CREATE (:A {secret: ?})");
+                .startsWith("by hand", "");
     }
 
     @Test

@@ -690,6 +690,30 @@ query cycles `MATCH p = (:Bike {bike_id: 2})-->()<--() RETURN p` => Race → Her
     }
 
     @Test
+    void conflictsBlameAndLogUseCaptionsAndAReviewNumberCanHaveAHash() throws IOException {
+        Files.writeString(
+                folder.resolve("tube.pg"), "node Stop { id: I64 @key  name: String  zone: I64 }");
+        script(
+"""
+graph create tube %dir/tube.pg
+query tube `UNWIND [[1, 'Bank'], [2, 'Oval'], [3, 'Oval']] AS s CREATE (:Stop {id: s[0], name: s[1], zone: 1})`
+branch create tube zones
+query tube `MATCH (s {id: 1}) SET s.zone = 2`
+query tube@zones `MATCH (s {id: 1}) SET s.zone = 3`
+merge tube zones => exit .*Stop "Bank" +zone +1 +2 +3 +Stop\\[1].zone
+review open tube zones
+review show tube #1 => Stop "Bank" +zone.*review resolve tube 1
+review resolve tube #1 `Stop "Bank".zone=theirs` => Stored 1 resolution
+review merge tube #1
+review undo tube #1
+log tube => \\(review #1\\).*Update Stop "Bank": zone
+history tube Stop 1 => \\(review #1\\)
+blame tube Stop Bank => zone +3
+blame tube Stop Oval => exit 2 .*These 2 nodes have the caption 'Oval'.*Stop 2.*Stop 3
+""");
+    }
+
+    @Test
     void publicationIsListedAndRemoved() {
         script(
                 """

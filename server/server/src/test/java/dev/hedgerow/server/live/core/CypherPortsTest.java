@@ -133,7 +133,10 @@ final class CypherPortsTest {
         String head() {
             JsonNode commit =
                     server.get("/v1/graphs/%s/log".formatted(graph)).json().at("/commits/0");
-            return commit.get("actor").asString() + ": " + commit.get("message").asString();
+            return commit.get("actor").asString()
+                    + ": "
+                    + commit.get("message").asString()
+                    + commit.path("summary").asString("");
         }
     }
 
@@ -193,7 +196,7 @@ final class CypherPortsTest {
         var ann = Writer.of(port, "write");
 
         assertThat(ann.run("CREATE (:Person {name: 'Ada', born: 1815})", false)).isEmpty();
-        assertThat(ann.head()).isEqualTo("ann: CREATE (:Person {name: ?, born: ?})");
+        assertThat(ann.head()).isEqualTo("ann: Insert Person \"Ada\"");
 
         assertThat(ann.run("CREATE INDEX born FOR (p:Person) ON (p.born)", false)).isEmpty();
         String indexed = ann.head();
@@ -211,12 +214,12 @@ final class CypherPortsTest {
 
     @ParameterizedTest
     @EnumSource
-    void vectorOfLiteralsIsOneValueOfTheMessage(Port port) {
+    void summaryHasNoLiteralsOfAVector(Port port) {
         var ann = Writer.of(port, "vector");
 
         assertThat(ann.run("CREATE (:V {e: [%s1.0]})".formatted("0.5, ".repeat(10_000)), false))
                 .isEmpty();
-        assertThat(ann.head()).isEqualTo("ann: CREATE (:V {e: [?, …]})");
+        assertThat(ann.head()).matches("ann: Insert V \"[0-9a-f-]{36}\"");
     }
 
     @ParameterizedTest
