@@ -234,19 +234,15 @@ record BlameResource(Engine engine, Authorizer authorizer) {
                         .formatted(
                                 wanted,
                                 edges.stream()
-                                        .map(edge ->
-                                                isOpen
-                                                        ? request.type()
-                                                                + " "
-                                                                + edge.key().getLast()
-                                                        : edge.type().qualifiedName()
-                                                                + (edge.key().isEmpty()
-                                                                        ? ""
-                                                                        : " "
-                                                                                + RowViews.key(
-                                                                                        edge
-                                                                                                .key())))
+                                        .map(edge -> typeAndKey(edge, isOpen))
                                         .collect(Collectors.joining(" or "))));
+    }
+
+    private static String typeAndKey(Edge edge, boolean isOpen) {
+        return isOpen
+                ? edge.key().getFirst() + " " + edge.key().getLast()
+                : edge.type().qualifiedName()
+                        + (edge.key().isEmpty() ? "" : " " + RowViews.key(edge.key()));
     }
 
     private static Stream<Edge> edges(
