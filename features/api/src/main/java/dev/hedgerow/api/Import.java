@@ -188,7 +188,8 @@ public final class Import {
      * The result of a load, with the id of the review that it opened.
      *
      * @param review the id of the review; absent for a new graph, with {@code on}, and if the
-     *     import changes nothing
+     *     import changes nothing. If the same files and options already wait in a review, it is
+     *     that one, and {@code written} is {@code replayed}
      * @param keptEdits the number of the files' rows that stay corrected or deleted in the graph
      * @param overwrittenEdits the number of rows whose manual edits the files replace
      * @param changesDataset whether the mapping or the baseline changes, which needs a commit even

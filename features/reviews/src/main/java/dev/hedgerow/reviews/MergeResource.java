@@ -381,7 +381,10 @@ final class MergeResource {
                         graph.id(),
                         merge.into(),
                         _ -> core.merge(policy, principal, graph, merge, progress));
-        head.ifPresent(each -> endBranch(graph, merge, each, outcome));
+        head.ifPresent(each -> {
+            endBranch(graph, merge, each, outcome);
+            core.branches().expiry().reviewed(graph, merge.from());
+        });
         return outcome;
     }
 
@@ -552,6 +555,7 @@ final class MergeResource {
             }
             if (!(outcome instanceof MergeOutcome.HeadMoved)) {
                 endBranch(graph, request, effect.from(), outcome);
+                core.branches().expiry().reviewed(graph, request.from());
                 reviews.withdrawEmptySuccessor(principal, graph, review);
                 return outcome;
             }

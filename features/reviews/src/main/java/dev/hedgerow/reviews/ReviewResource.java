@@ -442,6 +442,11 @@ public final class ReviewResource {
         }
     }
 
+    /** The id of that review. */
+    public Optional<String> idOfOpen(Graph graph, String from, String into) {
+        return findOpen(graph, from, into).map(StoredReview::id);
+    }
+
     Map<String, Decision> decisions(Graph graph, StoredReview review) {
         try (var snapshot = core.store().snapshot()) {
             return ReviewStore.decisions(snapshot, graph.id(), review.id());
@@ -505,17 +510,20 @@ public final class ReviewResource {
                 event(isOwn ? Kind.CLOSED : Kind.REJECTED, call.principal())
                         .withText(reason)
                         .byReviewer(mayDecide);
-        return change(
-                call,
-                request.graph(),
-                request.review(),
-                CLOSE_REVIEW,
-                reason + seen.map(commit -> " " + commit).orElse(""),
-                (_, changed) -> {
-                    MergeRules.requireCommit(
-                            changed.review(), seen.orElse(changed.review().commit()));
-                    return new Update(changed.review().ended(State.CLOSED, end), event);
-                });
+        Review closed =
+                change(
+                        call,
+                        request.graph(),
+                        request.review(),
+                        CLOSE_REVIEW,
+                        reason + seen.map(commit -> " " + commit).orElse(""),
+                        (_, changed) -> {
+                            MergeRules.requireCommit(
+                                    changed.review(), seen.orElse(changed.review().commit()));
+                            return new Update(changed.review().ended(State.CLOSED, end), event);
+                        });
+        core.branches().expiry().reviewed(graph, review.from());
+        return closed;
     }
 
     record Changed(GraphId graph, StoredReview review) {}
@@ -589,25 +597,49 @@ public final class ReviewResource {
                                 return false;
                             }
                             ReviewStore.open(tx, graph.id(), branch, Branch.MAIN)
-                                    .ifPresent(review -> {
-                                        ReviewStore.put(
-                                                tx,
-                                                events,
-                                                graph,
-                                                review.ended(
-                                                        State.CLOSED,
-                                                        new End(
-                                                                principal.actor(),
-                                                                now(),
-                                                                Optional.empty())),
-                                                event(Kind.CLOSED, principal)
-                                                        .withText(
-                                                                "The branch has nothing left to merge."));
-                                        audit.changed(
-                                                tx, principal, CLOSE_REVIEW, graph, review.id());
-                                    });
+                                    .ifPresent(review ->
+                                            withdraw(
+                                                    tx,
+                                                    principal,
+                                                    graph,
+                                                    review,
+                                                    "The branch has nothing left to merge."));
                             return true;
                         });
+    }
+
+    /**
+     * Closes the caller's review of a branch into main, if the branch still has this head and
+     * nobody has resolved a conflict.
+     */
+    public void withdrawIfUntouched(
+            Principal principal, Graph graph, String branch, CommitTimestamp head, String reason) {
+        var _ =
+                core.store()
+                        .transact(tx -> {
+                            ReviewStore.open(tx, graph.id(), branch, Branch.MAIN)
+                                    .filter(review ->
+                                            review.author().equals(principal.actor())
+                                                    && graph.head(tx, branch).equals(head)
+                                                    && ReviewStore.decisions(
+                                                                    tx, graph.id(), review.id())
+                                                            .isEmpty())
+                                    .ifPresent(review ->
+                                            withdraw(tx, principal, graph, review, reason));
+                            return branch;
+                        });
+    }
+
+    private void withdraw(
+            Transaction tx, Principal principal, Graph graph, StoredReview review, String reason) {
+        var end = new End(principal.actor(), now(), Optional.empty());
+        ReviewStore.put(
+                tx,
+                events,
+                graph,
+                review.ended(State.CLOSED, end),
+                event(Kind.CLOSED, principal).withText(reason));
+        audit.changed(tx, principal, CLOSE_REVIEW, graph, review.id());
     }
 
     /**

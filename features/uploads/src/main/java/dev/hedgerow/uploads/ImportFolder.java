@@ -8,6 +8,7 @@ import dev.hedgerow.imports.GraphFormat;
 import dev.hedgerow.imports.Proposal;
 import dev.hedgerow.imports.ZipArchive;
 import dev.hedgerow.kernel.Clock;
+import dev.hedgerow.kernel.Digests;
 import dev.hedgerow.kernel.DiskClaim;
 import dev.hedgerow.kernel.DurableFiles;
 import dev.hedgerow.kernel.Failure;
@@ -27,8 +28,11 @@ import java.io.Writer;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.security.DigestInputStream;
+import java.security.MessageDigest;
 import java.time.Duration;
 import java.util.HashMap;
+import java.util.HexFormat;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -384,6 +388,25 @@ final class ImportFolder implements AutoCloseable {
     /** The schema that the last proposal gives the graph. */
     String schema() {
         return preview(made -> Schemas.print(made.schema()));
+    }
+
+    /** A digest of the names and contents of the files. */
+    String digest() {
+        MessageDigest all = Digests.sha256();
+        for (Path file : paths().stream().sorted().toList()) {
+            checkOpen();
+            try (var content = new DigestInputStream(Files.newInputStream(file), all)) {
+                all.update(
+                        "%s/%d/"
+                                .formatted(nameOf(file), Files.size(file))
+                                .getBytes(StandardCharsets.UTF_8));
+                var _ = content.transferTo(OutputStream.nullOutputStream());
+            } catch (IOException e) {
+                throw HedgerowException.ofFile(
+                        e, "Cannot read the file %s again".formatted(nameOf(file)));
+            }
+        }
+        return HexFormat.of().formatHex(all.digest());
     }
 
     /** The files, without the documents that come with data. */

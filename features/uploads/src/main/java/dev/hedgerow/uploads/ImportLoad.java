@@ -38,6 +38,7 @@ import dev.hedgerow.schema.Schemas;
 import dev.hedgerow.uploads.ImportFolder.Converted;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.function.BiFunction;
 import java.util.function.Function;
@@ -251,6 +252,38 @@ record ImportLoad(
 
     /** Writes the rows to a new branch of the graph, and asks for its merge into main. */
     private LoadedImport review(Converted proposal) {
+        Graph graph =
+                core.authorizer()
+                        .graph(principal, Privilege.WRITE, LoadResource.LOAD_ROWS, request.graph());
+        String input =
+                List.of(
+                                folder.digest(),
+                                Schemas.print(proposal.schema()),
+                                request.overwrite().orElse(false),
+                                request.take(),
+                                request.resolutions())
+                        .toString();
+        var waiting = WaitingImports.of(core, reviews, principal, graph, proposal.files(), input);
+        LoadedImport loaded =
+                waiting.identical()
+                        .map(same ->
+                                new LoadedImport(
+                                        WriteResult.committed(
+                                                graph.entry().name(),
+                                                same.branch(),
+                                                same.head().toString(),
+                                                Map.of(),
+                                                true),
+                                        Optional.of(same.review()),
+                                        0,
+                                        0,
+                                        false))
+                        .orElseGet(() -> newReview(proposal, waiting));
+        waiting.tidy(loaded.review());
+        return loaded;
+    }
+
+    private LoadedImport newReview(Converted proposal, WaitingImports waiting) {
         core.branches().create(principal, request.graph(), draft, ViewAddress.MAIN);
         try {
             return core.branches()
@@ -258,18 +291,19 @@ record ImportLoad(
                             principal,
                             request.graph(),
                             draft,
-                            progress -> openReview(migrateAndLoad(proposal, progress)));
+                            progress -> openReview(migrateAndLoad(proposal, progress), waiting));
         } catch (RuntimeException | Error e) {
             deleteDraft();
             throw e;
         }
     }
 
-    private LoadedImport openReview(LoadedImport loaded) {
+    private LoadedImport openReview(LoadedImport loaded, WaitingImports waiting) {
         if (!loaded.changesDataset() && loaded.written().schema().isEmpty()) {
             deleteDraft();
             return loaded;
         }
+        waiting.add(draft, Parameters.commit(loaded.written().commit()));
         String edits =
                 loaded.keptEdits() + loaded.overwrittenEdits() == 0
                         ? ""

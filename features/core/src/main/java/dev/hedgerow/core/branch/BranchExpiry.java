@@ -149,6 +149,21 @@ public final class BranchExpiry implements OperationType<BranchExpiry.Request> {
                                         && graph.head(tx, name).equals(merged));
     }
 
+    /**
+     * Deletes a branch that an import has created and nobody has changed, unless a review needs it.
+     */
+    public void reviewed(Graph graph, String name) {
+        var _ =
+                deleteIf(
+                        graph,
+                        name,
+                        "its review",
+                        (tx, _) ->
+                                GraphSettings.importBranch(tx, graph.id(), name)
+                                        .filter(made -> made.commit().equals(graph.head(tx, name)))
+                                        .isPresent());
+    }
+
     private boolean deleteIf(
             Graph graph, String name, String cause, BiPredicate<Transaction, Branch> isOver) {
         try {

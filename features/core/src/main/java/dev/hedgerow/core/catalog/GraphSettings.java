@@ -10,6 +10,7 @@ import dev.hedgerow.graph.Dataset;
 import dev.hedgerow.graph.Graph.CatalogEntry;
 import dev.hedgerow.graph.GraphView;
 import dev.hedgerow.graph.Graphs;
+import dev.hedgerow.kernel.CommitTimestamp;
 import dev.hedgerow.kernel.GraphId;
 import dev.hedgerow.store.Key;
 import dev.hedgerow.store.KeyRange;
@@ -35,6 +36,7 @@ import java.util.stream.Stream;
  * 'lifetime' graph prefix         {ttlSeconds, deleteOnMerge}
  * 'branch-lifetime' graph branch  the same for one branch
  *
+ * 'import' graph branch           the commit, series and input of the import that made it
  * 'standing' graph branch         the agent whose memory the branch is
  * </pre>
  */
@@ -45,6 +47,7 @@ public final class GraphSettings implements GraphPart {
     private static final String DEFAULT = "lifetime";
     private static final String OWN = "branch-lifetime";
     private static final String STANDING = "standing";
+    private static final String IMPORT = "import";
     private static final int TTL_MAX = 315_360_000;
 
     @Override
@@ -54,14 +57,14 @@ public final class GraphSettings implements GraphPart {
 
     @Override
     public List<KeyRange> keys(GraphId graph) {
-        return Stream.of(CAPTION, DATASET, DEFAULT, OWN, STANDING)
+        return Stream.of(CAPTION, DATASET, DEFAULT, OWN, STANDING, IMPORT)
                 .map(kind -> KeyRange.prefix(SERVICE, Tuple.of(kind, graph.value())))
                 .toList();
     }
 
     @Override
     public List<Graphs.Attachment> attachments() {
-        return Stream.of(CAPTION, DATASET, DEFAULT, OWN, STANDING)
+        return Stream.of(CAPTION, DATASET, DEFAULT, OWN, STANDING, IMPORT)
                 .map(kind ->
                         new Graphs.Attachment(
                                 kind,
@@ -79,6 +82,7 @@ public final class GraphSettings implements GraphPart {
     public void branchDeleted(Transaction tx, GraphId graph, String branch, String actor) {
         tx.delete(SERVICE.key(OWN, graph.value(), branch));
         tx.delete(SERVICE.key(STANDING, graph.value(), branch));
+        tx.delete(SERVICE.key(IMPORT, graph.value(), branch));
     }
 
     /** The rules of the graph stay. What belongs to one branch comes from the backup, with it. */
@@ -127,6 +131,36 @@ public final class GraphSettings implements GraphPart {
 
     public static void putStanding(Transaction tx, GraphId graph, String branch, String agent) {
         tx.put(SERVICE.key(STANDING, graph.value(), branch), Tuple.of(agent));
+    }
+
+    /**
+     * A branch that an import has created for its review.
+     *
+     * @param commit the head that the import has left
+     * @param series equal for imports that can supersede each other; empty for none
+     * @param input equal for the same files and options
+     */
+    public record ImportBranch(CommitTimestamp commit, String series, String input) {
+        private static ImportBranch of(Tuple row) {
+            return new ImportBranch(row.stamp(2), row.string(0), row.string(1));
+        }
+    }
+
+    /** By the name of the branch. */
+    public static Map<String, ImportBranch> importBranches(Reader reader, GraphId graph) {
+        return all(reader, IMPORT, graph, ImportBranch::of);
+    }
+
+    public static Optional<ImportBranch> importBranch(Reader reader, GraphId graph, String branch) {
+        return reader.get(SERVICE.key(IMPORT, graph.value(), branch))
+                .map(row -> ImportBranch.of(row.tuple()));
+    }
+
+    public static void putImportBranch(
+            Transaction tx, GraphId graph, String branch, ImportBranch row) {
+        tx.put(
+                SERVICE.key(IMPORT, graph.value(), branch),
+                Tuple.of(row.series(), row.input(), row.commit()));
     }
 
     /** The rows of one kind that a graph has, by the last part of their keys. */
