@@ -44,7 +44,7 @@ public record MergeConflict(
         /**
          * A node may have only one outgoing relationship of a type, and both branches set, moved or
          * deleted it differently. The entity is that node, the property is the type after a colon,
-         * and each value is a text that names the target. A value cannot resolve it.
+         * and each value is a string that names the target. A value cannot resolve it.
          */
         TO_ONE,
         /**
