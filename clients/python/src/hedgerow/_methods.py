@@ -62,6 +62,7 @@ def commit_str(self: models.Commit) -> str:
     # A commit of the history can have changed the schema without saying so here.
     is_unknown = self.schema or self.at is not None
     rows = "no row written" if is_unknown and not self.counts else counts_text(self.counts)
+    rows += ", including conversions" * self.converts
     what = "; ".join([f"{self.branch} at {self.commit}: {rows}", *self.schema, *self.queries])
     return plain(f"dry run, {what}" if self.dry_run else what)
 
@@ -71,7 +72,7 @@ def _commit_table(commit: models.Commit) -> _Table:
     if not rows:
         return (), rows, str(commit)
     what = [f"{commit.branch} at {commit.commit}", _time(commit.at), _by(commit), _title(commit)]
-    what += [*commit.schema, *commit.queries]
+    what += ["including conversions" * commit.converts, *commit.schema, *commit.queries]
     foot = ", ".join(filter(None, ["dry run" if commit.dry_run else "", *what]))
     return ("type", "inserted", "updated", "deleted"), rows, foot
 
@@ -287,6 +288,7 @@ def _schema_table(schema: models.Schema) -> _Table:
     rows = [row(f"({each.name})", each) for each in schema.nodes]
     rows += [row(f"({e.source})-[{e.relationship_type}]→({e.target})", e) for e in schema.edges]
     foot = f"{'open' if schema.open else 'typed'} graph at {schema.commit}"
+    foot += "; print() also shows constraints and indexes"
     return ("type", "count", "properties"), rows, foot
 
 

@@ -219,7 +219,9 @@ class Graph(
         allow_data_loss: bool = False,
         idempotency_key: str | None = None,
     ) -> Operation | None:
-        """Migrates a branch to a schema. ``None`` if nothing changes.
+        """Starts the migration of a branch to a schema. ``None`` if nothing changes.
+
+        The branch has the new schema only after ``wait()`` of the result has returned.
 
         Args:
             schema: The path of a ``.pg`` file, or a string in the schema language.

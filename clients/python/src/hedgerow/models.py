@@ -151,6 +151,9 @@ class Commit:
     author: str | None = None
     #: The review that it merges
     review: str | None = None
+    #: Whether it is a merge that brings a conversion of a property. It rewrites that type, so
+    #: ``counts`` includes rows whose values stay the same. Only a log says so.
+    converts: bool = False
     #: Whether this is the first response to a repeated request
     replayed: bool = False
     #: For a load, the number of rows read, also rows without a change
@@ -549,7 +552,9 @@ class Import:
     schema: str = ""
     #: Rows that cannot be loaded as they are
     problems: tuple[RowProblem, ...] = ()
-    #: The id of the review; absent for a new graph, with ``on``, and if the import changes nothing
+    #: The id of the review; absent for a new graph, with ``on``, and if the import changes nothing.
+    #: If the same files and options already wait in a review, it is that one, and ``written`` is
+    #: ``replayed``
     review: str | None = None
     #: In place of tables, for files that describe a graph
     graph: ImportedGraph | None = None

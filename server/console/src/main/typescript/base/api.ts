@@ -633,6 +633,8 @@ export interface Commit {
     author?: string;
     /** The review that it merges */
     review?: string;
+    /** Whether it is a merge that brings a conversion of a property. It rewrites that type, so `counts` includes rows whose values stay the same. Only a log says so. */
+    converts: boolean;
 }
 
 /** A page of commits of a branch, newest first. `next` is the position of the next page, with older commits. */
@@ -1516,7 +1518,7 @@ export interface LoadImport {
 /** The result of a load, with the id of the review that it opened. */
 export interface LoadedImport {
     written: WriteResult;
-    /** The id of the review; absent for a new graph, with `on`, and if the import changes nothing */
+    /** The id of the review; absent for a new graph, with `on`, and if the import changes nothing. If the same files and options already wait in a review, it is that one, and `written` is `replayed` */
     review?: string;
     /** The number of the files' rows that stay corrected or deleted in the graph */
     keptEdits: number;

@@ -5,7 +5,7 @@ import type { Blame, Change, Json, NodeChange, NodeHistory, NodeType, Schema, Va
 import { count } from "../base/format";
 import { after, get, graphPath } from "../base/data";
 import { Button, Link, Loaded, Time, TypeName } from "../base/parts";
-import { type NodeCell, hue, keyText, withLabels } from "../base/values";
+import { type NodeCell, differing, hue, keyText, withLabels } from "../base/values";
 import { CommitLink } from "../views/commits";
 import { Value } from "./cells";
 import { type Entity, isNode } from "./graph";
@@ -173,8 +173,7 @@ export function Relationships({
 /** The properties that a change gives another value. */
 function changed(change: Change): { property: string; from: Json; to: Json }[] {
     const { before, data } = withLabels(change);
-    const names = new Set([...Object.keys(before ?? {}), ...Object.keys(data ?? {})]);
-    return [...names]
+    return differing(before, data)
         .map((property) => ({ property, from: before?.[property] ?? null, to: data?.[property] ?? null }))
         .filter(({ from, to }) => JSON.stringify(from) !== JSON.stringify(to));
 }

@@ -38,6 +38,7 @@ const CommitCounts = ({ commit }: { commit: Commit }) => {
             {inserted > 0 && <span className="added">+{count(inserted)}</span>}
             {updated > 0 && <span className="changed">~{count(updated)}</span>}
             {deleted > 0 && <span className="removed">−{count(deleted)}</span>}
+            {commit.converts && <span>including conversions</span>}
         </span>
     );
 };

@@ -131,6 +131,9 @@ public final class History {
      * @param author who wrote all its values, whereas the actor of a merge only merged them. Absent
      *     if several did, or if that is unknown.
      * @param review the review that it merges
+     * @param converts whether it is a merge that brings a conversion of a property. It rewrites
+     *     that type, so {@code counts} includes rows whose values stay the same. Only a log says
+     *     so.
      */
     public record Commit(
             String commit,
@@ -144,7 +147,8 @@ public final class History {
             Optional<String> origin,
             Optional<String> summary,
             Optional<String> author,
-            Optional<String> review) {}
+            Optional<String> review,
+            boolean converts) {}
 
     /**
      * A page of commits of a branch, newest first. {@code next} is the position of the next page,

@@ -429,7 +429,7 @@ record ReviewIndex(
         if (!missing.isEmpty()) {
             throw HedgerowException.of(
                     Failure.NOT_FOUND,
-                    "The review has no row or group '%.40s': read it again to get the current ids"
+                    "The review has no row or group of rows '%.40s': read it again to get the current ids. A change of the schema, an import or a migration cannot be selected: comment on the whole review, or request changes"
                             .formatted(missing.iterator().next()));
         }
         return found;

@@ -102,6 +102,7 @@ public final class CommitTable {
                                                         a.deleted() + b.deleted()))));
         return (run.size() == 1 ? "" : TextFormat.plural(run.size(), "commit") + ": ")
                 + CellFormat.counts(counts)
+                + (run.getFirst().converts() ? ", including conversions" : "")
                 + run.getFirst()
                         .review()
                         .map(" (review #%s)"::formatted)

@@ -73,7 +73,8 @@ class TableTest {
                                 Optional.empty(),
                                 Optional.empty(),
                                 Optional.empty(),
-                                Optional.empty());
+                                Optional.empty(),
+                                false);
         var first =
                 new History.Log(
                         "g",

@@ -297,7 +297,7 @@ public final class BranchResource {
                         .orElse(0),
                 open.log(branch.name(), Optional.empty(), 1).stream()
                         .findFirst()
-                        .map(last -> GraphViews.commit(last, true, Optional.empty())),
+                        .map(last -> GraphViews.commit(last, true, Optional.empty(), false)),
                 may,
                 engine.operations()
                         .latest(RequestOperation.target(open.id().value(), branch.name()))

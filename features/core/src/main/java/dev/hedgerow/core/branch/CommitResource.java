@@ -42,6 +42,8 @@ import dev.hedgerow.kernel.Failure;
 import dev.hedgerow.kernel.HedgerowException;
 import dev.hedgerow.schema.OpenRow;
 import dev.hedgerow.schema.Schema;
+import dev.hedgerow.schema.SchemaStep;
+import dev.hedgerow.schema.Schemas;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -104,7 +106,12 @@ public final class CommitResource {
                     readable && parent < log.size() && parent <= NAMED_COMMITS_MAX
                             ? summary(graph, log.get(parent), each, new Captions(captions))
                             : Optional.empty();
-            shown.add(GraphViews.commit(each, readable, rows));
+            shown.add(
+                    GraphViews.commit(
+                            each,
+                            readable,
+                            rows,
+                            parent < log.size() && converts(graph, log.get(parent), each)));
         }
         return new History.Log(
                 graph.entry().name(),
@@ -147,6 +154,20 @@ public final class CommitResource {
         } catch (HedgerowException _) {
             // The log outlives the states that it lists, such as a parent before the retention.
             return Optional.empty();
+        }
+    }
+
+    private static boolean converts(Graph graph, Commit parent, Commit commit) {
+        if (commit.mergeParent().isEmpty() || commit.schemaVersion() == parent.schemaVersion()) {
+            return false;
+        }
+        try (GraphView before = graph.view(new ViewAddress.AtCommit(parent.id()));
+                GraphView after = graph.view(new ViewAddress.AtCommit(commit.id()))) {
+            return Schemas.compare(before.schema(), after.schema()).stream()
+                    .anyMatch(SchemaStep.ConvertProperty.class::isInstance);
+        } catch (HedgerowException _) {
+            // as for the summary
+            return false;
         }
     }
 

@@ -221,7 +221,8 @@ public final class GraphViews {
     /**
      * @param rows a summary that names the changed rows; without it, the summary has the counts
      */
-    public static History.Commit commit(Commit commit, boolean readable, Optional<String> rows) {
+    public static History.Commit commit(
+            Commit commit, boolean readable, Optional<String> rows, boolean converts) {
         return new History.Commit(
                 commit.id().toString(),
                 commit.branch(),
@@ -241,7 +242,8 @@ public final class GraphViews {
                                         Character.toUpperCase(text.charAt(0)) + text.substring(1))
                         : Optional.empty(),
                 commit.author(),
-                commit.provenance().review());
+                commit.provenance().review(),
+                converts);
     }
 
     private static Optional<String> summary(Map<String, Counts> counts) {

@@ -3172,7 +3172,7 @@ components:
     Commit:
       description: "One commit of a branch."
       type: object
-      required: [commit, branch, at, actor, message, counts, readable]
+      required: [commit, branch, at, actor, message, counts, readable, converts]
       properties:
         commit: {type: string}
         branch: {type: string}
@@ -3186,6 +3186,7 @@ components:
         summary: {type: string, description: "Its effect in one line, if it has no message. It names the rows of a small commit among the first 100 of a log's page, and otherwise has the counts."}
         author: {type: string, description: "Who wrote all its values, whereas the actor of a merge only merged them. Absent if several did, or if that is unknown."}
         review: {type: string, description: "The review that it merges"}
+        converts: {type: boolean, description: "Whether it is a merge that brings a conversion of a property. It rewrites that type, so `counts` includes rows whose values stay the same. Only a log says so."}
     CommitPage:
       description: "A page of commits of a branch, newest first. `next` is the position of the next page, with older commits."
       type: object
@@ -3934,7 +3935,7 @@ components:
       required: [written, keptEdits, overwrittenEdits, changesDataset]
       properties:
         written: {$ref: "#/components/schemas/WriteResult"}
-        review: {type: string, description: "The id of the review; absent for a new graph, with `on`, and if the import changes nothing"}
+        review: {type: string, description: "The id of the review; absent for a new graph, with `on`, and if the import changes nothing. If the same files and options already wait in a review, it is that one, and `written` is `replayed`"}
         keptEdits: {type: integer, description: "The number of the files' rows that stay corrected or deleted in the graph"}
         overwrittenEdits: {type: integer, description: "The number of rows whose manual edits the files replace"}
         changesDataset: {type: boolean, description: "Whether the mapping or the baseline changes, which needs a commit even if no row does"}

@@ -250,6 +250,13 @@ final class KeptValuesTest {
         post("/reviews/1/merge", Map.of("ifFrom", get("/reviews/1").at("/effect/fromCommit")));
         assertThat(run("main", "MATCH (s:Stop) RETURN s.x, s.note ORDER BY s.id").get("rows"))
                 .hasToString("[[0.0,\"new\"],[1.0,null],[4.0,\"new\"]]");
+        assertThat(
+                        get("/log")
+                                .get("commits")
+                                .valueStream()
+                                .map(each -> each.get("converts").asBoolean()))
+                .as("the counts of the merge include the row that was left out")
+                .containsExactly(true, false, false);
     }
 
     @Test
