@@ -95,6 +95,7 @@ def test_rule_merges_a_small_review_and_a_person_a_part(shop: hedgerow.Graph) ->
     groups = shop.reviews.groups(review)
     unwanted = groups.groups[0].id
     rest = shop.reviews.leave_out(review, unwanted, reason="No")
+    assert rest
     with pytest.raises(hedgerow.InvalidRequestError, match="complete version"):
         shop.reviews.merge(review, if_version=rest[:-1])
     with pytest.raises(hedgerow.HedgerowError) as stale:

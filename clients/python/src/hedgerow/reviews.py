@@ -69,11 +69,16 @@ class ChangeGroups:
             subjects = {row.view.id: f" on {row.view.subject}" for row in each.samples if row.view}
             subjects[each.id] = ""
             lines += [
-                plain(f"{'':16}> {comment.actor}{subjects[comment.change]}: {comment.text}")
+                plain(f"{'':16}> {self._by(comment, subjects[comment.change])}: {comment.text}")
                 for comment in self.comments
                 if comment.change in subjects
             ]
-        return "\n".join([*lines, "…"] if self.next else lines)
+        return "\n".join([*lines, "… and more: pass after=groups.next"] if self.next else lines)
+
+    def _by(self, comment: ReviewEvent, subject: str) -> str:
+        """The row can have had another value when a comment was written."""
+        earlier = " (on an earlier version)" * (comment.commit != self.from_commit)
+        return f"{comment.actor}{subject}{earlier}"
 
     def _repr_html_(self) -> str:
         return f'<pre style="white-space: pre-wrap">{escape(repr(self))}</pre>'
@@ -150,8 +155,10 @@ class Reviews:
         reason: str = "",
         with_dependents: bool = False,
         split_moves: bool = False,
-    ) -> str:
+    ) -> str | None:
         """Takes groups or rows out of a review. Returns the rest's version, for :meth:`merge`.
+
+        That is ``None`` if the server could not compute it: read the review again.
 
         Args:
             review: An open review.
@@ -161,20 +168,19 @@ class Reviews:
             with_dependents: Also leaves out the rows that depend on these.
             split_moves: Proceeds even if this leaves out only half of a moved relationship.
         """
-        seen = _seen(review, if_version)
+        seen = _seen(review, if_version, without="ifInto")
         if not seen:
             raise InvalidRequestError(
                 "A leave-out must name the version of the review that you have read",
                 code="invalid_request",
                 fix="pass the Review from get(), or if_version",
             )
-        into = seen.pop("ifInto")
         body = {"ids": ids, "reason": reason, "withDependents": with_dependents} | seen
         body["splitMoves"] = split_moves
         call = Call("POST", self._path(_id(review), "leave-out"), body=body, key=new_key())
         result = self._transport.json(call)
         if "commit" in result:
-            return f"rest.{result['commit']}.{into}"
+            return str(result["version"]) if "version" in result else None
         if result["dependents"] and not with_dependents:
             problem, rows = "Other rows depend on these", result["changes"]
             fix = "pass with_dependents=True"
@@ -217,7 +223,8 @@ class Reviews:
         :meth:`leave_out`. Given only an id, the merge fails if the review has changed since it
         was opened. If a check of the graph fails, this needs a ``reason``.
         """
-        given = {"message": message, "reason": reason} | _seen(review, if_version, "ifInto")
+        given = {"message": message, "reason": reason}
+        given |= _seen(review, if_version, without="ifInto")
         body = {name: value for name, value in given.items() if value is not None}
         call = Call(
             "POST", self._path(_id(review), "merge"), body=body, key=idempotency_key or new_key()
@@ -322,14 +329,14 @@ def _target(review: Review | int | str) -> dict[str, str]:
 
 
 def _seen(
-    review: Review | int | str, version: str | None = None, without: str = ""
+    review: Review | int | str, version: str | None = None, *, without: str
 ) -> dict[str, str]:
     """The preconditions for a version. Only a review with its effect says what was read."""
     if version is None:
         if not (isinstance(review, Review) and review.effect):
             return {}
         version = review.effect.version
-    parts = re.fullmatch(r"(?:rest|([0-9a-f]{24}))\.(co_\w{13})\.(co_\w{13})", version)
+    parts = re.fullmatch(r"([0-9a-f]{24})\.(co_\w{13})\.(co_\w{13})", version)
     if not parts:
         raise InvalidRequestError(
             f"if_version must be a complete version, got {version!r}",
@@ -337,7 +344,7 @@ def _seen(
             fix="pass the review's effect.version, or the result of leave_out()",
         )
     named = zip(("ifResolutions", "ifFrom", "ifInto"), parts.groups(), strict=True)
-    return {name: part for name, part in named if part and name != without}
+    return {name: part for name, part in named if name != without}
 
 
 def _id(review: Review | int | str) -> str:

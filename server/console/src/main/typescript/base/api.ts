@@ -1451,6 +1451,8 @@ export interface LeaveOut {
 export interface LeaveOutResult {
     /** The `ifFrom` for the merge of the rest, which fails if the review has got later facts; absent if nothing was left out, because the request needs `withDependents` or `splitMoves` */
     commit?: string;
+    /** That of the rest, as in an effect. Absent without `ifResolutions`, for a repeated request, and while the server is too busy. */
+    version?: string;
     /** The number of rows left out, including dependents */
     rows: number;
     dependents: number;

@@ -296,7 +296,9 @@ export function Groups({
     const [chosen, setChosen] = useState<Chosen | null>(null);
     const options = {
         ...given,
-        comments: review.timeline?.filter(({ change, text }) => change && text) ?? [],
+        comments: (review.timeline ?? [])
+            .filter(({ change, text }) => change && text)
+            .map((each) => ({ ...each, isEarlier: each.commit !== seen.fromCommit })),
         whole: async (change: Change) => (await request<Diff>("GET", changesPath(seen, change.view.id))).changes[0]!,
         comment:
             refusals.comment || selectionRefusal ? undefined : (id: string, what: string) => setTopic({ id, what }),

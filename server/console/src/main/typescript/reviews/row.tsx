@@ -34,7 +34,7 @@ export interface RowOptions {
     leaveOutRefusal?: string | undefined;
     comment?: ((id: string, what: string) => void) | undefined;
     /** The comments that refer to a row or a group. */
-    comments?: ReviewEvent[];
+    comments?: RowComment[];
     draw?: ((change: Change) => void) | undefined;
 }
 
@@ -76,14 +76,18 @@ export function RowActions({ id, what, options }: { id: string; what: string; op
     );
 }
 
-export const commentsOn = ({ comments = [] }: RowOptions, ...ids: (string | undefined)[]): ReviewEvent[] =>
+/** The row can have had another value when an earlier comment was written. */
+type RowComment = ReviewEvent & { isEarlier: boolean };
+
+export const commentsOn = ({ comments = [] }: RowOptions, ...ids: (string | undefined)[]): RowComment[] =>
     comments.filter(({ change }) => ids.includes(change));
 
-export const Comments = ({ of }: { of: ReviewEvent[] }) =>
-    of.map(({ id, actor, at, text }) => (
+export const Comments = ({ of }: { of: RowComment[] }) =>
+    of.map(({ id, actor, at, text, isEarlier }) => (
         <div key={id} className="change-comment">
             <span className="muted">
-                <b>{actor}</b> · <Time of={at} />:
+                <b>{actor}</b> · <Time of={at} />
+                {isEarlier && " (on an earlier version)"}:
             </span>{" "}
             <Text of={escaped(text!)} />
         </div>

@@ -62,7 +62,7 @@ final class PolicyEditor {
         }
         if (rules.stream()
                 .anyMatch(
-                        each -> each.user().equals(wanted.user()) && covers(each.grant(), grant))) {
+                        each -> each.user().equals(wanted.user()) && each.grant().covers(grant))) {
             return old.text();
         }
         if (old.text().isEmpty()) {
@@ -83,12 +83,6 @@ final class PolicyEditor {
                                 rule,
                                 "- " + rule))
                 .orElseGet(() -> append(old.text(), root, "rules: [" + rule + "]", alone));
-    }
-
-    private static boolean covers(Grant old, Grant wanted) {
-        return old.privileges().containsAll(wanted.privileges())
-                && old.graphs().containsAll(wanted.graphs())
-                && old.branches().containsAll(wanted.branches());
     }
 
     /**

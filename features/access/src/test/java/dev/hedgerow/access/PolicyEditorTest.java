@@ -68,6 +68,9 @@ final class PolicyEditorTest {
         assertThat(parse(more).rules())
                 .extracting(rule -> rule.grant().rule())
                 .containsExactly("old", "grant-1", "grant-2");
+        String onlyStored =
+                "rules: [{id: a, user: mia, graphs: [g], actions: [run, write], queries: [order]}]";
+        assertThat(granted(onlyStored, "mia", "write", "g")).isNotEqualTo(onlyStored);
     }
 
     @Test

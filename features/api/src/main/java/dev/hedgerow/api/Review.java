@@ -379,6 +379,8 @@ public record Review(
      * @param commit the {@code ifFrom} for the merge of the rest, which fails if the review has got
      *     later facts; absent if nothing was left out, because the request needs {@code
      *     withDependents} or {@code splitMoves}
+     * @param version that of the rest, as in an effect. Absent without {@code ifResolutions}, for a
+     *     repeated request, and while the server is too busy.
      * @param rows the number of rows left out, including dependents
      * @param changes the first 100 dependents
      * @param counterpartCount the number of relationships that stay in the review, although each
@@ -389,6 +391,7 @@ public record Review(
     @SchemaName("LeaveOutResult")
     public record Trimmed(
             Optional<String> commit,
+            Optional<String> version,
             long rows,
             long dependents,
             List<ChangeView.Outline> changes,

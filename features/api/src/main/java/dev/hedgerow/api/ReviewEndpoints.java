@@ -69,7 +69,8 @@ public interface ReviewEndpoints {
 
     /**
      * The same changes for people: in groups, with a summary by label. A merged review has those of
-     * its commit, and a closed one those that it had when it was closed.
+     * its commit, and a closed one those that it had when it was closed. The first page has all
+     * groups of steps, beyond its limit.
      */
     Endpoint<ListReviewGroupsRequest, ChangeView.Groups> LIST_REVIEW_GROUPS =
             Endpoint.get(

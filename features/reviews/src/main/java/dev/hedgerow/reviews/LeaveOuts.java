@@ -101,9 +101,11 @@ final class LeaveOuts {
             List<ReviewEvent.Line> lines,
             List<String> scopes,
             List<EntityKey.NodeKey> erased) {
-        Trimmed result(Optional<CommitTimestamp> commit, List<String> erasures) {
+        Trimmed result(
+                Optional<CommitTimestamp> commit, Optional<String> version, List<String> erasures) {
             return new Trimmed(
                     commit.map(CommitTimestamp::toString),
+                    version,
                     rows,
                     dependents.count(),
                     dependents.first(),
@@ -156,12 +158,20 @@ final class LeaveOuts {
         if (earlier.isPresent()) {
             Optional<String> commit = earlier.get().commit().map(CommitTimestamp::toString);
             return new Trimmed(
-                    commit, earlier.get().count(), 0, List.of(), 0, List.of(), List.of());
+                    commit,
+                    Optional.empty(),
+                    earlier.get().count(),
+                    0,
+                    List.of(),
+                    0,
+                    List.of(),
+                    List.of());
         }
         var _ = core.store().transact(tx -> requireChangeable(tx, principal, graph, id));
         ViewAddress base = base(graph, review);
-        Optional<CommitTimestamp> into = seenTarget(principal, graph, review, request);
-        MergeRequest merge = review.merge(reviews.decisions(graph, review));
+        var decisions = reviews.decisions(graph, review);
+        Optional<CommitTimestamp> into = seenTarget(principal, graph, review, decisions, request);
+        MergeRequest merge = review.merge(decisions);
         Plan plan =
                 changes.with(
                         principal,
@@ -176,9 +186,32 @@ final class LeaveOuts {
                             return plan(graph, review, merge, base, opened, request);
                         });
         if (!plan.isAllowedBy(request)) {
-            return plan.result(Optional.empty(), List.of());
+            return plan.result(Optional.empty(), Optional.empty(), List.of());
         }
-        return commit(principal, graph, review, base, request, plan, into);
+        var erasures = new ArrayList<String>();
+        CommitTimestamp rest =
+                commit(principal, graph, review, base, request, plan, into, erasures);
+        return plan.result(
+                Optional.of(rest),
+                into.flatMap(seen -> version(principal, graph, id, decisions, rest, seen)),
+                erasures);
+    }
+
+    /**
+     * The version of the rest, with the target and resolutions that the caller has seen. If the
+     * branch has moved on, the commit in it makes the merge fail.
+     */
+    private Optional<String> version(
+            Principal principal,
+            Graph graph,
+            String id,
+            Map<String, StoredReview.Decision> decisions,
+            CommitTimestamp from,
+            CommitTimestamp into) {
+        return reviews.effects()
+                .changesAt(principal, graph, reviews.find(graph, id).merge(decisions), into)
+                .map(changes ->
+                        ReviewViews.version(ReviewStore.digest(decisions, changes), from, into));
     }
 
     /** The state to which rows return. */
@@ -204,10 +237,13 @@ final class LeaveOuts {
 
     /** The commit of the target with the effect that the caller has seen, if they name one. */
     private Optional<CommitTimestamp> seenTarget(
-            Principal principal, Graph graph, StoredReview review, LeaveOut request) {
+            Principal principal,
+            Graph graph,
+            StoredReview review,
+            Map<String, StoredReview.Decision> decisions,
+            LeaveOut request) {
         return request.ifResolutions()
                 .map(_ -> {
-                    var decisions = reviews.decisions(graph, review);
                     MergeRequest merge = review.merge(decisions);
                     var effect = reviews.effects().require(principal, graph, review, merge);
                     new MergeRules.Seen(
@@ -219,19 +255,22 @@ final class LeaveOuts {
                 });
     }
 
-    private Trimmed commit(
+    /**
+     * Returns the commit of the rest.
+     *
+     * @param erasures receives the ids of their operations
+     */
+    private CommitTimestamp commit(
             Principal principal,
             Graph graph,
             StoredReview review,
             ViewAddress base,
             LeaveOut request,
             Plan plan,
-            Optional<CommitTimestamp> into) {
+            Optional<CommitTimestamp> into,
+            List<String> erasures) {
         String id = review.id();
-
         CommitTimestamp head = Parameters.commit(request.ifFrom());
-
-        var erasures = new ArrayList<String>();
         RowReverts.Decision decision =
                 (tx, reverted) -> {
                     core.accessTokens().requireNotRevoked(tx, principal);
@@ -252,14 +291,11 @@ final class LeaveOuts {
                 };
         var reverts =
                 new RowReverts(core, events, principal, graph, review, "Left out of review " + id);
-        CommitTimestamp read =
-                review.isStanding()
-                        ? atHead(reverts, plan, decision)
-                        : reverts.revertIfHead(
-                                        base, head, plan.keys(), tx -> decision.record(tx, head))
-                                .orThrow()
-                                .commit();
-        return plan.result(Optional.of(read), erasures);
+        return review.isStanding()
+                ? atHead(reverts, plan, decision)
+                : reverts.revertIfHead(base, head, plan.keys(), tx -> decision.record(tx, head))
+                        .orThrow()
+                        .commit();
     }
 
     private void record(

@@ -555,17 +555,15 @@ final class ReviewChanges {
             ListReviewGroupsRequest request,
             Predicate<ChangeInterpreter.Entry> offersErasure) {
         ReviewIndex index = opened.index();
-        List<String> ids =
-                Stream.concat(
-                                steps.stream().map(ChangeView.Group::id),
-                                index.groups().stream().map(ChangeGroups.Group::id))
-                        .toList();
+        List<String> ids = index.groups().stream().map(ChangeGroups.Group::id).toList();
         int place = request.page().after().map(id -> 1 + place(ids, id)).orElse(0);
-        int limit = request.page().limit();
-        var groups = new ArrayList<>(steps.stream().skip(place).limit(limit).toList());
+        // The steps do not count, or many harmless ones could push the others and all rows off the
+        // page.
+        var groups = new ArrayList<>(place == 0 ? steps : List.of());
+        int limit = groups.size() + request.page().limit();
         Iterator<ChangeGroups.Group> rest =
                 index.groups().stream()
-                        .skip(Math.max(0, place - steps.size()))
+                        .skip(place)
                         .filter(each ->
                                 request.label().filter(label -> !hasLabel(each, label)).isEmpty())
                         .iterator();
@@ -583,14 +581,14 @@ final class ReviewChanges {
                                     .sum();
             bytes += next.rows().stream().limit(next.samples()).mapToLong(Row::bytes).sum();
         }
-        boolean hasMore = rest.hasNext() || place + limit < steps.size();
+
         return new ChangeView.Groups(
                 index.preview().from().toString(),
                 index.preview().into().toString(),
                 index.summary(),
                 groups,
                 index.selectionRefusal(),
-                hasMore ? Optional.of(groups.getLast().id()) : Optional.empty());
+                rest.hasNext() ? Optional.of(groups.getLast().id()) : Optional.empty());
     }
 
     private static boolean hasLabel(ChangeGroups.Group group, String label) {

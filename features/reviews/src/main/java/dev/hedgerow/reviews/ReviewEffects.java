@@ -221,6 +221,21 @@ final class ReviewEffects {
         }
     }
 
+    /**
+     * The digest of the changes of a merge into an earlier commit; empty if it cannot be computed
+     * now.
+     */
+    Optional<String> changesAt(
+            Principal principal, Graph graph, MergeRequest merge, CommitTimestamp into) {
+        try {
+            return Optional.of(
+                    core.preview(principal, graph, () -> preview(graph, merge, NONE, into))
+                            .digest());
+        } catch (HedgerowException _) {
+            return Optional.empty();
+        }
+    }
+
     /** An effect to show; empty while the server is too busy to compute it. */
     public static Optional<Effect> available(Supplier<Optional<Effect>> effect) {
         try {

@@ -120,7 +120,7 @@ final class ReviewViews {
                 effect.from().toString(),
                 effect.into().toString(),
                 decisions,
-                "%s.%s.%s".formatted(decisions, effect.from(), effect.into()),
+                version(decisions, effect.from(), effect.into()),
                 GraphViews.counts(effect.counts().minus(effect.recreated())),
                 effect.recreated().total(),
                 effect.conflicts(),
@@ -191,5 +191,10 @@ final class ReviewViews {
                 Optional.ofNullable(decisions.get(conflict.id()))
                         .filter(decision -> decision.digest().equals(conflict.digest()))
                         .map(StoredReview.Decision::view));
+    }
+
+    /** What a reviewer has read, as one word (decision 0176). */
+    static String version(String digest, CommitTimestamp from, CommitTimestamp into) {
+        return "%s.%s.%s".formatted(digest, from, into);
     }
 }

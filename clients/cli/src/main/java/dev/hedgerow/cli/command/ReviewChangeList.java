@@ -118,15 +118,16 @@ record ReviewChangeList(
                             .formatted(
                                     group.hasRows() ? group.id() : group.kind(),
                                     group.text().replace("\n", "\n" + INDENT)));
-            printComments(group.id(), "");
+            printComments(page, group.id(), "");
             group.samples().stream()
                     .map(History.Change::view)
                     .filter(row -> !row.id().equals(group.id()))
-                    .forEach(row -> printComments(row.id(), " on " + row.subject()));
+                    .forEach(row -> printComments(page, row.id(), " on " + row.subject()));
         }
     }
 
-    private void printComments(String id, String subject) {
+    /** The row can have had another value when a comment was written. */
+    private void printComments(ChangeView.Groups page, String id, String subject) {
         for (Review.Event event : timeline) {
             if (event.change().equals(Optional.of(id))) {
                 event.text().stream()
@@ -137,7 +138,14 @@ record ReviewChangeList(
                                                 .formatted(
                                                         INDENT,
                                                         event.actor(),
-                                                        subject,
+                                                        subject
+                                                                + (event.commit()
+                                                                                .equals(
+                                                                                        Optional.of(
+                                                                                                page
+                                                                                                        .fromCommit()))
+                                                                        ? ""
+                                                                        : " (on an earlier version)"),
                                                         TextFormat.plain(line))));
             }
         }
@@ -214,17 +222,17 @@ record ReviewChangeList(
     }
 
     /** Returns the exit code. */
-    int leaveOut(ReviewVersion seen, Review.LeaveOut request) {
+    int leaveOut(Review.LeaveOut request) {
         Review.Trimmed trimmed =
                 session.server()
                         .call(
                                 ReviewEndpoints.LEAVE_OUT,
                                 new ReviewEndpoints.LeaveOutRequest(graph, review, request));
-        var _ = session.answer(trimmed, result -> printResult(seen, request, result));
+        var _ = session.answer(trimmed, result -> printResult(request, result));
         return trimmed.commit().isPresent() ? 0 : 1;
     }
 
-    private void printResult(ReviewVersion seen, Review.LeaveOut request, Review.Trimmed result) {
+    private void printResult(Review.LeaveOut request, Review.Trimmed result) {
         printOutlines("What depends on them", result.dependents(), result.changes());
         printOutlines(
                 "Warning: this may be half of a moved relationship. Possible other halves",
@@ -233,14 +241,19 @@ record ReviewChangeList(
         result.erasures()
                 .forEach(id -> session.print("The operation %s erases a fact.".formatted(id)));
         if (result.commit().isPresent()) {
-            String merge =
-                    "review merge %s %s --if-version %s"
-                            .formatted(graph, review, seen.rest(result.commit().get()));
+            String next =
+                    result.version()
+                            .map(version ->
+                                    "Merge the rest with: "
+                                            + session.command(
+                                                    "review merge %s %s --if-version %s"
+                                                            .formatted(graph, review, version)))
+                            .orElseGet(() ->
+                                    "Read the rest with: "
+                                            + session.command(
+                                                    "review show %s %s".formatted(graph, review)));
             session.print(
-                    "Left out %s. Merge the rest with: %s"
-                            .formatted(
-                                    TextFormat.plural(result.rows(), "row"),
-                                    session.command(merge)));
+                    "Left out %s. %s".formatted(TextFormat.plural(result.rows(), "row"), next));
             return;
         }
         session.print("Nothing was left out.");

@@ -310,11 +310,10 @@ public final class ReviewCommands implements PlainCommand.Group {
         var seen = ReviewVersion.parse(version);
         return new ReviewChangeList(session, graphAddress.graph(), id)
                 .leaveOut(
-                        seen,
                         new Review.LeaveOut(
                                 ids,
                                 seen.from(),
-                                seen.digest(),
+                                Optional.of(seen.digest()),
                                 reason,
                                 Optional.of(withDependents),
                                 Optional.of(erase),
@@ -569,7 +568,7 @@ public final class ReviewCommands implements PlainCommand.Group {
         }
 
         Optional<String> digest() {
-            return version.map(ReviewVersion::parse).flatMap(ReviewVersion::digest);
+            return version.map(ReviewVersion::parse).map(ReviewVersion::digest);
         }
     }
 }

@@ -72,7 +72,7 @@ public record Grant(
     }
 
     /** Whether it has all that another one has, word for word. */
-    boolean covers(Grant other) {
+    public boolean covers(Grant other) {
         return privileges.containsAll(other.privileges)
                 && privileges.contains(Privilege.RUN) == other.privileges.contains(Privilege.RUN)
                 && ids.containsAll(other.ids)

@@ -104,7 +104,14 @@ public final class CommitResource {
             boolean readable = !horizon.isAfter(each.id()) || isReadable(graph, each.id());
             Optional<String> rows =
                     readable && parent < log.size() && parent <= NAMED_COMMITS_MAX
-                            ? summary(graph, log.get(parent), each, new Captions(captions))
+                            ? engine.charged(
+                                    call.principal().account(),
+                                    () ->
+                                            summary(
+                                                    graph,
+                                                    log.get(parent),
+                                                    each,
+                                                    new Captions(captions)))
                             : Optional.empty();
             shown.add(
                     GraphViews.commit(

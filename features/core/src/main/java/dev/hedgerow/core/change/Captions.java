@@ -251,6 +251,14 @@ public final class Captions {
                 .map(name -> Excerpts.cut(String.valueOf(node.properties().get(name)), LENGTH_MAX));
     }
 
+    /** Whether a text is the caption of a node, whole or as it is shown. */
+    public boolean names(ChangedRow.State node, String text) {
+        return property(node)
+                .map(name -> String.valueOf(node.properties().get(name)))
+                .filter(whole -> whole.equals(text) || Excerpts.cut(whole, LENGTH_MAX).equals(text))
+                .isPresent();
+    }
+
     /** Whether a reader expects the caption of a node to be this property. */
     boolean isUsual(ChangedRow node, String property) {
         return NAMING.contains(property)

@@ -1,6 +1,5 @@
 package dev.hedgerow.core.row;
 
-import dev.hedgerow.api.Excerpts;
 import dev.hedgerow.api.History;
 import dev.hedgerow.api.RowEndpoints;
 import dev.hedgerow.api.RowEndpoints.BlameRequest;
@@ -129,15 +128,14 @@ record BlameResource(Engine engine, Authorizer authorizer) {
                     "There is no %s with the key '%s', and captions are not searched among more than %,d nodes: find its key with a query"
                             .formatted(type, text, SCANNED_MAX));
         }
-        Optional<String> wanted = Optional.of(Excerpts.cut(text, Captions.LENGTH_MAX));
+
         List<Node> found =
                 StreamSupport.stream(view.nodes(stored).spliterator(), false)
                         .filter(node -> {
                             ResourceAccount.current().checkpoint();
                             return RowResource.isOf(type, node)
-                                    && captions.name(
-                                                    ChangedRow.State.of(node.type(), node.values()))
-                                            .equals(wanted);
+                                    && captions.names(
+                                            ChangedRow.State.of(node.type(), node.values()), text);
                         })
                         .limit(LISTED_MAX + 1)
                         .toList();

@@ -927,7 +927,7 @@ paths:
     get:
       tags: [Review]
       operationId: listReviewGroups
-      description: "The same changes for people: in groups, with a summary by label. A merged review has those of its commit, and a closed one those that it had when it was closed."
+      description: "The same changes for people: in groups, with a summary by label. A merged review has those of its commit, and a closed one those that it had when it was closed. The first page has all groups of steps, beyond its limit."
       parameters:
         - {name: graph, in: path, required: true, description: "The name or id of a graph", schema: {type: string}}
         - {name: review, in: path, required: true, schema: {type: string}}
@@ -3883,6 +3883,7 @@ components:
       required: [rows, dependents, changes, counterpartCount, counterparts, erasures]
       properties:
         commit: {type: string, description: "The `ifFrom` for the merge of the rest, which fails if the review has got later facts; absent if nothing was left out, because the request needs `withDependents` or `splitMoves`"}
+        version: {type: string, description: "That of the rest, as in an effect. Absent without `ifResolutions`, for a repeated request, and while the server is too busy."}
         rows: {type: integer, description: "The number of rows left out, including dependents"}
         dependents: {type: integer}
         changes: {type: array, items: {$ref: "#/components/schemas/ChangeOutline"}, description: "The first 100 dependents"}

@@ -22,6 +22,7 @@ import java.util.Map;
 import java.util.function.Supplier;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.zip.GZIPOutputStream;
 import org.junit.jupiter.api.AfterAll;
@@ -166,6 +167,40 @@ final class CommandLineTest {
                 .contains("LATE", "Merged review 1")
                 .doesNotContain("--if-version");
         assertThat(answer("review merge asked 1", () -> "y\n")).startsWith("exit ");
+    }
+
+    @Test
+    void manyStepsHideNothingAndTheRestKeepsItsOwnVersion() throws IOException {
+        String types =
+                "node A { id: I64 @key %s }\nnode Z { id: I64 @key mail: String? %s n: I64? }";
+        Files.writeString(folder.resolve("few.pg"), types.formatted("", "@unique"));
+        Files.writeString(
+                folder.resolve("many.pg"),
+                types.formatted(
+                        IntStream.range(0, 100)
+                                .mapToObj(" p%d: I64?"::formatted)
+                                .collect(Collectors.joining()),
+                        ""));
+        script(
+                """
+                graph create steps %dir/few.pg
+                query steps `CREATE (:Z {id: 1}), (:Z {id: 2})`
+                branch create steps stage
+                branch create steps work
+                schema apply steps@work %dir/many.pg --yes
+                query steps@work `MATCH (z:Z) SET z.n = z.id`
+                query steps `MATCH (z:Z {id: 1}) SET z.n = 7`
+                review open steps work --into stage
+                review open steps work
+                review show steps 1 => unique.*(?<one>\\w{12})  ~ Z "1".*(?<two>\\w{12})  ~ Z "2".*--if-version (?<seen>\\S+)
+                review comment steps 1 --change %one --if-version %seen -m Right
+                review show steps 1 => > admin: Right
+                review resolve steps 2 Z[1].n=theirs
+                review leave-out steps 1 %two --if-version %seen => --if-version (?<rest>\\S+)
+                review show steps 1 => > admin .on an earlier version.: Right
+                review merge steps 2 --if-version %rest => exit .*that you have not seen
+                review merge steps 1 --if-version %rest
+                """);
     }
 
     @Test

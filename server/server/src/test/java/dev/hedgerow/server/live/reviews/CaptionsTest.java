@@ -152,6 +152,11 @@ edge Twin: Town -> Town @card(0..1)
         assertThat(ok(server.get(blame + "Road&from=Bonn&to=Kiel")).findValuesAsString("name"))
                 .contains("km");
         assertThat(server.get(blame + "Town&key=Ulm").code()).isEqualTo("entity_not_found");
+        String title = "Llanfair".repeat(12);
+        write("main", "CREATE (:Town {id: 5, name: '%sA'})".formatted(title));
+        ok(server.get(blame + "Town&key=" + title + "A"));
+        assertThat(server.get(blame + "Town&key=" + title + "B").code())
+                .isEqualTo("entity_not_found");
         JsonNode context = server.get(blame + "Town&key=Neustadt").json().get("context");
         assertThat(context.get("truncated").asBoolean()).isTrue();
         assertThat(context.findValuesAsString("key"))
