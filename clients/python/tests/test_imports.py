@@ -38,6 +38,9 @@ def arguments(words: list[str], folder: Path) -> tuple[list[Path], dict[str, Any
         if word.startswith("--key="):
             _, table, column = word.split("=")
             options["keys"] = {table: column}
+        elif word.startswith("--answer="):
+            _, subject, answer = word.split("=")
+            options.setdefault("answers", {})[subject] = answer
         elif word.startswith("--"):
             name, _, value = word[2:].partition("=")
             options["nulls" if name == "null" else name] = value or True
@@ -105,6 +108,17 @@ def test_preview_writes_nothing_and_a_review_lists_dataset_changes(db: hedgerow.
     graph.datasets.delete("atlas", at="forget")
     assert graph.datasets.list("forget") == ()
     assert "atlas" in repr(graph.reviews.get(graph.reviews.open("forget").id).effect)
+
+
+def test_error_has_the_arguments_that_answer_its_question(db: hedgerow.Client) -> None:
+    db.import_frames("asked", {"towns": [{"id": 1, "people": 330}, {"id": 2, "people": 24}]})
+    release = {"towns": [{"id": 1, "size": 336}, {"id": 2, "size": 24}]}
+
+    with pytest.raises(hedgerow.AnswerRequiredError, match=r"answers=.*renamed:size") as stop:
+        db.import_frames("asked", release, at="main")
+    db.import_frames("asked", release, at="main", answers=stop.value.questions[0].answers[0].answers)
+
+    assert db.graph("asked").query("MATCH (t) RETURN sum(t.people)").rows == [(360,)]
 
 
 def test_options_say_how_a_file_is_read(db: hedgerow.Client, tmp_path: Path) -> None:

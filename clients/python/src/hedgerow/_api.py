@@ -6,6 +6,7 @@ from .client import Client, connect, login
 from .draft import Draft
 from .errors import (
     AccessError,
+    AnswerRequiredError,
     CancelledError,
     ConflictError,
     HedgerowError,
@@ -43,6 +44,8 @@ from .models import (
     GraphPlan,
     GraphStorage,
     Import,
+    ImportAnswer,
+    ImportQuestion,
     ImportedGraph,
     MemoryProposal,
     MemoryWrite,
@@ -78,6 +81,7 @@ from .values import Duration, Node, Path, Point, Relationship
 __all__ = [
     "Access",
     "AccessError",
+    "AnswerRequiredError",
     "Approvals",
     "ArchiveStatus",
     "ArchivedBackup",
@@ -112,7 +116,9 @@ __all__ = [
     "HedgerowError",
     "Hit",
     "Import",
+    "ImportAnswer",
     "ImportOptions",
+    "ImportQuestion",
     "ImportedGraph",
     "InvalidDataError",
     "InvalidRequestError",

@@ -284,6 +284,7 @@ class Client:
             **options: See :class:`ImportOptions`.
 
         Raises:
+            AnswerRequiredError: A table or column of the last import is missing.
             MergeConflictError: The frames and the graph changed the same values. Nothing was
                 written: repeat the call with ``take`` or ``resolutions``.
         """

@@ -7,7 +7,7 @@ from typing import Any
 
 from ._display import plain
 from ._json import build
-from .models import Conflict, Violation
+from .models import Conflict, ImportQuestion, Violation
 
 
 class HedgerowError(Exception):
@@ -107,6 +107,25 @@ class InvalidDataError(HedgerowError):
         return "\n".join(lines)
 
 
+class AnswerRequiredError(InvalidDataError):
+    """Files or columns differ from the last import. Repeat it with ``answers`` or ``dataset``.
+
+    Attributes:
+        questions: Each has its possible answers, with the values of these two arguments.
+    """
+
+    questions: tuple[ImportQuestion, ...] = ()
+
+    def __str__(self) -> str:
+        lines = [self.message]
+        for question in self.questions[:20]:
+            lines.append(f"  {question.text}")
+            for each in question.answers:
+                given = f"dataset={each.dataset!r}" if each.dataset else f"answers={each.answers}"
+                lines.append(f"    {each.text}: {given}")
+        return "\n".join(map(plain, lines))
+
+
 class QueryError(InvalidDataError):
     """The query is not valid Cypher, or failed for these values."""
 
@@ -130,6 +149,7 @@ class ServerError(HedgerowError):
 #: Classes by code, then by HTTP status.
 _CODES: dict[str, type[HedgerowError]] = {
     "merge_conflict": MergeConflictError,
+    "answer_required": AnswerRequiredError,
     "cypher_invalid": QueryError,
     "cancelled": CancelledError,
 }
@@ -164,6 +184,8 @@ def error_of(problem: Mapping[str, Any], *, write: bool, key: str | None) -> Hed
         violations=build(tuple[Violation, ...], problem.get("violations", [])),
         context=context,
     )
+    if isinstance(error, AnswerRequiredError):
+        error.questions = build(tuple[ImportQuestion, ...], problem.get("questions", []))
     if isinstance(error, MergeConflictError):
         error.conflicts = build(tuple[Conflict, ...], problem.get("conflicts", []))
     return error

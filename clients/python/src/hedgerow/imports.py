@@ -28,6 +28,8 @@ class ImportOptions(TypedDict, total=False):
     Attributes:
         dataset: The series of imports to which the files belong. Default: ``default``.
         sync: Deletes the rows that the dataset created and that the files now lack.
+        answers: What has become of a missing ``FILE`` or ``FILE.COLUMN``: ``dropped``, ``kept`` or
+            ``renamed:NAME``. See :class:`AnswerRequiredError`.
         overwrite: Replaces all manual edits of the files' rows.
         take: Resolves all other conflicts: ``ours`` is the graph, ``theirs`` the files.
         resolutions: See :meth:`Conflict.take` and :meth:`Conflict.set`.
@@ -59,6 +61,7 @@ class ImportOptions(TypedDict, total=False):
 
     dataset: str
     sync: bool
+    answers: Mapping[str, str]
     overwrite: bool
     take: Literal["ours", "theirs"]
     resolutions: Iterable[Resolution]
@@ -144,7 +147,7 @@ def run_import(
         nulls=_names(given["nulls"]) if "nulls" in given else None,
         decimalMark=given["decimal_mark"].upper() if "decimal_mark" in given else None,
         **{name: given[name].upper() for name in ("repeated", "missing") if name in given},
-        **{name: given.get(name) for name in ("dataset", "sync", "by", "captions")},
+        **{name: given.get(name) for name in ("dataset", "sync", "answers", "by", "captions")},
     )
     load = _body(
         graph=graph,

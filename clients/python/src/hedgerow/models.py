@@ -591,6 +591,32 @@ class Dataset:
 
 
 @dataclass(frozen=True, slots=True)
+class ImportAnswer:
+    """A possible answer. To give it, add its ``answers`` and ``dataset`` to the request for the
+    proposal.
+    """
+
+    #: What it means, for people
+    text: str
+    #: The option of ``hedgerow import`` that gives it
+    option: str
+    answers: dict[str, str]
+    dataset: str | None = None
+
+
+@dataclass(frozen=True, slots=True)
+class ImportQuestion:
+    """A question about files whose structure differs from the mapping of their dataset."""
+
+    #: The file or column
+    subject: str
+    #: The question, for people
+    text: str
+    #: The possible answers, likely renames first
+    answers: tuple[ImportAnswer, ...]
+
+
+@dataclass(frozen=True, slots=True)
 class Token:
     """An access token."""
 

@@ -1305,6 +1305,16 @@ export interface HealthCheck {
     detail: string;
 }
 
+/** A possible answer. To give it, add its `answers` and `dataset` to the request for the proposal. */
+export interface ImportAnswer {
+    /** What it means, for people */
+    text: string;
+    /** The option of `hedgerow import` that gives it */
+    option: string;
+    answers: Record<string, string>;
+    dataset?: string;
+}
+
 /** A request for a proposal. */
 export interface ImportChoices {
     /** An existing graph to import into */
@@ -1333,6 +1343,8 @@ export interface ImportChoices {
     dataset?: string;
     /** By type, the property that names its rows for people. For a graph that exists, this needs the right to administer it */
     captions?: Record<string, string>;
+    /** By the subject of a question, `FILE` or `FILE.COLUMN`: `dropped`, `kept` or `renamed:NAME`. A split file has several names, separated by commas. The dataset remembers them */
+    answers?: Record<string, string>;
 }
 
 /** An import whose files were deleted. */
@@ -1366,6 +1378,16 @@ export interface ImportProposal {
     graph?: ProposedGraph;
     /** By type, the caption properties that the load stores in the rules of the graph */
     captions: Record<string, string>;
+}
+
+/** A question about files whose structure differs from the mapping of their dataset. */
+export interface ImportQuestion {
+    /** The file or column */
+    subject: string;
+    /** The question, for people */
+    text: string;
+    /** The possible answers, likely renames first */
+    answers: ImportAnswer[];
 }
 
 /** A running server. */
@@ -2071,6 +2093,7 @@ export interface Problem {
     context?: Record<string, Json>;
     violations?: Violation[];
     conflicts?: Conflict[];
+    questions?: ImportQuestion[];
 }
 
 /** The progress of the running step. A total that is absent or 0 is unknown. */

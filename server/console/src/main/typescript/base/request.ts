@@ -1,5 +1,5 @@
 /** Requests to the REST API of the server that served the page. */
-import type { Conflict, Problem as ProblemDocument, Violation } from "./api";
+import type { Conflict, ImportQuestion, Problem as ProblemDocument, Violation } from "./api";
 import { answered, lost, setSignedOut } from "./connection";
 import { sessionHeader } from "./secret";
 
@@ -10,6 +10,7 @@ export class Problem extends Error {
     readonly context: Record<string, unknown>;
     readonly violations: Violation[];
     readonly conflicts: Conflict[];
+    readonly questions: ImportQuestion[];
 
     constructor(status: number, document: Partial<ProblemDocument>) {
         super(document.detail ?? document.title ?? `The server answered with status ${status}`);
@@ -18,6 +19,7 @@ export class Problem extends Error {
         this.context = document.context ?? {};
         this.violations = document.violations ?? [];
         this.conflicts = document.conflicts ?? [];
+        this.questions = document.questions ?? [];
     }
 }
 

@@ -17,9 +17,11 @@ export function Options({
     const set = (name: keyof Choices, value: unknown) =>
         JSON.stringify(value) !== JSON.stringify(choices[name]) && onChange({ ...choices, [name]: value });
     const field = (name: keyof Choices, label: string, example: string, parse: (text: string) => unknown) => (
-        <label>
+        <label key={name === "dataset" ? choices.dataset : name}>
+            {" "}
             {label}{" "}
             <input
+                {...(name === "dataset" && { defaultValue: choices.dataset })}
                 placeholder={example}
                 spellCheck={false}
                 onBlur={({ target: { value } }) => set(name, value.trim() ? parse(value.trim()) : undefined)}

@@ -18,6 +18,7 @@ import { GraphCard } from "./graph";
 import { POLICIES, type Policy, Preview, changesAnything, resolutions } from "./merge";
 import { Options } from "./options";
 import { Problems } from "./problems";
+import { Questions } from "./questions";
 import { type Choices, ImportRun, type Progress } from "./run";
 import { TableCard } from "./table";
 
@@ -199,6 +200,8 @@ function Import({ files, graph }: { files: File[]; graph: string | undefined }) 
     const problems =
         proposal?.problems.filter((each) => each.kind !== "CREATED_NODE" || targets.includes(each.type)) ?? [];
 
+    const questions = error instanceof Problem ? error.questions : [];
+
     const load = async () => {
         setLoading(true);
         const target = graph === undefined ? { graph: name, create: true } : { graph, create: false };
@@ -236,12 +239,13 @@ function Import({ files, graph }: { files: File[]; graph: string | undefined }) 
     return (
         <>
             {progress && <Running progress={progress} cancel={() => void cancel()} />}
-            {error && <Failure error={error} retry={() => setChoices({ ...choices })} />}
+            {error && questions.length === 0 && <Failure error={error} retry={() => setChoices({ ...choices })} />}
+            {!loading && <Questions questions={questions} choices={choices} onChange={setChoices} />}
             <div hidden={loading}>
                 <Dialects
                     files={proposal?.graph ? [] : files}
                     choices={choices.files}
-                    open={error !== null}
+                    open={error !== null && questions.length === 0}
                     choose={(file, choice) => setChoices({ ...choices, files: { ...choices.files, [file]: choice } })}
                 >
                     <Options

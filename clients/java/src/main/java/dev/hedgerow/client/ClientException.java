@@ -1,6 +1,7 @@
 package dev.hedgerow.client;
 
 import dev.hedgerow.api.History;
+import dev.hedgerow.api.Import;
 import dev.hedgerow.api.Problem;
 import dev.hedgerow.kernel.Failure;
 import dev.hedgerow.kernel.Violation;
@@ -18,6 +19,7 @@ public final class ClientException extends RuntimeException {
     private final transient Map<String, Object> context;
     private final transient List<Violation> violations;
     private final transient List<History.Conflict> conflicts;
+    private final transient List<Import.ImportQuestion> questions;
 
     private ClientException(int status, Problem problem) {
         super(problem.detail());
@@ -26,6 +28,7 @@ public final class ClientException extends RuntimeException {
         this.context = problem.context();
         this.violations = List.copyOf(problem.violations());
         this.conflicts = List.copyOf(problem.conflicts());
+        this.questions = List.copyOf(problem.questions());
     }
 
     public static ClientException of(int status, Problem problem) {
@@ -80,6 +83,11 @@ public final class ClientException extends RuntimeException {
     /** The conflicts of a merge that was refused. */
     public List<History.Conflict> conflicts() {
         return conflicts;
+    }
+
+    /** The questions of an import that needs answers. */
+    public List<Import.ImportQuestion> questions() {
+        return questions;
     }
 
     private Failure.Kind kindOfStatus() {

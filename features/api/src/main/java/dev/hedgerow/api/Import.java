@@ -65,6 +65,9 @@ public final class Import {
      *     mapping, and the values last read from them as the base of the next merge
      * @param captions by type, the property that names its rows for people. For a graph that
      *     exists, this needs the right to administer it
+     * @param answers by the subject of a question, {@code FILE} or {@code FILE.COLUMN}: {@code
+     *     dropped}, {@code kept} or {@code renamed:NAME}. A split file has several names, separated
+     *     by commas. The dataset remembers them
      */
     public record ImportChoices(
             Optional<String> graph,
@@ -79,7 +82,27 @@ public final class Import {
             Optional<Integer> sent,
             Optional<Map<String, String>> by,
             @Constraint(pattern = DATASET_NAME, byDefault = "default") Optional<String> dataset,
-            Optional<Map<String, String>> captions) {}
+            Optional<Map<String, String>> captions,
+            Optional<Map<String, String>> answers) {}
+
+    /**
+     * A question about files whose structure differs from the mapping of their dataset.
+     *
+     * @param subject the file or column
+     * @param text the question, for people
+     * @param answers the possible answers, likely renames first
+     */
+    public record ImportQuestion(String subject, String text, List<ImportAnswer> answers) {}
+
+    /**
+     * A possible answer. To give it, add its {@code answers} and {@code dataset} to the request for
+     * the proposal.
+     *
+     * @param text what it means, for people
+     * @param option the option of {@code hedgerow import} that gives it
+     */
+    public record ImportAnswer(
+            String text, String option, Map<String, String> answers, Optional<String> dataset) {}
 
     /**
      * Import options for a file.

@@ -46,7 +46,9 @@ public interface ImportEndpoints {
      * server infers. With {@code graph}, the rows are for a graph that exists, and its schema gets
      * what is new in them. Files that describe a graph, such as GML or a Cypher script, become a
      * new open graph or update one, and accept no options but {@code dataset}, {@code by} and
-     * {@code sync}. Its last event is called {@code proposal}.
+     * {@code sync}. Its last event is called {@code proposal}. If known files or columns are
+     * missing, it fails with {@code answer_required}, lists the {@code questions}, and keeps the
+     * files.
      */
     Endpoint<ProposeImportRequest, Object> PROPOSE_IMPORT =
             Endpoint.post("/v1/imports/{import}/proposal", ProposeImportRequest.class, Object.class)

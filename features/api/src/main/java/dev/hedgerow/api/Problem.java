@@ -22,7 +22,8 @@ public record Problem(
         @Constraint(examples = "graph_not_found") String code,
         @JsonInclude(JsonInclude.Include.NON_EMPTY) Map<String, Object> context,
         @JsonInclude(JsonInclude.Include.NON_EMPTY) List<Violation> violations,
-        @JsonInclude(JsonInclude.Include.NON_EMPTY) List<History.Conflict> conflicts) {
+        @JsonInclude(JsonInclude.Include.NON_EMPTY) List<History.Conflict> conflicts,
+        @JsonInclude(JsonInclude.Include.NON_EMPTY) List<Import.ImportQuestion> questions) {
 
     /** The URN that identifies a failure in {@link #type}. */
     public static String typeOf(Failure failure) {
@@ -39,10 +40,12 @@ public record Problem(
                 failure.code(),
                 Map.of(),
                 List.of(),
+                List.of(),
                 List.of());
     }
 
     public Problem withStatus(int other) {
-        return new Problem(type, title, other, detail, code, context, violations, conflicts);
+        return new Problem(
+                type, title, other, detail, code, context, violations, conflicts, questions);
     }
 }

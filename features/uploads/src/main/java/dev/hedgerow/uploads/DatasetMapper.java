@@ -77,6 +77,7 @@ final class DatasetMapper implements TargetGraph {
     private final Map<String, String> by;
     private final List<Dataset> datasets;
     private final Dataset before;
+    private final ReleaseCheck release;
     private final Map<List<Object>, Dataset.Table> after = new LinkedHashMap<>();
     private final Map<String, ImportRequest.Table> rules = new HashMap<>();
 
@@ -113,6 +114,12 @@ final class DatasetMapper implements TargetGraph {
                         .toList();
         put(new Dataset.Table(true, Dataset.GRAPH_FILES, List.of(), List.of(), "", ""));
         before.tables().forEach(this::put);
+        release = new ReleaseCheck(choices, before, this);
+    }
+
+    /** Fails with a question if the files belong to a dataset that the request does not name. */
+    void checkDataset(List<String> files) {
+        release.checkDataset(datasets, files);
     }
 
     static String checkedName(String name) {
@@ -144,7 +151,17 @@ final class DatasetMapper implements TargetGraph {
 
     @Override
     public void read(Set<String> types, BiConsumer<Row, Boolean> action) {
-        graph.orElseThrow().eachImportTarget(before.name(), types, action);
+        graph.orElseThrow()
+                .eachImportTarget(
+                        before.name(),
+                        types,
+                        (row, isOwned) -> {
+                            if (!(isOwned
+                                    && row instanceof Row.NodeRow node
+                                    && release.isDropped(node.type()))) {
+                                action.accept(row, isOwned);
+                            }
+                        });
     }
 
     @Override
@@ -196,15 +213,24 @@ final class DatasetMapper implements TargetGraph {
         Optional<Schema> given = choices.schema().map(text -> Schemas.parse("schema", text));
         given.ifPresent(this::requireAdditive);
         Optional<Schema> schema = isOpen ? declared(files) : given.or(() -> current);
+        schema.ifPresent(all -> release.assign(files, all, this::tableOf));
         inputs =
                 files.stream()
                         .map(file ->
-                                remembered(
-                                        file,
-                                        schema,
-                                        column -> isIncluded.test(file.path(), column)))
+                                schema.map(all ->
+                                                release.remembered(
+                                                        file,
+                                                        all,
+                                                        choices.nulls().isPresent(),
+                                                        column ->
+                                                                isIncluded.test(
+                                                                        file.path(), column)))
+                                        .orElse(file))
                         .map(file -> isOpen ? keyed(file) : file)
                         .toList();
+        release.questions.requireAnswered();
+        files.forEach(file ->
+                missing = missing.or(() -> release.optionsOf(file).flatMap(TableOptions::missing)));
         var options =
                 new ImportOptions(
                         choices.repeated()
@@ -217,7 +243,7 @@ final class DatasetMapper implements TargetGraph {
                         syncs,
                         graph.map(_ -> this));
         return schema.isPresent()
-                ? Proposal.of(inputs, schema.get(), options, folder)
+                ? Proposal.of(inputs, release.relaxed(schema.get()), options, folder)
                 : Proposal.of(inputs, options, folder);
     }
 
@@ -279,29 +305,8 @@ final class DatasetMapper implements TargetGraph {
         return file.choice().type().orElseGet(file::typeName);
     }
 
-    private static Optional<EntityType> type(Schema schema, String name) {
+    static Optional<EntityType> type(Schema schema, String name) {
         return Optional.<EntityType>empty().or(() -> schema.node(name)).or(() -> schema.edge(name));
-    }
-
-    private InputFile remembered(
-            InputFile file, Optional<Schema> schema, Predicate<String> isIncluded) {
-        Optional<Dataset.Table> table = tableOf(file.name());
-        Optional<EntityType> type =
-                table.flatMap(each -> schema.flatMap(all -> type(all, each.name())))
-                        .filter(each ->
-                                file.choice().type().map(each.declaredName()::equals).orElse(true));
-        Optional<TableOptions> options =
-                table.filter(_ -> type.isPresent()).flatMap(TableOptions::of);
-        missing = missing.or(() -> options.flatMap(TableOptions::missing));
-        return options.map(each ->
-                        each.applyTo(
-                                file,
-                                table.orElseThrow(),
-                                schema.orElseThrow(),
-                                type.orElseThrow(),
-                                choices.nulls().isPresent(),
-                                isIncluded))
-                .orElse(file);
     }
 
     /** The key that a label has in an open graph, before this dataset has had a table for it. */
@@ -356,6 +361,12 @@ final class DatasetMapper implements TargetGraph {
         if (syncs && !before.tables().isEmpty()) {
             prepareSync(proposal);
         }
+        release.markDropped(rules);
+        after.replaceAll((_, table) ->
+                TableOptions.of(table)
+                        .map(each ->
+                                table.withOptions(each.with(release.answers(table.name())).json()))
+                        .orElse(table));
         if (graph.isPresent()) {
             // Earlier files have decided the keys and types, and nobody reads the notes of a daily
             // job.
@@ -374,6 +385,7 @@ final class DatasetMapper implements TargetGraph {
     }
 
     private Converted converted(Schema schema, Supplier<List<RowSource>> rows, Format format) {
+        release.questions.requireAnswered();
         return new Converted(
                 schema,
                 current,
@@ -390,7 +402,7 @@ final class DatasetMapper implements TargetGraph {
 
     private void add(ProposedTable table, Proposal proposal) {
         EntityType type = type(proposal.schema(), table.type()).orElseThrow();
-        Dataset.Table old = table(type instanceof NodeType, Dataset.nameOf(type));
+        Dataset.Table old = release.current(table(type instanceof NodeType, Dataset.nameOf(type)));
         // A file such as GraphML is split into tables of other names.
         List<InputFile> files =
                 inputs.stream().filter(file -> table.files().contains(file.name())).toList();
@@ -556,19 +568,7 @@ final class DatasetMapper implements TargetGraph {
 
     /** The file names of a table after this import. */
     private List<String> files(Dataset.Table old, List<String> names) {
-        if (syncs && choices.dataset().isEmpty()) {
-            old.files().stream()
-                    .filter(Predicate.not(ValueMap.setOf(names)::contains))
-                    .findFirst()
-                    .ifPresent(absent ->
-                            refusals.add(
-                                    new Violation(
-                                            names.getFirst(),
-                                            "a sync would delete the rows that were imported from "
-                                                    + absent,
-                                            "supply all files of the table, or confirm that these replace them with --dataset "
-                                                    + before.name())));
-        }
+        release.confirmReplacement(old, names);
         return syncs
                 ? names
                 : Stream.concat(old.files().stream(), names.stream())

@@ -504,6 +504,9 @@ final class ImportFolder implements AutoCloseable {
 
     /** The same failure with the names of the files instead of their paths on the server. */
     private HedgerowException named(HedgerowException failure) {
+        if (failure.failure() == Failure.ANSWER_REQUIRED) {
+            return failure;
+        }
         List<Violation> violations =
                 failure.violations().stream()
                         .map(v -> new Violation(named(v.place()), named(v.problem()), v.fix()))

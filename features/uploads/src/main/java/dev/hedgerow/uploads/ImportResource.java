@@ -237,6 +237,12 @@ final class ImportResource {
                                         .view(new ViewAddress.Head(Parameters.branch(body.on()))));
         try {
             var mapping = new DatasetMapper(body, view);
+            mapping.checkDataset(
+                    folder.paths().stream()
+                            .map(file -> String.valueOf(file.getFileName()))
+                            .flatMap(name ->
+                                    Stream.concat(Stream.of(name), folder.archiveOf(name).stream()))
+                            .toList());
             boolean isCsv =
                     body.files().orElse(Map.of()).values().stream()
                             .anyMatch(each -> dialect(Optional.of(each)).isForCsv());

@@ -35,7 +35,8 @@ record TableOptions(
         Optional<Character> decimalMark,
         Optional<Import.MissingNode> missing,
         List<String> leftOut,
-        List<String> chosen) {
+        List<String> chosen,
+        List<StoredAnswer> answers) {
 
     static Optional<TableOptions> of(Dataset.Table table) {
         return Optional.of(table.options())
@@ -81,7 +82,23 @@ record TableOptions(
                 first.decimalMark(),
                 missing,
                 List.copyOf(leftOut),
-                chosen);
+                chosen,
+                List.of());
+    }
+
+    TableOptions with(List<StoredAnswer> others) {
+        return new TableOptions(
+                encoding,
+                separator,
+                header,
+                names,
+                dayFirst,
+                nulls,
+                decimalMark,
+                missing,
+                leftOut,
+                chosen,
+                others);
     }
 
     boolean statesKey() {
@@ -96,6 +113,7 @@ record TableOptions(
      * Fills in what the caller has not chosen. A column whose property or relationship type was
      * dropped is left out.
      *
+     * @param file after {@link #withDialect}
      * @param statesNulls whether the caller has named the null words, perhaps none
      * @param isIncluded whether the caller has asked for a column
      */
@@ -106,7 +124,7 @@ record TableOptions(
             EntityType type,
             boolean statesNulls,
             Predicate<String> isIncluded) {
-        InputFile read = withDialect(file);
+
         InputFile.TableChoice choice = file.choice();
         Predicate<String> isOpen =
                 column ->
@@ -116,7 +134,7 @@ record TableOptions(
         var ignored = new HashSet<>(file.leftOut());
         leftOut.stream().filter(isOpen).forEach(ignored::add);
         var targets = new HashMap<>(file.targets());
-        Set<String> present = read.columns();
+        Set<String> present = file.columns();
         table.references()
                 .forEach((column, edge) -> {
                     if (isOpen.test(column)
@@ -145,12 +163,15 @@ record TableOptions(
                 ignored,
                 statesNulls ? file.nulls() : ValueMap.setOf(nulls),
                 file.decimalMark().or(() -> decimalMark),
-                withType(choice, type),
-                read.dialect(),
+                chosen.contains("type") && choice.type().isEmpty()
+                        ? choice.withType(type.name())
+                        : choice,
+                file.dialect(),
+                file.header(),
                 file.progress());
     }
 
-    private InputFile withDialect(InputFile file) {
+    InputFile withDialect(InputFile file) {
         InputFile.Dialect own = file.dialect();
         var dialect =
                 new InputFile.Dialect(
@@ -161,18 +182,5 @@ record TableOptions(
                         own.dayFirst().or(() -> dayFirst),
                         own.skipBadRows());
         return own.isForCsv() ? file.with(file.choice(), dialect) : file.withShared(dialect);
-    }
-
-    private InputFile.TableChoice withType(InputFile.TableChoice choice, EntityType type) {
-        return new InputFile.TableChoice(
-                choice.type()
-                        .or(() -> Optional.of(type.name()).filter(_ -> chosen.contains("type"))),
-                choice.isNode(),
-                choice.key(),
-                choice.ends(),
-                choice.types(),
-                choice.edges(),
-                choice.references(),
-                false);
     }
 }

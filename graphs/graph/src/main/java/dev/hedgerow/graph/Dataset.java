@@ -63,6 +63,11 @@ public record Dataset(String name, List<Table> tables) {
             return isOfNodes || declaration.isEmpty() ? name : name.split(":", -1)[1];
         }
 
+        public Table withOptions(String others) {
+            return new Table(
+                    isOfNodes, name, key, files, declaration, others, properties, references);
+        }
+
         public Table withFiles(List<String> others) {
             return new Table(
                     isOfNodes, name, key, others, declaration, options, properties, references);

@@ -5,6 +5,7 @@ import dev.hedgerow.schema.Schema;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Supplier;
 
 /**
@@ -71,8 +72,25 @@ public record ImportRequest(
      * The rules for the rows of one table.
      *
      * @param key the properties that identify a node, or a relationship among parallel ones
+     * @param isDropped whether the publisher has dropped the table, so that edited rows stay
+     *     without a conflict
+     * @param droppedProperties the properties whose columns were dropped, so that edited values
+     *     stay likewise
      */
-    public record Table(Kind kind, List<String> key, Identity identity) {}
+    public record Table(
+            Kind kind,
+            List<String> key,
+            Identity identity,
+            boolean isDropped,
+            Set<String> droppedProperties) {
+        public Table(Kind kind, List<String> key, Identity identity) {
+            this(kind, key, identity, false, Set.of());
+        }
+
+        public static Table dropped(Kind kind, List<String> key) {
+            return new Table(kind, key, Identity.RELIABLE, true, Set.of());
+        }
+    }
 
     /** What a table has. */
     public enum Kind {

@@ -62,9 +62,11 @@ final class ColumnNames {
 
     /** The column of such a text, and then the property if it has one. */
     static List<String> partsOf(String reference, TableProfile table) {
-        return table.column(reference).isPresent()
-                ? List.of(reference)
-                : List.of(reference.split(SPLIT, 2)[0].split(BY, 2));
+        return table.column(reference).isPresent() ? List.of(reference) : partsOf(reference);
+    }
+
+    static List<String> partsOf(String reference) {
+        return List.of(reference.split(SPLIT, 2)[0].split(BY, 2));
     }
 
     /** Column to property, each property once. */

@@ -4,6 +4,7 @@ import dev.hedgerow.imports.column.ColumnProfile;
 import dev.hedgerow.imports.column.ReferenceNames;
 import dev.hedgerow.imports.column.WordNames;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -23,16 +24,26 @@ final class Drafts {
     /** Profiles the columns of the files. */
     static List<TableProfile> tables(List<Spool> spools) {
         Map<Set<String>, Map<String, List<Spool>>> groups = new LinkedHashMap<>();
+        // The parts of a split file have other names, and one chosen type.
+        var chosen = new HashMap<List<Object>, String>();
         for (Spool spool : spools) {
             InputFile file = spool.file();
             boolean isDeclared = file.choice().isDeclared();
+            List<?> ends =
+                    file.choice().ends().stream().map(file.choice().references()::get).toList();
+            String name =
+                    file.choice()
+                            .type()
+                            .map(type ->
+                                    chosen.computeIfAbsent(
+                                            List.of(type, ends, file.columns()),
+                                            _ -> file.typeName()))
+                            .orElseGet(file::typeName);
             groups.computeIfAbsent(
                             isDeclared ? Set.of(file.choice().qualifiedName()) : file.columns(),
                             _ -> new LinkedHashMap<>())
                     .computeIfAbsent(
-                            isDeclared
-                                    ? WordNames.type(file.choice().qualifiedName())
-                                    : file.typeName(),
+                            isDeclared ? WordNames.type(file.choice().qualifiedName()) : name,
                             _ -> new ArrayList<>())
                     .add(spool);
         }

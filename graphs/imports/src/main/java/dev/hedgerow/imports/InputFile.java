@@ -26,6 +26,7 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -47,6 +48,7 @@ import org.jspecify.annotations.Nullable;
  * @param decimalMark the point or the comma, for numbers such as 1.000 that can have either; empty
  *     if the other columns decide
  * @param choice decisions about the rows
+ * @param header how the columns differ from those of earlier releases
  * @param progress receives the progress of each reading
  */
 public record InputFile(
@@ -57,8 +59,8 @@ public record InputFile(
         Optional<Character> decimalMark,
         TableChoice choice,
         Dialect dialect,
+        Header header,
         Progress progress) {
-
     /**
      * The values of a file have at most this many characters, or {@link #EXPANSION_MAX} for each
      * byte.
@@ -317,6 +319,11 @@ public record InputFile(
             return new TableChoice(type, isNode, key, ends, types, edges, chosen, isDeclared);
         }
 
+        public TableChoice withType(String chosen) {
+            return new TableChoice(
+                    Optional.of(chosen), isNode, key, ends, types, edges, references, isDeclared);
+        }
+
         public TableChoice withKey(List<String> chosen) {
             return new TableChoice(
                     type, isNode, chosen, ends, types, edges, references, isDeclared);
@@ -365,6 +372,28 @@ public record InputFile(
         nulls = ValueMap.setOf(nulls);
     }
 
+    /** A file whose columns are read as they are. */
+    public InputFile(
+            Path path,
+            Map<String, String> targets,
+            Set<String> leftOut,
+            Set<String> nulls,
+            Optional<Character> decimalMark,
+            TableChoice choice,
+            Dialect dialect,
+            Progress progress) {
+        this(
+                path,
+                targets,
+                leftOut,
+                nulls,
+                decimalMark,
+                choice,
+                dialect,
+                Header.UNCHANGED,
+                progress);
+    }
+
     /** A file in the default dialect. */
     public InputFile(
             Path path,
@@ -380,7 +409,15 @@ public record InputFile(
     /** The same file with other decisions. */
     public InputFile with(TableChoice otherChoice, Dialect otherDialect) {
         return new InputFile(
-                path, targets, leftOut, nulls, decimalMark, otherChoice, otherDialect, progress);
+                path,
+                targets,
+                leftOut,
+                nulls,
+                decimalMark,
+                otherChoice,
+                otherDialect,
+                header,
+                progress);
     }
 
     /** The same file with the dialect of several files. The settings of CSV apply only to CSV. */
@@ -409,7 +446,15 @@ public record InputFile(
     /** The same file, whose numbers have this decimal mark. */
     public InputFile withDecimalMark(char mark) {
         return new InputFile(
-                path, targets, leftOut, nulls, Optional.of(mark), choice, dialect, progress);
+                path,
+                targets,
+                leftOut,
+                nulls,
+                Optional.of(mark),
+                choice,
+                dialect,
+                header,
+                progress);
     }
 
     /** The file's name without its folder. */
@@ -435,7 +480,7 @@ public record InputFile(
             long characters = 0;
             while (row.isPresent() && first.size() < rows && characters < SAMPLE_CHARACTERS_MAX) {
                 if (row.get() instanceof Row.NodeRow values) {
-                    first.add(values.values());
+                    first.add(header.<@Nullable Object>apply(values.values(), _ -> null));
                     characters += characters(values.values());
                 }
                 characters++;
@@ -448,6 +493,36 @@ public record InputFile(
     /** The names of the columns in the first valid row. */
     public Set<String> columns() {
         return first(1).stream().findFirst().map(Map::keySet).orElse(Set.of());
+    }
+
+    /**
+     * The names of the columns; empty without rows. JSON objects can omit a column, so they are
+     * read until the names suffice.
+     */
+    public Set<String> names(Predicate<Set<String>> suffice) {
+        var names = new LinkedHashSet<>(columns());
+        if (suffice.test(names) || format() == FileFormat.PARQUET) {
+            return names;
+        }
+        if (!isTyped()) {
+            return dialect.header().isEmpty()
+                            && FileFormat.firstLine(path, dialect) == FileFormat.FirstLine.ROW
+                    ? with(choice, dialect.withoutHeader()).columns()
+                    : names;
+        }
+        try (RowSource source = open(Optional.empty())) {
+            for (var row = source.next();
+                    row.isPresent() && names.size() <= Csv.MAX_COLUMNS;
+                    row = source.next()) {
+                ImportResources.account().checkpoint();
+                if (row.get() instanceof Row.NodeRow node
+                        && names.addAll(node.values().keySet())
+                        && suffice.test(names)) {
+                    break;
+                }
+            }
+        }
+        return names;
     }
 
     /** Passes every row, and whether it has {@linkplain RowSource#isBroken ended the reading}. */
@@ -610,7 +685,7 @@ public record InputFile(
     /** The types that the file declares, by column. */
     Map<String, String> declaredTypes() {
         return format() == FileFormat.PARQUET
-                ? Parquet.declaredTypes(path, ImportResources.account())
+                ? header.renamedKeys(Parquet.declaredTypes(path, ImportResources.account()))
                 : Map.of();
     }
 

@@ -227,21 +227,43 @@ final class ReferenceSearch {
             }
         } else if (!all.isEmpty()) {
             draft.unclear.add(column.name());
-            List<String> names =
-                    ranked.stream()
-                            .filter(c ->
-                                    c.similarity() == ranked.getFirst().similarity()
-                                            || c.evidence.compareTo(Evidence.HINT) > 0)
-                            .map(c -> c.target.type + c.by.map("."::concat).orElse(""))
-                            .distinct()
-                            .toList();
-            problems.addColumn(
-                    RowProblem.Kind.POSSIBLE_REFERENCE,
-                    draft.profile,
-                    column,
-                    names.getFirst(),
-                    names);
+            offer(draft, column, ranked);
         }
+    }
+
+    /** Offers references for new columns of a table whose type exists. */
+    void suggest(TableDraft draft, List<ColumnProfile> columns) {
+        List<Candidate> all =
+                columns.stream()
+                        .flatMap(column ->
+                                targets.stream()
+                                        .flatMap(target ->
+                                                candidates(draft, column, target).stream()))
+                        .toList();
+        count(draft, all);
+        for (ColumnProfile column : columns) {
+            List<Candidate> ranked =
+                    all.stream()
+                            .filter(c -> c.column == column && c.isReference(draft))
+                            .sorted(Candidate.BEST_FIRST)
+                            .toList();
+            if (!ranked.isEmpty()) {
+                offer(draft, column, ranked);
+            }
+        }
+    }
+
+    private void offer(TableDraft draft, ColumnProfile column, List<Candidate> ranked) {
+        List<String> names =
+                ranked.stream()
+                        .filter(c ->
+                                c.similarity() == ranked.getFirst().similarity()
+                                        || c.evidence.compareTo(Evidence.HINT) > 0)
+                        .map(c -> c.target.type + c.by.map("."::concat).orElse(""))
+                        .distinct()
+                        .toList();
+        problems.addColumn(
+                RowProblem.Kind.POSSIBLE_REFERENCE, draft.profile, column, names.getFirst(), names);
     }
 
     /** Values alone cannot tell two tables apart. */

@@ -102,8 +102,12 @@ final class SchemaExtension {
         Schema changed =
                 SchemaEdit.of(schema, (type, properties) -> changed(layouts, type, properties));
         String text = Schemas.print(relaxed(changed, layouts));
-        if (!unknown.isEmpty()) {
-            text += "\n" + added(unknown, layouts, current);
+        if (!unknown.isEmpty() || layouts.stream().anyMatch(each -> !newColumns(each).isEmpty())) {
+            List<TableDraft> known = known(layouts, current);
+            layouts.stream()
+                    .filter(each -> !newColumns(each).isEmpty())
+                    .forEach(each -> suggestReferences(each, known));
+            text += "\n" + SchemaText.of(Drafts.of(unknown, known, taken, problems), taken);
         }
         Schema withTables = Schemas.parse(FILE, text);
         List<TableDraft> values =
@@ -195,8 +199,29 @@ final class SchemaExtension {
         return text.toString();
     }
 
-    private String added(
-            List<TableProfile> unknown, List<TableLayout> layouts, CurrentGraph current) {
+    /**
+     * The columns of a node type that become properties, unless an option makes them references.
+     */
+    private static List<ColumnProfile> newColumns(TableLayout layout) {
+        return layout.leftOut().stream()
+                .filter(column ->
+                        !layout.isEdge()
+                                && column.format().isPresent()
+                                && !layout.table().choice().references().containsKey(column.name()))
+                .toList();
+    }
+
+    private void suggestReferences(TableLayout layout, List<TableDraft> known) {
+        TableDraft draft =
+                known.stream()
+                        .filter(each -> each.profile.files().equals(layout.table().files()))
+                        .findFirst()
+                        .orElseGet(() -> new TableDraft(layout.table()));
+        new ReferenceSearch(List.of(), known, problems).suggest(draft, newColumns(layout));
+    }
+
+    /** The node types that exist, with their keys in the graph and in the files. */
+    private List<TableDraft> known(List<TableLayout> layouts, CurrentGraph current) {
         List<TableDraft> known = new ArrayList<>(current.tables());
         for (NodeType type : schema.nodes()) {
             if (type.key().size() > 1) {
@@ -217,7 +242,7 @@ final class SchemaExtension {
                                                 column.name())));
             }
         }
-        return SchemaText.of(Drafts.of(unknown, known, taken, problems), taken);
+        return known;
     }
 
     private List<Property> changed(

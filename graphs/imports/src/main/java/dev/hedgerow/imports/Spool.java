@@ -15,6 +15,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
+import java.util.function.Function;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
@@ -75,7 +76,12 @@ record Spool(InputFile file, Path path, Spool.Totals all) {
                                                     batch.file(),
                                                     batch.lines(),
                                                     batch.type(),
-                                                    kept(file, batch.values()),
+                                                    kept(
+                                                            file,
+                                                            batch.values(),
+                                                            name ->
+                                                                    BatchWriter.nulls(
+                                                                            name, batch.size())),
                                                     batch.id(),
                                                     batch.from(),
                                                     batch.to()));
@@ -83,7 +89,8 @@ record Spool(InputFile file, Path path, Spool.Totals all) {
                                     rows[0]++;
                                     writer.write(
                                             row.place().line(),
-                                            Spool.<@Nullable Object>kept(file, row.values()));
+                                            Spool.<@Nullable Object>kept(
+                                                    file, row.values(), _ -> null));
                                 }
                             },
                             (count, read) ->
@@ -101,7 +108,8 @@ record Spool(InputFile file, Path path, Spool.Totals all) {
     }
 
     private static <T extends @Nullable Object> Map<String, T> kept(
-            InputFile file, Map<String, T> values) {
+            InputFile file, Map<String, T> read, Function<String, T> nulls) {
+        Map<String, T> values = file.header().apply(read, nulls);
         if (file.leftOut().isEmpty()) {
             return values;
         }

@@ -60,7 +60,7 @@ record GraphFileImport(
         }
     }
 
-    private FileProposal propose(GraphImport upload) {
+    private FileProposal propose(GraphImport upload) throws IOException {
         var separators = new HashMap<String, Import.FileChoice>();
         for (Path file : files) {
             separator.ifPresent(each ->
@@ -68,12 +68,7 @@ record GraphFileImport(
                             String.valueOf(file.getFileName()),
                             Import.FileChoice.separatedBy(each)));
         }
-        try {
-            return upload.propose(
-                    context.choices(exists, separators, Optional.empty()), FileProposal.class);
-        } finally {
-            context.progressBar().close();
-        }
+        return context.propose(upload, exists, separators, Optional.empty());
     }
 
     private void print(Import.ProposedGraph graph) {

@@ -99,7 +99,7 @@ record ImportContext(
     }
 
     /** The request for a proposal, with the options of the command. */
-    Import.ImportChoices choices(
+    private Import.ImportChoices choices(
             boolean exists, Map<String, Import.FileChoice> byFile, Optional<Schema> edited) {
         InputFile first = files.getFirst();
         return new Import.ImportChoices(
@@ -117,7 +117,56 @@ record ImportContext(
                 Optional.of(files.size()),
                 Optional.of(rules.by()),
                 rules.merge().dataset,
-                Optional.of(rules.captions()));
+                Optional.of(rules.captions()),
+                Optional.of(rules.merge().answersBySubject()));
+    }
+
+    /**
+     * Returns the proposal. On a terminal, it asks the server's questions, and otherwise prints
+     * them.
+     */
+    FileProposal propose(
+            GraphImport upload,
+            boolean exists,
+            Map<String, Import.FileChoice> byFile,
+            Optional<Schema> edited)
+            throws IOException {
+        while (true) {
+            try (progressBar) {
+                return upload.propose(choices(exists, byFile, edited), FileProposal.class);
+            } catch (ClientException e) {
+                boolean isAnswered = !e.questions().isEmpty() && !session.json();
+                boolean asks = session.canAsk() && !rules.yes();
+                for (Import.ImportQuestion question :
+                        session.json() ? List.<Import.ImportQuestion>of() : e.questions()) {
+                    isAnswered &= answer(question, asks && isAnswered);
+                }
+                if (!isAnswered) {
+                    throw e;
+                }
+            }
+        }
+    }
+
+    /** Prints a question, and returns whether the user has answered it. */
+    private boolean answer(Import.ImportQuestion question, boolean asks) throws IOException {
+        List<Import.ImportAnswer> answers = question.answers();
+        session.paragraph(question.text());
+        for (int i = 0; i < answers.size(); i++) {
+            session.print("  %d. %s".formatted(i + 1, answers.get(i).text()));
+            session.print("     " + answers.get(i).option());
+        }
+        String typed =
+                asks
+                        ? session.ask("Enter the number of an answer, or nothing to stop:")
+                                .orElse("")
+                        : "";
+        int number = typed.matches("[0-9]{1,4}") ? Integer.parseInt(typed) : 0;
+        if (number < 1 || number > answers.size()) {
+            return false;
+        }
+        rules.merge().add(answers.get(number - 1));
+        return true;
     }
 
     /** What {@link #load} does with the rows. */

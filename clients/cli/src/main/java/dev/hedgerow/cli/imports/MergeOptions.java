@@ -1,7 +1,11 @@
 package dev.hedgerow.cli.imports;
 
+import dev.hedgerow.api.Import;
+import dev.hedgerow.cli.session.UsageErrors;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import picocli.CommandLine.Option;
 
@@ -22,7 +26,35 @@ final class MergeOptions {
     @Option(names = "--resolve", paramLabel = "ENTITY[.PROPERTY]=SIDE")
     List<String> resolve = new ArrayList<>();
 
+    @Option(names = "--answer", paramLabel = "FILE[.COLUMN]=ANSWER")
+    List<String> answers = new ArrayList<>();
+
+    /** The answers by subject; the last one counts. The name of a column can contain '='. */
+    Map<String, String> answersBySubject() {
+        var all = new HashMap<String, String>();
+        for (String each : answers) {
+            String[] sides = each.split("=(?=dropped$|kept$|renamed:)", 2);
+            if (sides.length < 2) {
+                throw UsageErrors.of(
+                        "--answer must end with =dropped, =kept or =renamed:NAME, got '%s'"
+                                .formatted(each));
+            }
+            all.put(sides[0], sides[1]);
+        }
+        return all;
+    }
+
+    void add(Import.ImportAnswer answer) {
+        answer.answers().forEach((subject, value) -> answers.add(subject + "=" + value));
+        dataset = answer.dataset().or(() -> dataset);
+    }
+
     boolean isGiven() {
-        return dataset.isPresent() || sync || overwrite || take.isPresent() || !resolve.isEmpty();
+        return !answers.isEmpty()
+                || dataset.isPresent()
+                || sync
+                || overwrite
+                || take.isPresent()
+                || !resolve.isEmpty();
     }
 }

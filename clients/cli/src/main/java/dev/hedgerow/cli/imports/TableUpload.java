@@ -52,15 +52,11 @@ final class TableUpload implements AutoCloseable {
      * @param exists whether the graph does
      * @param edited the schema to use
      */
-    FileProposal propose(boolean exists, Optional<Schema> edited) {
+    FileProposal propose(boolean exists, Optional<Schema> edited) throws IOException {
         List<InputFile> files = context.files();
         var choices = new HashMap<String, FileChoice>();
         files.forEach(file -> choices.put(Integer.toString(choices.size()), choice(file)));
-        try {
-            return upload.propose(context.choices(exists, choices, edited), FileProposal.class);
-        } finally {
-            context.progressBar().close();
-        }
+        return context.propose(upload, exists, choices, edited);
     }
 
     private static FileChoice choice(InputFile file) {

@@ -49,6 +49,9 @@ public final class Failures {
             if (exception instanceof ClientException refusal && !refusal.conflicts().isEmpty()) {
                 json.put("conflicts", refusal.conflicts());
             }
+            if (exception instanceof ClientException refusal && !refusal.questions().isEmpty()) {
+                json.put("questions", refusal.questions());
+            }
             terminal.err().lines(JsonOutput.MAPPER.writeValueAsString(json));
         } else {
             print(failureReport);

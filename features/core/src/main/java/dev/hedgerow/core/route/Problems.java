@@ -1,6 +1,7 @@
 package dev.hedgerow.core.route;
 
 import dev.hedgerow.api.History;
+import dev.hedgerow.api.Import;
 import dev.hedgerow.api.Problem;
 import dev.hedgerow.kernel.Failure;
 import dev.hedgerow.kernel.HedgerowException;
@@ -36,10 +37,9 @@ public final class Problems {
     public static Problem document(HedgerowException exception) {
         Failure failure = exception.failure();
         Map<String, Object> context = new LinkedHashMap<>(exception.context());
-        List<History.Conflict> conflicts =
-                context.remove("conflicts") instanceof List<?> listed
-                        ? listed.stream().map(History.Conflict.class::cast).toList()
-                        : List.of();
+        List<History.Conflict> conflicts = take(context, "conflicts", History.Conflict.class);
+        List<Import.ImportQuestion> questions =
+                take(context, "questions", Import.ImportQuestion.class);
         return new Problem(
                 Problem.typeOf(failure),
                 failure.sentence(),
@@ -48,7 +48,14 @@ public final class Problems {
                 failure.code(),
                 context,
                 exception.violations(),
-                conflicts);
+                conflicts,
+                questions);
+    }
+
+    private static <T> List<T> take(Map<String, Object> context, String key, Class<T> type) {
+        return context.remove(key) instanceof List<?> listed
+                ? listed.stream().map(type::cast).toList()
+                : List.of();
     }
 
     /** The HTTP status of a failure. Its kind decides, with a few exceptions. */
@@ -78,6 +85,9 @@ public final class Problems {
                     new LinkedHashMap<>(Objects.requireNonNullElse(problem.context(), Map.of()));
             Optional.ofNullable(problem.conflicts())
                     .ifPresent(conflicts -> context.put("conflicts", conflicts));
+            Optional.ofNullable(problem.questions())
+                    .filter(all -> !all.isEmpty())
+                    .ifPresent(all -> context.put("questions", all));
             List<Violation> violations =
                     Objects.requireNonNullElse(problem.violations(), List.<Violation>of()).stream()
                             .map(each ->

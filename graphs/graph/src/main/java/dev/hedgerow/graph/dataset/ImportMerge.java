@@ -321,7 +321,7 @@ final class ImportMerge implements AutoCloseable {
         }
         return conflicts.merge(
                 row.ref(),
-                row.widened(row.decidedBase(theirs), theirs),
+                row.widened(row.decidedBase(theirs, writes.keptParts(row, table(row))), theirs),
                 row.widened(row.ours(), theirs),
                 theirs);
     }
@@ -366,7 +366,7 @@ final class ImportMerge implements AutoCloseable {
     }
 
     private boolean outlivesRemoval(MergedRow row) {
-        return row.decisions().outlivesRemoval() && !request.overwrites();
+        return row.outlivesRemoval(table(row)) && !request.overwrites();
     }
 
     private boolean isReference(MergedRow row) {

@@ -8,6 +8,7 @@ import dev.hedgerow.graph.baseline.Baseline;
 import dev.hedgerow.graph.baseline.Datasets;
 import dev.hedgerow.graph.baseline.PlannedRows;
 import dev.hedgerow.graph.baseline.RowDecisions;
+import dev.hedgerow.graph.baseline.RowParts;
 import dev.hedgerow.graph.load.JoinedRows;
 import dev.hedgerow.graph.load.SourceLocations;
 import dev.hedgerow.graph.storage.TypeRowCodec;
@@ -17,6 +18,7 @@ import dev.hedgerow.schema.OpenRow;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -68,6 +70,29 @@ final class ImportWrites {
         return row.isInGraph()
                 && !row.isAbsent()
                 && others.stream().noneMatch(each -> each.mayHave(row.ref()));
+    }
+
+    /**
+     * The values of dropped columns that stay, because a user has edited them or another dataset
+     * has them.
+     */
+    Set<Object> keptParts(MergedRow row, ImportRequest.@Nullable Table table) {
+        if (table == null || table.droppedProperties().isEmpty()) {
+            return Set.of();
+        }
+        TypeRowCodec type = row.type.rows();
+        Set<Object> kept = RowParts.differing(row.parts(row.base()), row.parts(row.ours()));
+        others.stream()
+                .flatMap(other -> other.find(row.ref()).stream())
+                .filter(each -> !each.decisions().isAbsent())
+                .forEach(each -> kept.addAll(row.parts(type.decode(each.values())).keySet()));
+        kept.removeIf(part ->
+                !table.droppedProperties()
+                        .contains(
+                                part instanceof Integer number
+                                        ? type.type().shape().property(number).name()
+                                        : part.toString()));
+        return kept;
     }
 
     /** Writes the result for a row of the files, and its new baseline. */

@@ -1,6 +1,7 @@
 package dev.hedgerow.graph.dataset;
 
 import dev.hedgerow.graph.Dataset;
+import dev.hedgerow.graph.ImportRequest;
 import dev.hedgerow.graph.baseline.Baseline;
 import dev.hedgerow.graph.baseline.PlannedRows;
 import dev.hedgerow.graph.baseline.RowDecisions;
@@ -87,6 +88,11 @@ final class MergedRow {
 
     RowDecisions decisions() {
         return imported == null ? RowDecisions.NONE : imported.decisions();
+    }
+
+    /** Whether its edits stay without a conflict if the files remove it. */
+    boolean outlivesRemoval(ImportRequest.@Nullable Table table) {
+        return decisions().outlivesRemoval() || (table != null && table.isDropped());
     }
 
     /** Whether an earlier release has removed it. */
@@ -199,9 +205,13 @@ final class MergedRow {
         return RowParts.of(type.rows(), row);
     }
 
-    /** The base in which the files' return to a value that an edit has overruled is no change. */
-    @Nullable Map<Integer, Object> decidedBase(Map<Integer, Object> theirs) {
-        if (decisions().overruled().isEmpty()) {
+    /**
+     * The base in which the files' return to a value that an edit has overruled is no change.
+     *
+     * @param kept parts whose change in the files does not count either
+     */
+    @Nullable Map<Integer, Object> decidedBase(Map<Integer, Object> theirs, Set<Object> kept) {
+        if (decisions().overruled().isEmpty() && kept.isEmpty()) {
             return base();
         }
         Map<?, Object> next = parts(theirs);
@@ -209,7 +219,7 @@ final class MergedRow {
         var parts = new LinkedHashMap<Object, Object>(parts(base()));
         for (Object part : RowParts.differing(parts, next)) {
             boolean isOwn = our.get(part) == null || !our.get(part).equals(parts.get(part));
-            if (isOwn && decisions().overrules(part, next.get(part))) {
+            if (kept.contains(part) || (isOwn && decisions().overrules(part, next.get(part)))) {
                 parts.compute(part, (_, _) -> next.get(part));
             }
         }

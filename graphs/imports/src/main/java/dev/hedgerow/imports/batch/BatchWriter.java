@@ -57,7 +57,7 @@ public final class BatchWriter implements AutoCloseable {
         }
     }
 
-    static RawVector nulls(String column, int rows) {
+    public static RawVector nulls(String column, int rows) {
         var vector = new RawVector(column);
         while (vector.size() < rows) {
             vector.addNull();

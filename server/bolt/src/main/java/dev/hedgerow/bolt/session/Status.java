@@ -106,6 +106,7 @@ final class Status {
                     TOKEN_EXPIRED,
                     WRONG_STATE,
                     MIGRATION_REQUIRED,
+                    ANSWER_REQUIRED,
                     SCHEMA_INVALID ->
                     "ClientError.Statement.SemanticError";
         };

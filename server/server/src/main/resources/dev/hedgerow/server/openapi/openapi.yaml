@@ -502,7 +502,7 @@ paths:
     post:
       tags: [Import]
       operationId: proposeImport
-      description: "Proposes types, keys and relationships for the files. The request can override what the server infers. With `graph`, the rows are for a graph that exists, and its schema gets what is new in them. Files that describe a graph, such as GML or a Cypher script, become a new open graph or update one, and accept no options but `dataset`, `by` and `sync`. Its last event is called `proposal`."
+      description: "Proposes types, keys and relationships for the files. The request can override what the server infers. With `graph`, the rows are for a graph that exists, and its schema gets what is new in them. Files that describe a graph, such as GML or a Cypher script, become a new open graph or update one, and accept no options but `dataset`, `by` and `sync`. Its last event is called `proposal`. If known files or columns are missing, it fails with `answer_required`, lists the `questions`, and keeps the files."
       parameters:
         - {name: import, in: path, required: true, description: "An id that the caller chooses: letters, digits and hyphens", schema: {type: string, pattern: "^[A-Za-z0-9-]{1,64}$"}}
         - {name: graph, in: query, description: "In a fleet, every request of an import into an existing graph names it, so that the files go to its cell", schema: {type: string}}
@@ -3762,6 +3762,15 @@ components:
         name: {type: string}
         ok: {type: boolean}
         detail: {type: string, description: "The problem; empty when there is none"}
+    ImportAnswer:
+      description: "A possible answer. To give it, add its `answers` and `dataset` to the request for the proposal."
+      type: object
+      required: [text, option, answers]
+      properties:
+        text: {type: string, description: "What it means, for people"}
+        option: {type: string, description: "The option of `hedgerow import` that gives it"}
+        answers: {type: object, additionalProperties: {type: string}}
+        dataset: {type: string}
     ImportChoices:
       description: "A request for a proposal."
       type: object
@@ -3779,6 +3788,7 @@ components:
         by: {type: object, additionalProperties: {type: string}, description: "For an open graph, the property that identifies the nodes of a label, or parallel relationships of a type. The dataset remembers it"}
         dataset: {type: string, pattern: "^[A-Za-z0-9][A-Za-z0-9._-]{0,63}$", default: default, description: "Names the series of imports to which the files belong. It stores their mapping, and the values last read from them as the base of the next merge"}
         captions: {type: object, additionalProperties: {type: string}, description: "By type, the property that names its rows for people. For a graph that exists, this needs the right to administer it"}
+        answers: {type: object, additionalProperties: {type: string}, description: "By the subject of a question, `FILE` or `FILE.COLUMN`: `dropped`, `kept` or `renamed:NAME`. A split file has several names, separated by commas. The dataset remembers them"}
       additionalProperties: false
     ImportEnded:
       description: "An import whose files were deleted."
@@ -3807,6 +3817,14 @@ components:
         samples: {type: object, additionalProperties: {type: array, items: {type: object, additionalProperties: {}}}, description: "The first rows of each file, for up to 200 files"}
         graph: {$ref: "#/components/schemas/ProposedGraph", description: "In place of tables, for files that describe a graph"}
         captions: {type: object, additionalProperties: {type: string}, description: "By type, the caption properties that the load stores in the rules of the graph"}
+    ImportQuestion:
+      description: "A question about files whose structure differs from the mapping of their dataset."
+      type: object
+      required: [subject, text, answers]
+      properties:
+        subject: {type: string, description: "The file or column"}
+        text: {type: string, description: "The question, for people"}
+        answers: {type: array, items: {$ref: "#/components/schemas/ImportAnswer"}, description: "The possible answers, likely renames first"}
     Instance:
       description: "A running server."
       type: object
@@ -4416,6 +4434,7 @@ components:
         context: {type: object, additionalProperties: {}, description: "Structured details of the error"}
         violations: {type: array, items: {$ref: "#/components/schemas/Violation"}}
         conflicts: {type: array, items: {$ref: "#/components/schemas/Conflict"}}
+        questions: {type: array, items: {$ref: "#/components/schemas/ImportQuestion"}}
     Progress:
       description: "The progress of the running step. A total that is absent or 0 is unknown."
       type: object

@@ -681,6 +681,30 @@ query cycles `MATCH p = (:Bike {bike_id: 2})-->()<--() RETURN p` => Race → Her
     }
 
     @Test
+    void importAsksAboutAMissingColumnOnlyOnATerminal() throws IOException {
+        write("asks/towns.csv", "id,people\n1,330\n2,24\n");
+        script("graph create renames\nimport renames %dir/asks --yes");
+        write("asks/towns.csv", "id,size\n1,336\n2,24\n");
+        script(
+"""
+import renames %dir/asks --yes => exit .*1. Renamed to 'size' .50%.*--answer towns.csv.people=renamed:size.*=dropped.*=kept
+import renames %dir/asks --answer towns.people=gone => exit 2 .*must end with
+""");
+        String command = "import renames %s/asks --dry-run".formatted(folder);
+        assertThat(answer(command, () -> "\n"))
+                .startsWith("exit ")
+                .contains("Nothing was imported");
+        assertThat(answer(command, () -> "1\n"))
+                .doesNotStartWith("exit ")
+                .contains("Enter the number", "1 Town updated");
+        script(
+"""
+import renames %dir/asks --answer towns.people=renamed:size --yes => 1 Town updated
+import renames %dir/asks --sync --yes => nothing changes
+""");
+    }
+
+    @Test
     void importAndLoadShareTheirFileOptions() throws IOException {
         write("club/a.csv", "id,full\n1,Ann\n2,Bob\n");
         write("club/b.csv", "x,y\n1,2\n");

@@ -314,7 +314,7 @@ class ImportCommandTest {
 
         out.reset();
         var _ = file("sync/customers.csv", "customer_id,name\nC1,Ann\n");
-        var _ = run("import", "synced", customers, "--sync");
+        var _ = run("import", "synced", customers, "--sync", "--answer", "orders.csv=kept");
         assertThat(output())
                 .contains(
                         "1 Customer deleted",

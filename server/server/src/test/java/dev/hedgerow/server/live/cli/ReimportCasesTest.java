@@ -218,6 +218,7 @@ final class ReimportCasesTest {
             switch (name) {
                 case "sync" -> choices.put(name, true);
                 case "dataset" -> choices.put(name, value);
+                case "answer" -> choices.put("answers", Map.of(parts.get(1), value));
                 case "repeated" -> choices.put(name, value.toUpperCase(Locale.ROOT));
                 case "null" -> choices.put("nulls", List.of(value));
                 case "overwrite" -> load.put(name, true);

@@ -314,9 +314,11 @@ final class DatasetTest {
         ImportedGraph graph = create(kind);
         graph.rows("MATCH (a:Person {id: 1}) SET a.name = 'Anna'");
         String head = graph.head();
-        assertThat(graph.load(SYNC, FILE, "id,name,mail\n1,Anne,a\n").code())
+        assertThat(graph.load(SYNC, FILE, "id,name,age,mail\n1,Anne,30,a\n").code())
                 .isEqualTo("merge_conflict");
-        assertThat(graph.load(SYNC, FILE, "number,name\n1,Ann\n").body()).contains("by `id`");
+        assertThat(graph.load(SYNC, FILE, "number,name\n1,Ann\n").body())
+                .contains("id=renamed:number");
+        assertThat(graph.load(SYNC, FILE, "name,age\nAnn,30\n").body()).contains("by `id`");
         assertThat(graph.head()).isEqualTo(head);
         assertThat(graph.query("CALL hedgerow.branches() YIELD name RETURN name"))
                 .isEqualTo("[[main]]");
@@ -446,12 +448,24 @@ final class DatasetTest {
             String moved = calls.replace("2,x", "3,x");
             assertThat(graph.load(Map.of(), "calls-2.csv", moved).body()).contains("another file");
             assertThat(
-                            graph.load(Map.of("sync", syncs), "calls.csv", moved)
+                            graph.load(
+                                            Map.of("sync", syncs, "answers", Map.of(FILE, "kept")),
+                                            "calls.csv",
+                                            moved)
                                     .json()
                                     .get("conflicts"))
                     .hasSize(2);
             assertThat(
-                            graph.load(Map.of("sync", syncs, "take", "ours"), "calls.csv", moved)
+                            graph.load(
+                                            Map.of(
+                                                    "sync",
+                                                    syncs,
+                                                    "take",
+                                                    "ours",
+                                                    "answers",
+                                                    Map.of(FILE, "kept")),
+                                            "calls.csv",
+                                            moved)
                                     .json()
                                     .at("/written/counts/Call/inserted")
                                     .asInt())
@@ -688,7 +702,11 @@ final class DatasetTest {
         ok(graph.load(Map.of(), "dogs.csv", "dog_id,person_id\nD1,1\nD2,1\nD3,3\nD4,1\nD5,1\n"));
         ok(graph.load(Map.of(), "dogs.csv", "dog_id,person_id\nD5,9\n"));
         ok(graph.load(Map.of("dataset", "crm"), FILE, "id,mail\n2,bob@example.com\n"));
-        sync(graph, "1,Ann,30");
+        ok(
+                graph.load(
+                        Map.of("sync", true, "answers", Map.of("dogs.csv", "kept")),
+                        FILE,
+                        people("1,Ann,30")));
         assertThat(graph.query("MATCH (p:Person) RETURN p.id, COUNT { (p)--() } ORDER BY p.id"))
                 .isEqualTo("[[1,3],[2,0],[9,1]]");
     }

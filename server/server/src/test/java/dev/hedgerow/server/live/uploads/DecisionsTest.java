@@ -113,13 +113,13 @@ final class DecisionsTest {
                 expected += asked.contains(cell(id, release)) ? 0 : 1;
             }
             String file = people(edit, release);
-            assertThat(graph.load(SYNC, FILE, file).body())
+            assertThat(graph.load(SYNC, FILE, file, "towns.csv", TOWNS).body())
                     .as("release %d", release)
                     .contains("\"%d conflicts".formatted(expected));
-            ok(graph.load(OURS, FILE, file));
+            ok(graph.load(OURS, FILE, file, "towns.csv", TOWNS));
             assertThat(graph.query(STATE)).as("release %d", release).isEqualTo(edited);
             String head = graph.head();
-            ok(graph.load(SYNC, FILE, file));
+            ok(graph.load(SYNC, FILE, file, "towns.csv", TOWNS));
             assertThat(graph.head()).isEqualTo(head);
         }
     }
@@ -134,7 +134,7 @@ final class DecisionsTest {
     }
 
     private static void sync(ImportedGraph graph, Map<String, ?> options, String rows) {
-        ok(graph.load(options, FILE, file(rows)));
+        ok(graph.load(options, FILE, file(rows), "towns.csv", TOWNS));
     }
 
     private static String first(ImportedGraph graph) {

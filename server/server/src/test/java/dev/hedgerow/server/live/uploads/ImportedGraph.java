@@ -7,6 +7,7 @@ import dev.hedgerow.server.live.LiveServer.Answer;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -59,7 +60,18 @@ record ImportedGraph(LiveServer server, String token, String name, String branch
         choices.putAll(load);
         List.of("dryRun", "take", "overwrite", "resolutions")
                 .forEach(option -> load.compute(option, (_, _) -> choices.remove(option)));
-        return run(choices, load, namesAndTexts);
+        // A sync has all files of its dataset.
+        boolean pads =
+                Objects.equals(options.get("sync"), true)
+                        && Objects.equals(choices.getOrDefault("dataset", "default"), "default")
+                        && server.get(path("/datasets?on=" + branch)).body().contains("pads.csv");
+        return run(
+                choices,
+                load,
+                Stream.concat(
+                                Stream.of(namesAndTexts),
+                                pads ? Stream.of("pads.csv", PADDING) : Stream.empty())
+                        .toArray(String[]::new));
     }
 
     Answer run(Map<String, Object> choices, Map<String, Object> load, String... namesAndTexts) {

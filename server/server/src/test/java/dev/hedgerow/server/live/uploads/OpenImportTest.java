@@ -392,10 +392,17 @@ final class OpenImportTest {
                         query(
                                 "MATCH (p:Person)-->(t) RETURN p.own, p.born.day, t.id, t.name ORDER BY p.mail"))
                 .isEqualTo("[[1,31,'1','Bonn'],[null,null,2,'Kiel']]");
-        assertThat(counts(update(SYNC, "people.csv", "id,mail\n1,a\n2,b\n")))
+        Map<String, String> kept =
+                Map.of("towns.csv", "kept", "people.born", "kept", "people.town_id", "kept");
+        assertThat(
+                        counts(
+                                update(
+                                        Map.of("sync", true, "answers", kept),
+                                        "people.csv",
+                                        "id,mail\n1,a\n2,b\n")))
                 .containsExactly("Person +0 ~2 -0");
         assertThat(update(SYNC, "people.csv", "id,x\n1,a\n2,b\n").body())
-                .contains("Person by `mail`");
+                .contains("lacks the key column 'mail'");
     }
 
     @Test

@@ -1,0 +1,520 @@
+package dev.hedgerow.uploads;
+
+import dev.hedgerow.api.Import.ImportAnswer;
+import dev.hedgerow.api.Import.ImportChoices;
+import dev.hedgerow.graph.Dataset;
+import dev.hedgerow.graph.ImportRequest;
+import dev.hedgerow.imports.Header;
+import dev.hedgerow.imports.InputFile;
+import dev.hedgerow.imports.SchemaEdit;
+import dev.hedgerow.imports.TargetGraph;
+import dev.hedgerow.kernel.HedgerowException;
+import dev.hedgerow.kernel.ValueMap;
+import dev.hedgerow.schema.EntityType;
+import dev.hedgerow.schema.Property;
+import dev.hedgerow.schema.Schema;
+import dev.hedgerow.uploads.StoredAnswer.Kind;
+import dev.hedgerow.uploads.ValueComparison.Source;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.function.Function;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+
+/**
+ * Compares the files of a release with the mapping of their dataset, and asks about what is missing
+ * (decision 0178). It reads only headers, unless there is a new file or column to compare.
+ *
+ * <p>The questions come in rounds, because each depends on the answers before it: the dataset, the
+ * table of each file, and then the {@linkplain ColumnCheck columns}.
+ */
+final class ReleaseCheck {
+    final ImportQuestions questions;
+
+    private final Dataset dataset;
+    private final boolean syncs;
+    private final boolean namesDataset;
+    private final TargetGraph graph;
+
+    /** By table, the answers to store. */
+    private final Map<String, List<StoredAnswer>> answers = new HashMap<>();
+
+    private final Map<Path, Dataset.Table> tables = new HashMap<>();
+    private final Set<String> droppedTables = new HashSet<>();
+
+    /** By table, its dropped columns. */
+    private final Map<String, Set<String>> droppedColumns = new HashMap<>();
+
+    ReleaseCheck(ImportChoices choices, Dataset dataset, TargetGraph graph) {
+        questions = new ImportQuestions(choices);
+        this.dataset = dataset;
+        this.graph = graph;
+        syncs = choices.sync().orElse(false);
+        namesDataset = choices.dataset().isPresent();
+        dataset.tables()
+                .forEach(table ->
+                        TableOptions.of(table)
+                                .ifPresent(options ->
+                                        answers.put(
+                                                table.name(), new ArrayList<>(options.answers()))));
+    }
+
+    /** In a fixed order, so that an equal release leaves the mapping as it is. */
+    List<StoredAnswer> answers(String table) {
+        return answers.getOrDefault(table, List.of()).stream()
+                .sorted(Comparator.comparing(StoredAnswer::toString))
+                .toList();
+    }
+
+    private List<String> formerFiles(Dataset.Table table) {
+        return answers.getOrDefault(table.name(), List.of()).stream()
+                .filter(each -> each.isRename() && each.column().isEmpty())
+                .map(StoredAnswer::name)
+                .toList();
+    }
+
+    /** The table without the files that were renamed. */
+    Dataset.Table current(Dataset.Table table) {
+        List<String> former = formerFiles(table);
+        return table.withFiles(
+                table.files().stream().filter(file -> !former.contains(file)).toList());
+    }
+
+    /**
+     * 2 if one of the names is that of the file, 1 if it differs only in a date, and otherwise 0.
+     */
+    private static int similarity(Collection<String> names, String file) {
+        String type = InputFile.typeName(file);
+        return names.contains(file)
+                ? 2
+                : names.stream().map(InputFile::typeName).anyMatch(type::equals) ? 1 : 0;
+    }
+
+    /** Asks unless the default dataset knows each file as well as the named ones do. */
+    void checkDataset(List<Dataset> all, List<String> files) {
+        if (namesDataset || all.size() == 1) {
+            return;
+        }
+        Function<Dataset, Set<String>> names =
+                each ->
+                        each.tables().stream()
+                                .flatMap(table -> table.files().stream())
+                                .collect(Collectors.toSet());
+        Set<String> own = names.apply(dataset);
+        List<String> unknown = files.stream().filter(file -> !own.contains(file)).toList();
+        var offered = new ArrayList<ImportAnswer>();
+        for (Dataset other : all) {
+            Set<String> known = names.apply(other);
+            if (unknown.stream()
+                    .anyMatch(file -> similarity(known, file) > similarity(own, file))) {
+                offered.add(
+                        ImportQuestions.dataset(
+                                other.name(),
+                                "To '%s': they are its next release".formatted(other.name())));
+            }
+        }
+        if (!offered.isEmpty()) {
+            offered.add(
+                    ImportQuestions.dataset(
+                            dataset.name(),
+                            "To '%s': they have another source".formatted(dataset.name())));
+            questions.ask(
+                    "the dataset",
+                    "A named dataset has imported files like these. To which dataset do they belong?",
+                    offered);
+            questions.requireAnswered();
+        }
+    }
+
+    /**
+     * Finds the table of each file, and asks about the tables that lack one.
+     *
+     * @param byName finds the table that had a file in the last release
+     */
+    void assign(
+            List<InputFile> files,
+            Schema schema,
+            Function<String, Optional<Dataset.Table>> byName) {
+        var known = new LinkedHashMap<Dataset.Table, EntityType>();
+        dataset.tables().stream()
+                .filter(table -> answers.containsKey(table.name()))
+                .forEach(table ->
+                        DatasetMapper.type(schema, table.name())
+                                .ifPresent(type -> known.put(table, type)));
+        for (InputFile file : files) {
+            Optional<String> chosen = file.choice().type();
+            known.keySet().stream()
+                    .filter(table -> isRenamedTo(table, file))
+                    .findFirst()
+                    .or(() ->
+                            byName.apply(file.name())
+                                    .filter(table ->
+                                            known.containsKey(table)
+                                                    && chosen.map(
+                                                                    Objects.requireNonNull(
+                                                                                            known
+                                                                                                    .get(
+                                                                                                            table))
+                                                                                    .declaredName()
+                                                                            ::equals)
+                                                            .orElse(true)))
+                    .or(() ->
+                            known.entrySet().stream()
+                                    .filter(each ->
+                                            chosen.isPresent()
+                                                    ? each.getValue().name().equals(chosen.get())
+                                                    : similarity(
+                                                                            formerFiles(
+                                                                                    each.getKey()),
+                                                                            file.name())
+                                                                    > 0
+                                                            || each.getValue()
+                                                                    .name()
+                                                                    .equalsIgnoreCase(
+                                                                            file.typeName()))
+                                    .map(Map.Entry::getKey)
+                                    .findFirst())
+                    .ifPresent(table -> tables.put(file.path(), table));
+        }
+        var columns = new LinkedHashMap<InputFile, Set<String>>();
+        files.stream()
+                .filter(file -> !known.isEmpty() && !tables.containsKey(file.path()))
+                .forEach(file -> columns.put(file, headerOf(file)));
+        Map<List<String>, Double> shares = compare(columns, known);
+        known.keySet()
+                .forEach(table ->
+                        check(
+                                table,
+                                files.stream()
+                                        .filter(file -> table.equals(tables.get(file.path())))
+                                        .toList(),
+                                columns.keySet(),
+                                shares));
+        questions.requireAnswered();
+    }
+
+    /** A file that cannot be read has no columns. The conversion reports why. */
+    private static Set<String> headerOf(InputFile file) {
+        try {
+            return file.columns();
+        } catch (HedgerowException _) {
+            return Set.of();
+        }
+    }
+
+    private boolean isRenamedTo(Dataset.Table table, InputFile file) {
+        return questions
+                .forFile(table.files())
+                .filter(each -> ("," + each.name() + ",").contains("," + file.name() + ","))
+                .isPresent();
+    }
+
+    /** By table and new file with most of its columns, the share of their values that are equal. */
+    private Map<List<String>, Double> compare(
+            Map<InputFile, Set<String>> files, Map<Dataset.Table, EntityType> known) {
+        var shares = new HashMap<List<String>, Double>();
+        files.forEach((file, header) -> {
+            var pairs = new HashMap<String, Map<String, Source>>();
+            known.forEach((table, type) -> {
+                Map<String, String> common = new TreeMap<>(table.properties());
+                answers(table.name()).stream()
+                        .filter(each ->
+                                each.isRename()
+                                        && common.containsKey(each.column())
+                                        && header.contains(each.name()))
+                        .forEach(each -> common.put(each.name(), common.remove(each.column())));
+                common.keySet().retainAll(header);
+                var key = new TreeMap<String, String>();
+                common.forEach((column, property) -> key.put(property, column));
+                key.keySet().retainAll(type.key().stream().map(Property::name).toList());
+                common.values().removeIf(key::containsKey);
+                if (!common.isEmpty()
+                        && 2 * (common.size() + key.size()) > table.properties().size()) {
+                    common.forEach((column, property) ->
+                            pairs.computeIfAbsent(table.name(), _ -> new HashMap<>())
+                                    .put(column, new Source(type.name(), key, property)));
+                }
+            });
+            if (!pairs.isEmpty()) {
+                var comparison = new ValueComparison(file);
+                pairs.values()
+                        .forEach(sources ->
+                                sources.forEach(
+                                        (column, source) -> comparison.add(source, column)));
+                comparison.run(graph);
+                pairs.forEach((table, sources) ->
+                        shares.put(
+                                List.of(table, file.name()),
+                                sources.entrySet().stream()
+                                        .mapToDouble(each ->
+                                                comparison.share(each.getValue(), each.getKey()))
+                                        .average()
+                                        .orElse(0)));
+            }
+        });
+        return shares;
+    }
+
+    private void check(
+            Dataset.Table table,
+            List<InputFile> own,
+            Set<InputFile> unknown,
+            Map<List<String>, Double> shares) {
+        List<StoredAnswer> stored = Objects.requireNonNull(answers.get(table.name()));
+        List<String> names = own.stream().map(InputFile::name).toList();
+        List<String> absent = table.files().stream().filter(file -> !names.contains(file)).toList();
+        List<String> former = formerFiles(table);
+        if (own.stream()
+                .anyMatch(
+                        file -> isRenamedTo(table, file) || similarity(former, file.name()) > 0)) {
+            stored.removeIf(each ->
+                    each.isRename()
+                            && each.column().isEmpty()
+                            && similarity(names, each.name()) > 0);
+            absent.stream()
+                    .filter(file -> similarity(names, file) == 0)
+                    .forEach(file -> stored.add(new StoredAnswer(Kind.RENAMED, "", file, true)));
+        }
+        Optional<StoredAnswer> old = StoredAnswer.takeAbsence(stored, "");
+        Optional<StoredAnswer> given =
+                questions.forFile(table.files()).filter(each -> !each.isRename());
+        // After a file's return, an old answer must not delete its rows.
+        Optional<StoredAnswer> answer =
+                !own.isEmpty()
+                        ? old.filter(each -> each.kind() == Kind.KEPT).map(each -> each.with(false))
+                        : !syncs
+                                ? old
+                                : given.or(() ->
+                                        old.map(each ->
+                                                each.with(each.active() || unknown.isEmpty())));
+        answer.ifPresent(stored::add);
+        boolean isMissing = syncs && own.isEmpty() && !table.files().isEmpty();
+        if (isMissing && answer.filter(each -> each.kind() == Kind.DROPPED).isPresent()) {
+            droppedTables.add(table.name());
+        }
+        var candidates = new TreeMap<String, Double>();
+        unknown.forEach(file ->
+                candidates.put(
+                        file.name(), shares.getOrDefault(List.of(table.name(), file.name()), 0.0)));
+        if (given.isEmpty()
+                && !table.files().isEmpty()
+                && ((isMissing && answer.filter(StoredAnswer::active).isEmpty())
+                        || candidates.values().stream()
+                                .anyMatch(share -> share >= ValueComparison.LIKELY))) {
+            ask(
+                    table,
+                    (absent.isEmpty() ? table.files() : absent).getFirst(),
+                    isMissing,
+                    candidates);
+        }
+    }
+
+    private void ask(
+            Dataset.Table table, String file, boolean isMissing, Map<String, Double> candidates) {
+        var offered = new ArrayList<ImportAnswer>();
+        List<String> likely =
+                candidates.keySet().stream()
+                        .filter(name ->
+                                candidates.getOrDefault(name, 0.0) >= ValueComparison.LIKELY)
+                        .toList();
+        if (likely.size() > 1) {
+            offered.add(
+                    ImportQuestions.renamed(
+                            file,
+                            String.join(",", likely),
+                            "Split into " + String.join(", ", likely),
+                            0));
+        }
+        likely.forEach(name ->
+                offered.add(
+                        ImportQuestions.renamed(
+                                file,
+                                name,
+                                (isMissing ? "Renamed to %s" : "%s has rows of this table")
+                                        .formatted(name),
+                                candidates.getOrDefault(name, 0.0))));
+        offered.add(
+                ImportQuestions.answer(
+                        file,
+                        "kept",
+                        isMissing
+                                ? "Kept: leave its rows as they are"
+                                : "No: import the new files as other tables"));
+        if (isMissing) {
+            offered.add(
+                    ImportQuestions.answer(
+                            file,
+                            "dropped",
+                            "Dropped: delete its imported rows, and keep edited ones"));
+            candidates.keySet().stream()
+                    .filter(name -> !likely.contains(name))
+                    .limit(ColumnCheck.RENAMES_MAX)
+                    .forEach(name ->
+                            offered.add(
+                                    ImportQuestions.renamed(file, name, "Renamed to " + name, 0)));
+        }
+        questions.ask(
+                file,
+                (isMissing
+                                ? "The sync lacks %s, the file of %s. What has become of it?"
+                                : "New files have rows of %s, the file of %s. Was it renamed or split?")
+                        .formatted(file, table.label()),
+                offered);
+    }
+
+    /**
+     * A sync deletes the rows of a table's files that it lacks. A named dataset expects new names.
+     */
+    void confirmReplacement(Dataset.Table old, List<String> names) {
+        List<String> absent =
+                old.files().stream()
+                        .filter(Predicate.not(ValueMap.setOf(names)::contains))
+                        .toList();
+        boolean hasNewName =
+                !ValueMap.setOf(old.files()).containsAll(names) || !answers.containsKey(old.name());
+        if (syncs
+                && !absent.isEmpty()
+                && !(namesDataset && hasNewName)
+                && questions
+                        .forFile(absent)
+                        .filter(each -> each.kind() == Kind.DROPPED)
+                        .isEmpty()) {
+            String file = absent.getFirst();
+            questions.ask(
+                    file,
+                    "The sync lacks %s%s, and would delete the rows that were imported from there. Add the missing files, or confirm this."
+                            .formatted(
+                                    file,
+                                    absent.size() > 1
+                                            ? " and %d more".formatted(absent.size() - 1)
+                                            : ""),
+                    List.of(
+                            hasNewName
+                                    ? ImportQuestions.dataset(
+                                            dataset.name(),
+                                            "Replaced: these are all current files of the table")
+                                    : ImportQuestions.answer(
+                                            file,
+                                            "dropped",
+                                            "Dropped: these are all current files of the table")));
+        }
+    }
+
+    /** A file of a known table with its stored options, and the columns of the mapping. */
+    InputFile remembered(
+            InputFile file, Schema schema, boolean statesNulls, Predicate<String> isIncluded) {
+        Dataset.Table table = tables.get(file.path());
+        if (table == null) {
+            return file;
+        }
+        TableOptions options = TableOptions.of(table).orElseThrow();
+        EntityType type = DatasetMapper.type(schema, table.name()).orElseThrow();
+        InputFile read = options.withDialect(file);
+        if (similarity(table.files(), file.name()) == 0 && file.choice().type().isEmpty()) {
+            read = read.with(read.choice().withType(type.name()), read.dialect());
+        }
+        Header header =
+                new ColumnCheck(
+                                read,
+                                table,
+                                schema,
+                                questions,
+                                Objects.requireNonNull(answers.get(table.name())))
+                        .run(syncs, graph);
+        droppedColumns.computeIfAbsent(table.name(), _ -> new HashSet<>()).addAll(header.empty());
+        return options.applyTo(header.on(read), table, schema, type, statesNulls, isIncluded);
+    }
+
+    Optional<TableOptions> optionsOf(InputFile file) {
+        return Optional.ofNullable(tables.get(file.path())).flatMap(TableOptions::of);
+    }
+
+    /**
+     * The schema in which the properties of missing columns are optional, as new rows lack them.
+     */
+    Schema relaxed(Schema schema) {
+        var absent = new HashSet<List<String>>();
+        tables.values()
+                .forEach(table ->
+                        answers(table.name()).stream()
+                                .filter(each -> !each.isRename() && each.active())
+                                .forEach(each ->
+                                        absent.add(
+                                                List.of(
+                                                        table.name(),
+                                                        table.properties()
+                                                                .getOrDefault(
+                                                                        each.column(), "")))));
+        return absent.isEmpty()
+                ? schema
+                : SchemaEdit.of(
+                        schema,
+                        (type, properties) ->
+                                properties.stream()
+                                        .map(each ->
+                                                each.isRequired()
+                                                                && !type.key().contains(each)
+                                                                && absent.contains(
+                                                                        List.of(
+                                                                                Dataset.nameOf(
+                                                                                        type),
+                                                                                each.name()))
+                                                        ? SchemaEdit.nullable(each)
+                                                        : each)
+                                        .toList());
+    }
+
+    boolean isDropped(String table) {
+        return droppedTables.contains(table);
+    }
+
+    /** Tells the merge what was dropped, so that it keeps manual edits without a conflict. */
+    void markDropped(Map<String, ImportRequest.Table> rules) {
+        for (Dataset.Table table : dataset.tables()) {
+            Set<String> columns = droppedColumns.getOrDefault(table.name(), Set.of());
+            rules.computeIfPresent(
+                    table.name(),
+                    (_, rule) ->
+                            columns.isEmpty()
+                                    ? rule
+                                    : new ImportRequest.Table(
+                                            rule.kind(),
+                                            rule.key(),
+                                            rule.identity(),
+                                            false,
+                                            columns.stream()
+                                                    .map(table.properties()::get)
+                                                    .filter(Objects::nonNull)
+                                                    .collect(Collectors.toSet())));
+            if (isDropped(table.name())) {
+                rules.put(
+                        table.name(),
+                        ImportRequest.Table.dropped(ImportRequest.Kind.ROWS, table.key()));
+            }
+            table.references()
+                    .forEach((column, edge) -> {
+                        if (isDropped(table.name())
+                                || columns.contains(column)
+                                || !Collections.disjoint(
+                                        columns, List.of(column.split("\\+", -1)))) {
+                            rules.put(
+                                    edge,
+                                    ImportRequest.Table.dropped(
+                                            ImportRequest.Kind.REFERENCE, List.of()));
+                        }
+                    });
+        }
+    }
+}

@@ -1,0 +1,39 @@
+package dev.hedgerow.uploads;
+
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * What a user has said about a column or the files of a table. It is stored in {@link
+ * TableOptions}.
+ *
+ * @param column the name under which the mapping knows the column; empty for the table's files
+ * @param name for a rename, another name of the column, or a former name of a file; else empty
+ * @param active false once the column or file is back, until a release needs the answer again
+ */
+record StoredAnswer(Kind kind, String column, String name, boolean active) {
+    /** What has become of a column or file. */
+    enum Kind {
+        RENAMED,
+        DROPPED,
+        KEPT
+    }
+
+    boolean isRename() {
+        return kind == Kind.RENAMED;
+    }
+
+    StoredAnswer with(boolean isActive) {
+        return new StoredAnswer(kind, column, name, isActive);
+    }
+
+    /** Removes the answer that a column or the files were dropped or kept, and returns it. */
+    static Optional<StoredAnswer> takeAbsence(List<StoredAnswer> answers, String column) {
+        Optional<StoredAnswer> found =
+                answers.stream()
+                        .filter(each -> !each.isRename() && each.column.equals(column))
+                        .findFirst();
+        found.ifPresent(answers::remove);
+        return found;
+    }
+}
