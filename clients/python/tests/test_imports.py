@@ -116,7 +116,8 @@ def test_error_has_the_arguments_that_answer_its_question(db: hedgerow.Client) -
 
     with pytest.raises(hedgerow.AnswerRequiredError, match=r"answers=.*renamed:size") as stop:
         db.import_frames("asked", release, at="main")
-    db.import_frames("asked", release, at="main", answers=stop.value.questions[0].answers[0].answers)
+    renamed = stop.value.questions[0].answers[0]
+    db.import_frames("asked", release, at="main", answers=renamed.answers)
 
     assert db.graph("asked").query("MATCH (t) RETURN sum(t.people)").rows == [(360,)]
 

@@ -78,10 +78,10 @@ async function newerFilesBecomeAReview() {
 
 async function newerFilesAreMergedWithEdits() {
     const query = (cypher) => api("POST", "/v1/graphs/towns/query", { cypher });
-    const send = async (path, rows) => {
+    const send = async (path, rows, header = "id,name") => {
         await page.goto(link(path));
         await page.getByRole("button", { name: "Import files" }).waitFor();
-        await files.setInputFiles([csv("towns.csv", `id,name\n${rows}\n`)]);
+        await files.setInputFiles([csv("towns.csv", `${header}\n${rows}\n`)]);
     };
     await send("/", "1,Bon\n2,Kil\n3,Ulm");
     await page.getByRole("button", { name: "Load 3 rows" }).click();
@@ -107,6 +107,14 @@ async function newerFilesAreMergedWithEdits() {
     await page.getByText("Manual edits kept: 1 row").waitFor();
     await review.click();
     await page.getByRole("button", { name: "Merge 2 changes" }).waitFor();
+
+    await send("/g/towns", "1,Bon\n2,Kil", "id,title");
+    const renamed = page.getByRole("button", { name: /^Renamed to 'title'/ });
+    await renamed.waitFor();
+    await checkAccessibility("import with a question");
+    await send("/g/towns", "1,Bon\n2,Kil\n4,Hof", "id,title");
+    await renamed.click();
+    await page.getByText("1 Town inserted", { exact: true }).waitFor();
 
     await api("POST", "/v1/graphs/towns/branches", { name: "forget" });
     await api("DELETE", "/v1/graphs/towns/datasets/default?on=forget");

@@ -4,7 +4,15 @@ import type { ImportAnswer, ImportQuestion } from "../base/api";
 import { Button } from "../base/parts";
 import type { Choices } from "./run";
 
-export function Questions({ questions, choices, onChange }: { questions: ImportQuestion[]; choices: Choices; onChange: (choices: Choices) => void }) {
+export function Questions({
+    questions,
+    choices,
+    onChange,
+}: {
+    questions: ImportQuestion[];
+    choices: Choices;
+    onChange: (choices: Choices) => void;
+}) {
     const given = Object.entries(choices.answers ?? {});
     const give = ({ answers, dataset }: ImportAnswer) =>
         onChange({ ...choices, ...(dataset && { dataset }), answers: { ...choices.answers, ...answers } });
@@ -19,15 +27,21 @@ export function Questions({ questions, choices, onChange }: { questions: ImportQ
                         <p>
                             <b>{text}</b>
                             {answers.map((answer) => (
-                                <Button small key={answer.option} onClick={() => give(answer)}>{answer.text}</Button>
+                                <Button small key={answer.option} onClick={() => give(answer)}>
+                                    {answer.text}
+                                </Button>
                             ))}
                         </p>
                     </div>
                 ))}
                 {given.map(([subject, answer]) => (
                     <div key={`answered ${subject}`}>
-                        <p><b>{subject}</b>: {answer.replace(/^renamed:/, "renamed to ")}</p>
-                        <Button small onClick={() => undo(subject)}>Undo</Button>
+                        <p>
+                            <b>{subject}</b>: {answer.replace(/^renamed:/, "renamed to ")}
+                        </p>
+                        <Button small onClick={() => undo(subject)}>
+                            Undo
+                        </Button>
                     </div>
                 ))}
             </section>

@@ -26,7 +26,6 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
-import java.util.stream.IntStream;
 
 /**
  * Compares the columns of one file with the mapping of its table. A <i>column</i> is a name in the
@@ -111,18 +110,7 @@ final class ColumnCheck {
         }
         known.forEach(column -> findStored(column, header));
         known.forEach(column -> findNew(column, header));
-        for (String name : header) {
-            // An old name is back beside the new one, which keeps the property.
-            if (nameOf.containsKey(name) && !nameOf.containsValue(name)) {
-                rename(
-                        IntStream.iterate(2, i -> i + 1)
-                                .mapToObj(i -> name + "_" + i)
-                                .filter(each -> !known.contains(each) && !header.contains(each))
-                                .findFirst()
-                                .orElseThrow(),
-                        name);
-            }
-        }
+        header.forEach(name -> separate(name, header));
         answers.replaceAll(each ->
                 nameOf.containsKey(each.column())
                         ? each.with(each.name().equals(nameOf.get(each.column())))
@@ -158,6 +146,17 @@ final class ColumnCheck {
             ask(missing, added, syncs, graph);
         }
         return new Header(renamed, dropped);
+    }
+
+    /** An old name that is back beside the new one becomes another column, such as people_2. */
+    private void separate(String name, Set<String> header) {
+        if (nameOf.containsKey(name) && !nameOf.containsValue(name)) {
+            int number = 2;
+            while (known.contains(name + "_" + number) || header.contains(name + "_" + number)) {
+                number++;
+            }
+            rename(name + "_" + number, name);
+        }
     }
 
     /** All names that a column has had, the latest first. */

@@ -1,5 +1,8 @@
 package dev.hedgerow.uploads;
 
+import static dev.hedgerow.uploads.ImportQuestions.answer;
+import static dev.hedgerow.uploads.ImportQuestions.renamed;
+
 import dev.hedgerow.api.Import.ImportAnswer;
 import dev.hedgerow.api.Import.ImportChoices;
 import dev.hedgerow.graph.Dataset;
@@ -29,6 +32,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.BiPredicate;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
@@ -52,6 +56,10 @@ final class ReleaseCheck {
     private final Map<String, List<StoredAnswer>> answers = new HashMap<>();
 
     private final Map<Path, Dataset.Table> tables = new HashMap<>();
+
+    /** The tables that are read from files of rows, with their types. */
+    private final Map<Dataset.Table, EntityType> known = new LinkedHashMap<>();
+
     private final Set<String> droppedTables = new HashSet<>();
 
     /** By table, its dropped columns. */
@@ -116,9 +124,9 @@ final class ReleaseCheck {
         List<String> unknown = files.stream().filter(file -> !own.contains(file)).toList();
         var offered = new ArrayList<ImportAnswer>();
         for (Dataset other : all) {
-            Set<String> known = names.apply(other);
+            Set<String> others = names.apply(other);
             if (unknown.stream()
-                    .anyMatch(file -> similarity(known, file) > similarity(own, file))) {
+                    .anyMatch(file -> similarity(others, file) > similarity(own, file))) {
                 offered.add(
                         ImportQuestions.dataset(
                                 other.name(),
@@ -147,62 +155,50 @@ final class ReleaseCheck {
             List<InputFile> files,
             Schema schema,
             Function<String, Optional<Dataset.Table>> byName) {
-        var known = new LinkedHashMap<Dataset.Table, EntityType>();
-        dataset.tables().stream()
-                .filter(table -> answers.containsKey(table.name()))
-                .forEach(table ->
-                        DatasetMapper.type(schema, table.name())
-                                .ifPresent(type -> known.put(table, type)));
-        for (InputFile file : files) {
-            Optional<String> chosen = file.choice().type();
-            known.keySet().stream()
-                    .filter(table -> isRenamedTo(table, file))
-                    .findFirst()
-                    .or(() ->
-                            byName.apply(file.name())
-                                    .filter(table ->
-                                            known.containsKey(table)
-                                                    && chosen.map(
-                                                                    Objects.requireNonNull(
-                                                                                            known
-                                                                                                    .get(
-                                                                                                            table))
-                                                                                    .declaredName()
-                                                                            ::equals)
-                                                            .orElse(true)))
-                    .or(() ->
-                            known.entrySet().stream()
-                                    .filter(each ->
-                                            chosen.isPresent()
-                                                    ? each.getValue().name().equals(chosen.get())
-                                                    : similarity(
-                                                                            formerFiles(
-                                                                                    each.getKey()),
-                                                                            file.name())
-                                                                    > 0
-                                                            || each.getValue()
-                                                                    .name()
-                                                                    .equalsIgnoreCase(
-                                                                            file.typeName()))
-                                    .map(Map.Entry::getKey)
-                                    .findFirst())
-                    .ifPresent(table -> tables.put(file.path(), table));
+        for (Dataset.Table table : dataset.tables()) {
+            if (answers.containsKey(table.name())) {
+                DatasetMapper.type(schema, table.name()).ifPresent(type -> known.put(table, type));
+            }
         }
-        var columns = new LinkedHashMap<InputFile, Set<String>>();
-        files.stream()
-                .filter(file -> !known.isEmpty() && !tables.containsKey(file.path()))
-                .forEach(file -> columns.put(file, headerOf(file)));
-        Map<List<String>, Double> shares = compare(columns, known);
-        known.keySet()
-                .forEach(table ->
-                        check(
-                                table,
-                                files.stream()
-                                        .filter(file -> table.equals(tables.get(file.path())))
-                                        .toList(),
-                                columns.keySet(),
-                                shares));
+        var unknown = new TreeMap<String, Map<Dataset.Table, Double>>();
+        for (InputFile file : known.isEmpty() ? List.<InputFile>of() : files) {
+            tableOf(file, byName.apply(file.name()))
+                    .ifPresentOrElse(
+                            table -> tables.put(file.path(), table),
+                            () -> unknown.put(file.name(), compare(file)));
+        }
+        for (Dataset.Table table : known.keySet()) {
+            var candidates = new TreeMap<String, Double>();
+            unknown.forEach(
+                    (file, shares) -> candidates.put(file, shares.getOrDefault(table, 0.0)));
+            check(
+                    table,
+                    files.stream().filter(file -> table.equals(tables.get(file.path()))).toList(),
+                    candidates);
+        }
         questions.requireAnswered();
+    }
+
+    private Optional<Dataset.Table> tableOf(InputFile file, Optional<Dataset.Table> byName) {
+        Optional<String> chosen = file.choice().type();
+        List<BiPredicate<Dataset.Table, EntityType>> rules =
+                List.of(
+                        (table, _) -> isRenamedTo(table, file),
+                        (table, type) ->
+                                byName.equals(Optional.of(table))
+                                        && chosen.orElse(type.declaredName())
+                                                .equals(type.declaredName()),
+                        (_, type) -> chosen.equals(Optional.of(type.name())),
+                        (table, _) ->
+                                chosen.isEmpty() && similarity(formerFiles(table), file.name()) > 0,
+                        (_, type) ->
+                                chosen.isEmpty() && type.name().equalsIgnoreCase(file.typeName()));
+        return rules.stream()
+                .flatMap(rule ->
+                        known.entrySet().stream()
+                                .filter(each -> rule.test(each.getKey(), each.getValue())))
+                .map(Map.Entry::getKey)
+                .findFirst();
     }
 
     /** A file that cannot be read has no columns. The conversion reports why. */
@@ -221,57 +217,56 @@ final class ReleaseCheck {
                 .isPresent();
     }
 
-    /** By table and new file with most of its columns, the share of their values that are equal. */
-    private Map<List<String>, Double> compare(
-            Map<InputFile, Set<String>> files, Map<Dataset.Table, EntityType> known) {
-        var shares = new HashMap<List<String>, Double>();
-        files.forEach((file, header) -> {
-            var pairs = new HashMap<String, Map<String, Source>>();
-            known.forEach((table, type) -> {
-                Map<String, String> common = new TreeMap<>(table.properties());
-                answers(table.name()).stream()
-                        .filter(each ->
-                                each.isRename()
-                                        && common.containsKey(each.column())
-                                        && header.contains(each.name()))
-                        .forEach(each -> common.put(each.name(), common.remove(each.column())));
-                common.keySet().retainAll(header);
-                var key = new TreeMap<String, String>();
-                common.forEach((column, property) -> key.put(property, column));
-                key.keySet().retainAll(type.key().stream().map(Property::name).toList());
-                common.values().removeIf(key::containsKey);
-                if (!common.isEmpty()
-                        && 2 * (common.size() + key.size()) > table.properties().size()) {
-                    common.forEach((column, property) ->
-                            pairs.computeIfAbsent(table.name(), _ -> new HashMap<>())
-                                    .put(column, new Source(type.name(), key, property)));
-                }
-            });
-            if (!pairs.isEmpty()) {
-                var comparison = new ValueComparison(file);
-                pairs.values()
-                        .forEach(sources ->
-                                sources.forEach(
-                                        (column, source) -> comparison.add(source, column)));
-                comparison.run(graph);
-                pairs.forEach((table, sources) ->
-                        shares.put(
-                                List.of(table, file.name()),
-                                sources.entrySet().stream()
-                                        .mapToDouble(each ->
-                                                comparison.share(each.getValue(), each.getKey()))
-                                        .average()
-                                        .orElse(0)));
-            }
-        });
+    /** For each table of which a new file has most columns, the share of equal values. */
+    private Map<Dataset.Table, Double> compare(InputFile file) {
+        Set<String> header = headerOf(file);
+        var pairs = new LinkedHashMap<Dataset.Table, Map<String, Source>>();
+        known.forEach((table, type) -> pairs.put(table, sources(table, type, header)));
+        pairs.values().removeIf(Map::isEmpty);
+        if (pairs.isEmpty()) {
+            return Map.of();
+        }
+        var comparison = new ValueComparison(file);
+        for (Map<String, Source> sources : pairs.values()) {
+            sources.forEach((column, source) -> comparison.add(source, column));
+        }
+        comparison.run(graph);
+        var shares = new HashMap<Dataset.Table, Double>();
+        pairs.forEach((table, sources) ->
+                sources.forEach((column, source) ->
+                        shares.merge(
+                                table,
+                                comparison.share(source, column) / sources.size(),
+                                Double::sum)));
         return shares;
     }
 
-    private void check(
-            Dataset.Table table,
-            List<InputFile> own,
-            Set<InputFile> unknown,
-            Map<List<String>, Double> shares) {
+    private Map<String, Source> sources(Dataset.Table table, EntityType type, Set<String> header) {
+        var common = new TreeMap<>(table.properties());
+        for (StoredAnswer each : answers(table.name())) {
+            if (each.isRename()
+                    && common.containsKey(each.column())
+                    && header.contains(each.name())) {
+                common.put(each.name(), common.remove(each.column()));
+            }
+        }
+        common.keySet().retainAll(header);
+        if (2 * common.size() <= table.properties().size()) {
+            return Map.of();
+        }
+        var key = new TreeMap<String, String>();
+        common.forEach((column, property) -> key.put(property, column));
+        key.keySet().retainAll(type.key().stream().map(Property::name).toList());
+        common.values().removeIf(key::containsKey);
+        var sources = new HashMap<String, Source>();
+        common.forEach((column, name) -> sources.put(column, new Source(type.name(), key, name)));
+        return sources;
+    }
+
+    /**
+     * @param candidates by new file, the share of its values that the table has
+     */
+    private void check(Dataset.Table table, List<InputFile> own, Map<String, Double> candidates) {
         List<StoredAnswer> stored = Objects.requireNonNull(answers.get(table.name()));
         List<String> names = own.stream().map(InputFile::name).toList();
         List<String> absent = table.files().stream().filter(file -> !names.contains(file)).toList();
@@ -290,88 +285,66 @@ final class ReleaseCheck {
         Optional<StoredAnswer> old = StoredAnswer.takeAbsence(stored, "");
         Optional<StoredAnswer> given =
                 questions.forFile(table.files()).filter(each -> !each.isRename());
-        // After a file's return, an old answer must not delete its rows.
-        Optional<StoredAnswer> answer =
-                !own.isEmpty()
-                        ? old.filter(each -> each.kind() == Kind.KEPT).map(each -> each.with(false))
-                        : !syncs
-                                ? old
-                                : given.or(() ->
-                                        old.map(each ->
-                                                each.with(each.active() || unknown.isEmpty())));
+        Optional<StoredAnswer> answer = old;
+        if (!own.isEmpty()) {
+            // After a file's return, an old answer must not delete its rows.
+            answer = old.filter(each -> each.kind() == Kind.KEPT).map(each -> each.with(false));
+        } else if (syncs) {
+            answer =
+                    given.or(() ->
+                            old.map(each -> each.with(each.active() || candidates.isEmpty())));
+        }
         answer.ifPresent(stored::add);
         boolean isMissing = syncs && own.isEmpty() && !table.files().isEmpty();
         if (isMissing && answer.filter(each -> each.kind() == Kind.DROPPED).isPresent()) {
             droppedTables.add(table.name());
         }
-        var candidates = new TreeMap<String, Double>();
-        unknown.forEach(file ->
-                candidates.put(
-                        file.name(), shares.getOrDefault(List.of(table.name(), file.name()), 0.0)));
-        if (given.isEmpty()
-                && !table.files().isEmpty()
-                && ((isMissing && answer.filter(StoredAnswer::active).isEmpty())
-                        || candidates.values().stream()
-                                .anyMatch(share -> share >= ValueComparison.LIKELY))) {
-            ask(
-                    table,
-                    (absent.isEmpty() ? table.files() : absent).getFirst(),
-                    isMissing,
-                    candidates);
-        }
-    }
-
-    private void ask(
-            Dataset.Table table, String file, boolean isMissing, Map<String, Double> candidates) {
-        var offered = new ArrayList<ImportAnswer>();
+        boolean isOpen = isMissing && answer.filter(StoredAnswer::active).isEmpty();
         List<String> likely =
                 candidates.keySet().stream()
                         .filter(name ->
                                 candidates.getOrDefault(name, 0.0) >= ValueComparison.LIKELY)
                         .toList();
+        if (given.isEmpty() && !table.files().isEmpty() && (isOpen || !likely.isEmpty())) {
+            String file = (absent.isEmpty() ? table.files() : absent).getFirst();
+            String text =
+                    isMissing
+                            ? "The sync lacks %s, the file of %s. What has become of it?"
+                            : "New files have rows of %s, the file of %s. Was it renamed or split?";
+            questions.ask(
+                    file,
+                    text.formatted(file, table.label()),
+                    offers(file, isMissing, likely, candidates));
+        }
+    }
+
+    private static List<ImportAnswer> offers(
+            String file, boolean isMissing, List<String> likely, Map<String, Double> candidates) {
+        var offered = new ArrayList<ImportAnswer>();
         if (likely.size() > 1) {
             offered.add(
-                    ImportQuestions.renamed(
+                    renamed(
                             file,
                             String.join(",", likely),
                             "Split into " + String.join(", ", likely),
                             0));
         }
-        likely.forEach(name ->
-                offered.add(
-                        ImportQuestions.renamed(
-                                file,
-                                name,
-                                (isMissing ? "Renamed to %s" : "%s has rows of this table")
-                                        .formatted(name),
-                                candidates.getOrDefault(name, 0.0))));
-        offered.add(
-                ImportQuestions.answer(
-                        file,
-                        "kept",
-                        isMissing
-                                ? "Kept: leave its rows as they are"
-                                : "No: import the new files as other tables"));
-        if (isMissing) {
-            offered.add(
-                    ImportQuestions.answer(
-                            file,
-                            "dropped",
-                            "Dropped: delete its imported rows, and keep edited ones"));
-            candidates.keySet().stream()
-                    .filter(name -> !likely.contains(name))
-                    .limit(ColumnCheck.RENAMES_MAX)
-                    .forEach(name ->
-                            offered.add(
-                                    ImportQuestions.renamed(file, name, "Renamed to " + name, 0)));
+        for (String name : likely) {
+            String text = isMissing ? "Renamed to " + name : name + " has rows of this table";
+            offered.add(renamed(file, name, text, candidates.getOrDefault(name, 0.0)));
         }
-        questions.ask(
-                file,
-                (isMissing
-                                ? "The sync lacks %s, the file of %s. What has become of it?"
-                                : "New files have rows of %s, the file of %s. Was it renamed or split?")
-                        .formatted(file, table.label()),
-                offered);
+        if (!isMissing) {
+            offered.add(answer(file, "kept", "No: import the new files as other tables"));
+            return offered;
+        }
+        offered.add(answer(file, "kept", "Kept: leave its rows as they are"));
+        offered.add(
+                answer(file, "dropped", "Dropped: delete its imported rows, and keep edited ones"));
+        candidates.keySet().stream()
+                .filter(name -> !likely.contains(name))
+                .limit(ColumnCheck.RENAMES_MAX)
+                .forEach(name -> offered.add(renamed(file, name, "Renamed to " + name, 0)));
+        return offered;
     }
 
     /**
@@ -405,7 +378,7 @@ final class ReleaseCheck {
                                     ? ImportQuestions.dataset(
                                             dataset.name(),
                                             "Replaced: these are all current files of the table")
-                                    : ImportQuestions.answer(
+                                    : answer(
                                             file,
                                             "dropped",
                                             "Dropped: these are all current files of the table")));

@@ -94,7 +94,18 @@ class ImportTest {
         Result synced = run("import", "shop", "customers.csv", "orders.csv", "--sync", "--yes");
         assertThat(synced.out()).contains("2 Customer deleted", "1 Order deleted");
         assertThat(run("import", "shop", "customers.csv", "--sync", "--yes").out())
-                .contains("nothing changes");
+                .contains("--answer orders.csv=kept");
+        assertThat(
+                        run(
+                                        "import",
+                                        "shop",
+                                        "customers.csv",
+                                        "--sync",
+                                        "--answer",
+                                        "orders.csv=kept",
+                                        "--yes")
+                                .out())
+                .contains("No row changes");
     }
 
     @Test

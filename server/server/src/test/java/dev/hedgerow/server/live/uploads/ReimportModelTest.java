@@ -161,7 +161,9 @@ final class ReimportModelTest {
                                         "people.csv",
                                         csv(upstream)
                                                 + "%s,a,1,T0\n%<s,b,2,T0\n"
-                                                        .formatted(keys.getFirst()))
+                                                        .formatted(keys.getFirst()),
+                                        "towns.csv",
+                                        TOWNS)
                                 .code())
                 .isEqualTo("rows_invalid");
         assertThat(graph.head()).isEqualTo(head);
@@ -338,7 +340,7 @@ final class ReimportModelTest {
         String[] files =
                 Arrays.copyOf(
                         new String[] {"people.csv", csv(upstream), "towns.csv", TOWNS},
-                        random.nextBoolean() ? 2 : 4);
+                        random.nextBoolean() && !syncs ? 2 : 4);
         System.out.printf(
                 "import into %s, sync %s, overwrite %s, %s for %s%n%s",
                 branch, syncs, overwrites, policy, merge.conflicts(), files[1]);
