@@ -34,6 +34,11 @@ function described({ kind, column, type, rows, created, examples }: RowProblem):
         case "NO_END":
         case "NO_KEY":
             return [`${plural(rows, "row")} without a usable value in ${column}, ${some}`, "They are left out."];
+        case "NUMBERED_ROWS":
+            return [
+                "no columns identify the rows, so their numbers do",
+                "A later release can only append rows, unless you choose a key.",
+            ];
         case "NOT_FINITE":
             return [
                 `${plural(rows, "row")} without a finite number in ${column}, ${some}`,
@@ -77,7 +82,7 @@ function described({ kind, column, type, rows, created, examples }: RowProblem):
             return [`${plural(rows, "element")} with nested XML, ${some}`, "That XML is left out."];
         case "UNCLEAR_NUMBER":
             return [
-                `${column} has values ${some}, whose separator can mean thousands or decimals`,
+                `${column} has values ${some}, whose decimal mark is unclear`,
                 type === "String" ? "It stays text, unless you choose another type." : `The type ${type} decides.`,
             ];
         case "MIXED_CURRENCIES":

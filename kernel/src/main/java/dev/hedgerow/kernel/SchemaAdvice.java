@@ -11,8 +11,8 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The commands that errors suggest when a write uses a name that the schema lacks. Validators know
- * only the schema, so they write {@code GRAPH}, which a caller replaces with {@link #addressed}.
+ * The commands that errors suggest when the schema does not allow a write. Validators know only the
+ * schema, so they write {@code GRAPH}, which a caller replaces with {@link #addressed}.
  */
 public final class SchemaAdvice {
     /** The placeholder for a property type that the write does not show. */
@@ -26,6 +26,11 @@ public final class SchemaAdvice {
 
     public static String addRelationship(String name, String from, String to) {
         return command("add-relationship", name, from, to);
+    }
+
+    /** Appends the command that relaxes a rule to a change, such as {@code remove @range}. */
+    public static String relax(String change) {
+        return change + " with 'hedgerow schema apply'";
     }
 
     private static String command(String verb, String... words) {

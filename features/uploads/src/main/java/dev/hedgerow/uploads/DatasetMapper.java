@@ -639,7 +639,7 @@ final class DatasetMapper implements TargetGraph {
             case UNCLEAR_NUMBER ->
                     new Violation(
                             loss.table(),
-                            "%s has values such as %s, whose separator can mean thousands or decimals"
+                            "%s has values such as %s, whose decimal mark is unclear"
                                     .formatted(loss.column(), examples),
                             "add --decimal-mark point or --decimal-mark comma"
                                     + (isOpen

@@ -53,7 +53,19 @@ final class KeySearch {
                     "timestamp",
                     "type",
                     "kind",
-                    "role");
+                    "role",
+                    "slot",
+                    "step",
+                    "stage",
+                    "round",
+                    "leg",
+                    "part",
+                    "period",
+                    "season",
+                    "edition",
+                    "variant",
+                    "language",
+                    "locale");
 
     private final TableDraft draft;
 

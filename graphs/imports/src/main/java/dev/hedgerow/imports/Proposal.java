@@ -140,22 +140,7 @@ public final class Proposal {
                         .toList();
         layouts.forEach(layout -> layout.checkChoices(schema, options.current()));
         ConvertedRows rows = new RowConversion(schema, layouts, options, folder, problems).run();
-        return new Proposal(withOptional(schema, rows.incomplete()), layouts, unused, rows, folder);
-    }
-
-    private static Schema withOptional(Schema schema, Set<String> incomplete) {
-        return SchemaEdit.of(
-                schema,
-                (type, properties) ->
-                        properties.stream().map(p -> optional(type, p, incomplete)).toList());
-    }
-
-    private static Property optional(EntityType type, Property property, Set<String> incomplete) {
-        boolean opens =
-                incomplete.contains(type.name() + "." + property.name())
-                        && property.isRequired()
-                        && !type.key().contains(property);
-        return opens ? SchemaEdit.nullable(property) : property;
+        return new Proposal(schema, layouts, unused, rows, folder);
     }
 
     public Schema schema() {
@@ -293,15 +278,9 @@ public final class Proposal {
         return layouts.stream().map(this::table).toList();
     }
 
-    /** The schema can have made the property nullable after the layout was found. */
-    private ProposedTable.Column column(EntityType type, Property property, ColumnProfile column) {
-        boolean required =
-                Stream.<EntityType>concat(schema.nodes().stream(), schema.edges().stream())
-                        .filter(each -> each.name().equals(type.name()))
-                        .flatMap(each -> each.properties().stream())
-                        .anyMatch(p -> p.name().equals(property.name()) && p.isRequired());
+    private static ProposedTable.Column column(Property property, ColumnProfile column) {
         return new ProposedTable.Column(
-                column.name(), property.name(), property.type().toString(), !required);
+                column.name(), property.name(), property.type().toString(), !property.isRequired());
     }
 
     private ProposedTable table(TableLayout layout) {
@@ -321,7 +300,7 @@ public final class Proposal {
                 layout.type().key().stream().map(Property::name).toList(),
                 layout.type().properties().size(),
                 layout.properties().entrySet().stream()
-                        .map(entry -> column(layout.type(), entry.getKey(), entry.getValue()))
+                        .map(entry -> column(entry.getKey(), entry.getValue()))
                         .toList(),
                 layout.ends().stream().map(end -> converted.matches().get(end)).toList(),
                 nulls,

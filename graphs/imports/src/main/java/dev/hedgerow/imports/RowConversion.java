@@ -5,12 +5,10 @@ import dev.hedgerow.imports.ImportOptions.MissingNodes;
 import dev.hedgerow.imports.ProposedTable.Reference;
 import dev.hedgerow.imports.TableLayout.End;
 import dev.hedgerow.imports.column.LongSet;
-import dev.hedgerow.kernel.ValueMap;
 import dev.hedgerow.schema.NodeType;
 import dev.hedgerow.schema.Schema;
 import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -76,8 +74,7 @@ final class RowConversion {
         }
         Map<End, Reference> references = new LinkedHashMap<>();
         ends.forEach(end -> references.put(end.end(), end.reference()));
-        return new ConvertedRows(
-                opener(sources), problems.all(), losses.all(), incomplete(), references);
+        return new ConvertedRows(opener(sources), problems.all(), losses.all(), references);
     }
 
     private static Supplier<List<RowSource>> opener(List<Supplier<RowSource>> sources) {
@@ -110,36 +107,22 @@ final class RowConversion {
         return types;
     }
 
-    /** The properties that created nodes lack. */
-    private Set<String> incomplete() {
-        Set<String> incomplete = new HashSet<>();
-        targets.forEach((type, nodes) -> {
-            if (nodes.created().size() > 0) {
-                type.properties().forEach(p -> incomplete.add(type.name() + "." + p.name()));
-            }
-        });
-        return incomplete;
-    }
-
     /**
      * What a load needs, and what the conversion has found.
      *
      * @param sources see {@link Proposal#rows}
      * @param problems the rows that could not be converted as they are
      * @param losses see {@link Proposal#losses}
-     * @param incomplete the properties that some new rows lack, as {@code Type.property}
      * @param matches the references, with the numbers of their values
      */
     record ConvertedRows(
             Supplier<List<RowSource>> sources,
             List<RowProblem> problems,
             List<RowProblem> losses,
-            Set<String> incomplete,
             Map<End, Reference> matches) {
         ConvertedRows {
             problems = List.copyOf(problems);
             losses = List.copyOf(losses);
-            incomplete = ValueMap.setOf(incomplete);
         }
     }
 }

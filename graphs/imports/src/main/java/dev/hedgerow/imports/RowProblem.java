@@ -33,7 +33,11 @@ public record RowProblem(
         NO_END,
         /** The row has no key and is left out. */
         NO_KEY,
-        /** The separator in 1.000 can mean thousands or decimals. The property's type decides. */
+        /** No columns identify the rows, so their numbers do. A later release can only append. */
+        NUMBERED_ROWS,
+        /**
+         * The decimal mark of values such as 1.000 or 2,2 is unclear. The property's type decides.
+         */
         UNCLEAR_NUMBER,
         /** The amounts have different currencies, or only some have one. They stay text. */
         MIXED_CURRENCIES,

@@ -135,6 +135,15 @@ final class RowProblems {
         }
     }
 
+    /** Adds a table whose key is the number of the row. */
+    void addNumbered(TableLayout layout) {
+        if (layout.isKeyedBy(ColumnNames.ROW_NUMBER)) {
+            of(RowProblem.Kind.NUMBERED_ROWS, layout, ColumnNames.ROW_NUMBER, layout.type().name())
+                            .rows =
+                    layout.table().rows();
+        }
+    }
+
     /** Adds the columns with NaN or infinities, also those that have no other value. */
     void addNonFinite(TableLayout layout) {
         for (ColumnProfile column : layout.table().columns()) {

@@ -26,9 +26,8 @@ import java.util.stream.Stream;
 
 /**
  * Extends the schema of a graph for newer files: new tables become types, new columns become
- * properties, a column with its first null makes its property nullable, a reference column that
- * gets lists loses its limit, and a type that earlier files suggested gets wider if newer values
- * need that.
+ * properties, a reference column that gets lists loses its limit, and a type that earlier files
+ * suggested gets wider if newer values need that. Rules that somebody has declared stay.
  */
 final class SchemaExtension {
     private static final String FILE = "proposal";
@@ -257,18 +256,13 @@ final class SchemaExtension {
         List<Property> changed = new ArrayList<>();
         for (Property property : properties) {
             ColumnProfile column = layout.get().properties().get(property);
-            boolean opens =
-                    column != null
-                            && layout.get().table().hasNulls(column)
-                            && property.isRequired()
-                            && !type.key().contains(property);
             Property wide =
                     column == null || !isGuessed(type, property)
                             ? property
                             : wider(property.type(), column, type.key().contains(property))
                                     .map(each -> SchemaEdit.typed(property, each))
                                     .orElse(property);
-            changed.add(opens ? SchemaEdit.nullable(wide) : wide);
+            changed.add(wide);
         }
         Map<String, String> names = ColumnNames.properties(layout.get().table());
         int number = type.shape().next().property();

@@ -144,8 +144,8 @@ final class SchemaText {
             if (isKey) {
                 column.setType(column.keyType());
             }
-            boolean nullable = !isKey && draft.profile.hasNulls(column);
-            text.append("    ").append(property(name, column, nullable));
+            // A column that happens to be full proves no rule.
+            text.append("    ").append(property(name, column, !isKey));
             if (isRenamed(draft, column) && column.currency().isEmpty()) {
                 // so that later imports find the column
                 text.append(

@@ -91,6 +91,7 @@ final class TableConversion {
      * file.
      */
     List<Supplier<RowSource>> write(Path folder) {
+        problems.addNumbered(layout);
         problems.addNonFinite(layout);
         layout.properties()
                 .forEach((property, column) -> {

@@ -10,6 +10,7 @@ import dev.hedgerow.imports.column.ImportResources;
 import dev.hedgerow.imports.column.ReferenceNames;
 import dev.hedgerow.imports.column.ValueFormat;
 import dev.hedgerow.imports.column.WordNames;
+import dev.hedgerow.imports.format.FileFormat;
 import dev.hedgerow.kernel.Failure;
 import dev.hedgerow.kernel.HedgerowException;
 import java.util.Collection;
@@ -118,6 +119,9 @@ final class TableProfile {
         first.dialect()
                 .dayFirst()
                 .ifPresent(order -> columns.values().forEach(column -> column.setDayFirst(order)));
+        if (hasSemicolons(first, columns.keySet())) {
+            columns.values().forEach(ColumnProfile::expectComma);
+        }
         shareDecimalMark(columns.values(), first.decimalMark());
         var table = new TableProfile(type, spools, columns, rows[0]);
         first.choice()
@@ -154,6 +158,19 @@ final class TableProfile {
                     }
                 });
         return counts['|'] > 0 ? "|" : 3 * counts[';'] > counts[','] ? ";" : ",";
+    }
+
+    private static boolean hasSemicolons(InputFile file, Set<String> columns) {
+        return !file.isTyped()
+                && file.dialect()
+                        .separator()
+                        .map(each -> each == ';')
+                        .orElseGet(() ->
+                                FileFormat.head(file.path())
+                                                .lines()
+                                                .limit(1)
+                                                .anyMatch(line -> line.contains(";"))
+                                        && columns.stream().noneMatch(name -> name.contains(";")));
     }
 
     /** The given decimal mark, or else one that the columns agree on, decides what 1.000 is. */

@@ -194,7 +194,7 @@ public record LabelRule(
                                 place,
                                 "%s has no `%s`, which the %s requires"
                                         .formatted(row.caption(), property, this),
-                                "set it"));
+                                "set it, or " + removal()));
             }
             if (value != null && kind == Kind.PROPERTY_TYPE && !allows(OpenValues.type(value))) {
                 return Optional.of(
@@ -206,10 +206,14 @@ public record LabelRule(
                                                 row.caption(),
                                                 OpenValues.type(value),
                                                 this),
-                                "convert it"));
+                                "convert it, or " + removal()));
             }
         }
         return Optional.empty();
+    }
+
+    private String removal() {
+        return "remove the rule with DROP CONSTRAINT " + Schemas.quoted(name());
     }
 
     private boolean allows(String type) {

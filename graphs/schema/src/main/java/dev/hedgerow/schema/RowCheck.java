@@ -302,7 +302,9 @@ public final class RowCheck {
                                     place,
                                     "`%s` is missing; every %s needs a value (%s)"
                                             .formatted(
-                                                    property.name(), type.name(), property.type()))
+                                                    property.name(), type.name(), property.type()),
+                                    Objects.requireNonNull(columns.get(property.name()))
+                                            .fixOfMissing())
                             .of(property.name()));
         }
     }

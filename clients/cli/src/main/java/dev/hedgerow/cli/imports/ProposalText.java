@@ -244,6 +244,8 @@ final class ProposalText {
                     case NO_END, NO_KEY ->
                             "%s without a usable value in %s, such as %s; they are left out"
                                     .formatted(rows, column, examples);
+                    case NUMBERED_ROWS ->
+                            "no columns identify the rows, so their numbers do, and a later release can only append; --key chooses columns";
                     case NOT_FINITE ->
                             "%s with %s in %s, which no property can hold; these values become null"
                                     .formatted(rows, examples, column);
@@ -296,9 +298,9 @@ final class ProposalText {
     private static String unclear(String column, String type, String examples) {
         String choice =
                 type.equals("String")
-                        ? "it stays a string (in the schema, I64 makes it thousands, and Decimal(18,4) decimals)"
+                        ? "it stays a string without --decimal-mark"
                         : "the type %s decides".formatted(type);
-        return "%s has values such as %s, whose separator can mean thousands or decimals; %s"
+        return "%s has values such as %s, whose decimal mark is unclear; %s"
                 .formatted(column, examples, choice);
     }
 

@@ -2,6 +2,7 @@ package dev.hedgerow.graph.storage;
 
 import dev.hedgerow.graph.EntityKey;
 import dev.hedgerow.graph.storage.Ref.EdgeRef;
+import dev.hedgerow.kernel.SchemaAdvice;
 import dev.hedgerow.kernel.Violation;
 import dev.hedgerow.schema.Cardinality;
 import dev.hedgerow.schema.Constraint;
@@ -171,9 +172,7 @@ public record DegreeLimit(
     private String removal() {
         return rule.map(each ->
                         "remove the limit with DROP CONSTRAINT " + Schemas.quoted(each.name()))
-                .orElse(
-                        "remove @card from %s with 'hedgerow schema apply'"
-                                .formatted(type.declaredName()));
+                .orElse(SchemaAdvice.relax("remove @card from " + type.declaredName()));
     }
 
     /**

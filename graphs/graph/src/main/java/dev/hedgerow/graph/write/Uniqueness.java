@@ -9,6 +9,7 @@ import dev.hedgerow.graph.storage.RowMapper;
 import dev.hedgerow.graph.storage.TypeChange;
 import dev.hedgerow.graph.storage.Violations;
 import dev.hedgerow.graph.write.ChangeSet.StagedEntity;
+import dev.hedgerow.kernel.SchemaAdvice;
 import dev.hedgerow.kernel.Violation;
 import dev.hedgerow.schema.Constraint;
 import dev.hedgerow.schema.OpenRow;
@@ -152,8 +153,8 @@ public final class Uniqueness {
                                 isOpenNode ? openNode(other) : other,
                                 values),
                 isOpenNode
-                        ? "a node already exists with label and values like these: use MERGE, or change one of them"
-                        : "change one of them");
+                        ? "a node already exists with label and values like these: use MERGE, change one of them, or remove the rule with DROP CONSTRAINT"
+                        : SchemaAdvice.relax("change one of them, or remove @unique"));
     }
 
     /** The stored type {@code Node} is no label, and the values name the label. */

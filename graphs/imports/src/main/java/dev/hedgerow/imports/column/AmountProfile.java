@@ -14,6 +14,8 @@ final class AmountProfile {
     private final Map<String, String> currencies = new TreeMap<>();
 
     private boolean hasPlain;
+    private boolean hasPoint;
+    private Optional<String> withComma = Optional.empty();
     private Optional<String> ambiguous = Optional.empty();
 
     /** Adds a whole number without separators and without a currency. */
@@ -26,6 +28,10 @@ final class AmountProfile {
 
     void add(String text) {
         currencies.putIfAbsent(Amounts.currency(text).orElse(NONE), text);
+        hasPoint |= text.contains(".");
+        if (withComma.isEmpty() && text.contains(",")) {
+            withComma = Optional.of(text);
+        }
         if (ambiguous.isEmpty()) {
             BigDecimal point = Amounts.withPoint(text);
             BigDecimal comma = Amounts.withComma(text);
@@ -55,5 +61,20 @@ final class AmountProfile {
     /** A value such as 1.000, which is another number with a decimal comma. */
     Optional<String> ambiguous() {
         return ambiguous;
+    }
+
+    /** Whether all values have one currency other than percent. */
+    boolean isMoney() {
+        return currency().filter(each -> !each.equals("%")).isPresent();
+    }
+
+    /** Whether a comma in these values is surely no separator of a list. */
+    boolean hasPointOrCurrency() {
+        return hasPoint || currency().isPresent();
+    }
+
+    /** The first value with a comma. */
+    Optional<String> withComma() {
+        return withComma;
     }
 }

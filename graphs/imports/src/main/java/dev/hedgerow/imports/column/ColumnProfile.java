@@ -114,6 +114,7 @@ public final class ColumnProfile {
     private boolean hasTypedCells;
     private boolean mustBeText;
     private boolean hasFewValues;
+    private boolean expectsComma;
     private Optional<DecimalMark> fileMark = Optional.empty();
     private Optional<String> chosenType = Optional.empty();
     private List<ColumnProfile> parts = List.of();
@@ -339,6 +340,8 @@ public final class ColumnProfile {
         if (doubt().isPresent()) {
             possible.removeAll(NUMBERS);
             possible.add(ValueFormat.TEXT);
+        } else if (hasBareCommas()) {
+            possible.remove(ValueFormat.AMOUNT_COMMA);
         } else if (isAmbiguous()) {
             possible.removeAll(
                     fileMark.equals(Optional.of(DecimalMark.COMMA))
@@ -367,7 +370,7 @@ public final class ColumnProfile {
     public Optional<DecimalMark> decimalMark() {
         boolean comma = formats.contains(ValueFormat.AMOUNT_COMMA);
         boolean point = formats.stream().anyMatch(WITH_POINT::contains);
-        if (comma == point || formats.contains(ValueFormat.INTEGER)) {
+        if (comma == point || formats.contains(ValueFormat.INTEGER) || hasBareCommas()) {
             return Optional.empty();
         }
         return Optional.of(comma ? DecimalMark.COMMA : DecimalMark.POINT);
@@ -376,6 +379,20 @@ public final class ColumnProfile {
     /** Sets the decimal mark of the file, for values that show none. */
     public void setFileMark(DecimalMark mark) {
         fileMark = Optional.of(mark);
+    }
+
+    /** Notes that the file has semicolons between its fields, as files with decimal commas do. */
+    public void expectComma() {
+        expectsComma = true;
+    }
+
+    /** Whether the values are like 2,2, which can be a list, and nothing shows a decimal comma. */
+    private boolean hasBareCommas() {
+        return formats.contains(ValueFormat.AMOUNT_COMMA)
+                && formats.stream().noneMatch(WITH_POINT::contains)
+                && !expectsComma
+                && !amounts.hasPointOrCurrency()
+                && !fileMark.equals(Optional.of(DecimalMark.COMMA));
     }
 
     /** Whether the values are numbers with a point, and others with a comma. */
@@ -388,7 +405,8 @@ public final class ColumnProfile {
         if (amounts.isMixed() && formats.stream().anyMatch(AMOUNTS::contains)) {
             return Optional.of(NumberDoubt.CURRENCY);
         }
-        return isAmbiguous() && fileMark.isEmpty()
+        return (isAmbiguous() || (hasBareCommas() && shapes.separator().isEmpty()))
+                        && fileMark.isEmpty()
                 ? Optional.of(NumberDoubt.SEPARATOR)
                 : Optional.empty();
     }
@@ -397,7 +415,7 @@ public final class ColumnProfile {
     public List<String> doubtful() {
         return doubt().filter(NumberDoubt.CURRENCY::equals).isPresent()
                 ? amounts.examples()
-                : amounts.ambiguous().stream().toList();
+                : amounts.ambiguous().or(amounts::withComma).stream().toList();
     }
 
     /** The currency of all values. */
@@ -479,8 +497,12 @@ public final class ColumnProfile {
         return switch (format) {
             case DECIMAL, AMOUNT_POINT, AMOUNT_COMMA -> {
                 int scale = scales.getOrDefault(format, 0);
-                boolean isCount = scale == 0 && amounts.currency().isEmpty();
-                yield isCount ? "I64" : scale <= 2 ? "Decimal(18,2)" : "Decimal(18,4)";
+                if (scale == 0 && amounts.currency().isEmpty()) {
+                    yield "I64";
+                }
+                boolean isExact =
+                        amounts.isMoney() || wholeDigits + scale > ValueFormat.DOUBLE_DIGITS;
+                yield !isExact ? "F64" : scale <= 2 ? "Decimal(18,2)" : "Decimal(18,4)";
             }
             case EXACT ->
                     "Decimal(%d,%d)"

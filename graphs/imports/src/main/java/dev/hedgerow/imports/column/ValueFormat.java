@@ -21,7 +21,7 @@ public enum ValueFormat {
     T_F,
     /** Whole numbers of 64 bits. A text that begins with a zero is not a number. */
     INTEGER,
-    /** Numbers with few digits after the point, such as amounts of money. */
+    /** Numbers with few digits after the point, such as prices. */
     DECIMAL,
     /** {@code 1,200.50}, also with a currency. */
     AMOUNT_POINT,
@@ -55,7 +55,8 @@ public enum ValueFormat {
     /** With {@link #SCALE_MAX} they fit into {@code Decimal(18,4)}. */
     private static final int WHOLE_DIGITS_MAX = 14;
 
-    private static final int DOUBLE_DIGITS = 15;
+    /** A double holds this many digits without rounding. */
+    static final int DOUBLE_DIGITS = 15;
 
     /** The largest precision of a {@code Decimal}. */
     static final int EXACT_DIGITS = 38;

@@ -321,7 +321,7 @@ public final class SchemaCompiler {
                             name,
                             "a default of %s breaks a rule: %s"
                                     .formatted(type.name(), violation.problem()),
-                            violation.fix()));
+                            ""));
         }
     }
 

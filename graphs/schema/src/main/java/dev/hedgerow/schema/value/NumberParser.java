@@ -1,5 +1,6 @@
 package dev.hedgerow.schema.value;
 
+import dev.hedgerow.kernel.SchemaAdvice;
 import dev.hedgerow.schema.ValueType;
 import java.math.BigDecimal;
 import java.math.BigInteger;
@@ -93,13 +94,14 @@ final class NumberParser {
         if (short_.scale() > type.scale()) {
             return new ParseResult.Bad(
                     "has more than %d digits after the point".formatted(type.scale()),
-                    "round it first");
+                    SchemaAdvice.relax("round it, or allow more digits"));
         }
         int before = short_.precision() - short_.scale();
         if (short_.signum() != 0 && before > type.precision() - type.scale()) {
             return new ParseResult.Bad(
                     "has more than %d digits before the point"
-                            .formatted(type.precision() - type.scale()));
+                            .formatted(type.precision() - type.scale()),
+                    SchemaAdvice.relax("allow more digits"));
         }
         return new ParseResult.Good(number.setScale(type.scale(), RoundingMode.UNNECESSARY));
     }

@@ -2,12 +2,14 @@ package dev.hedgerow.schema.value;
 
 import dev.hedgerow.files.RawVector;
 import dev.hedgerow.kernel.RegularExpression;
+import dev.hedgerow.kernel.SchemaAdvice;
 import dev.hedgerow.kernel.Violation;
 import dev.hedgerow.schema.Constraint.Check;
 import dev.hedgerow.schema.Constraint.Range;
 import dev.hedgerow.schema.EntityType;
 import dev.hedgerow.schema.KeyCodec;
 import dev.hedgerow.schema.Property;
+import dev.hedgerow.schema.ValueType;
 import dev.hedgerow.schema.Values;
 import dev.hedgerow.store.Tuple;
 import dev.hedgerow.store.TupleWriter;
@@ -62,11 +64,27 @@ public final class PropertyValidator {
         return property;
     }
 
+    /** What to do about a required property without a value. */
+    public String fixOfMissing() {
+        return isKey
+                ? ""
+                : SchemaAdvice.relax(
+                        "set a value, or make it optional as %s?"
+                                .formatted(
+                                        property.type() instanceof ValueType.Enumeration
+                                                ? "enum(…)"
+                                                : property.type()));
+    }
+
     /** The typed value, which can be null. After a violation, the result has no meaning. */
     @Nullable
     public Object read(@Nullable Object raw, String place, Consumer<Violation> violations) {
         switch (reader.read(raw, place)) {
-            case Values.Refused(Violation violation) -> violations.accept(violation);
+            case Values.Refused(Violation violation) ->
+                    violations.accept(
+                            raw == null && !isKey
+                                    ? violation.reworded(violation.problem(), fixOfMissing())
+                                    : violation);
             case Values.Typed(@Nullable Object value) -> {
                 if (value != null) {
                     obey(value, place, violations);
@@ -166,7 +184,8 @@ public final class PropertyValidator {
                         new Violation(
                                 place,
                                 "%s: %s is not in the range %s"
-                                        .formatted(property.name(), value, range.bounds())));
+                                        .formatted(property.name(), value, range.bounds()),
+                                SchemaAdvice.relax("correct it, or change @range")));
             }
         }
         for (RegularExpression rule : rules) {
@@ -177,8 +196,8 @@ public final class PropertyValidator {
                         new Violation(
                                 place,
                                 "%s: %s %s"
-                                        .formatted(
-                                                property.name(), ValuePreview.of(text), problem)));
+                                        .formatted(property.name(), ValuePreview.of(text), problem),
+                                SchemaAdvice.relax("correct it, or change @check")));
             }
         }
     }

@@ -1,6 +1,7 @@
 package dev.hedgerow.schema.value;
 
 import dev.hedgerow.files.JsonTree;
+import dev.hedgerow.kernel.SchemaAdvice;
 import dev.hedgerow.kernel.SpellingSuggester;
 import dev.hedgerow.schema.Blob;
 import dev.hedgerow.schema.Json;
@@ -46,11 +47,14 @@ public final class TextParser {
 
     static ParseResult enumeration(Object raw, ValueType.Enumeration type) {
         if (raw instanceof String text) {
-            return type.values().contains(text)
-                    ? new ParseResult.Good(text)
-                    : new ParseResult.Bad(
-                            "is not one of " + shown(type),
-                            SpellingSuggester.fix(text, type.values()));
+            if (type.values().contains(text)) {
+                return new ParseResult.Good(text);
+            }
+            String fix =
+                    SpellingSuggester.word(text, type.values()).isPresent()
+                            ? SpellingSuggester.fix(text, type.values())
+                            : SchemaAdvice.relax("use one of them, or add the word");
+            return new ParseResult.Bad("is not one of " + shown(type), fix);
         }
         return new ParseResult.Bad("is not one of " + shown(type));
     }
