@@ -41,6 +41,7 @@ class ImportOptions(TypedDict, total=False):
             ``[Team]`` splits strings such as ``"Reds, Blues"``.
         rename: By table and column, the name of the property, or ``None`` to omit the column.
         keys: By table, the columns that identify a row.
+        strings: By table, the columns to read as strings. An existing property is widened.
         by: For an open graph, the property that identifies the nodes of each label.
         captions: By type, the property that names its rows in drawings and reviews.
         relationships: The tables of relationships, with their source and target columns.
@@ -71,6 +72,7 @@ class ImportOptions(TypedDict, total=False):
     refs: Mapping[str, Mapping[str, str | None]]
     rename: Mapping[str, Mapping[str, str | None]]
     keys: Mapping[str, str | Sequence[str]]
+    strings: Mapping[str, str | Sequence[str]]
     by: Mapping[str, str]
     captions: Mapping[str, str]
     relationships: Mapping[str, tuple[str, str]]
@@ -112,6 +114,9 @@ def file_choices(files: Mapping[str, str], given: Mapping[str, Any]) -> dict[str
         for column, name in names.items():
             choice = of(table).setdefault("columns", {}).setdefault(column, {})
             choice.update({"leftOut": True} if name is None else {"name": name})
+    for table, columns in given.get("strings", {}).items():
+        for column in _names(columns):
+            of(table).setdefault("columns", {}).setdefault(column, {})["type"] = "String"
     for option, field in ("keys", "key"), ("relationships", "ends"), ("columns", "names"):
         for table, columns in given.get(option, {}).items():
             of(table)[field] = _names(columns)

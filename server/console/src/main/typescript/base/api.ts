@@ -582,7 +582,7 @@ export interface Column {
 export interface ColumnChoice {
     /** The property */
     name?: string;
-    /** Its type in the schema language */
+    /** Its type in the schema language. An existing property changes only to `String` */
     type?: string;
     /** For a column with references, the type of the relationships */
     edge?: string;
@@ -2905,7 +2905,7 @@ export interface Row {
 
 /** Rows that cannot be loaded as they are, and what happens to them. */
 export interface RowProblem {
-    kind: "REPEATED_KEY" | "CREATED_NODE" | "NO_NODE" | "NO_END" | "NO_KEY" | "UNCLEAR_NUMBER" | "MIXED_CURRENCIES" | "NOT_FINITE" | "TRIMMED_KEY" | "POSSIBLE_REFERENCE" | "POSSIBLE_NODES" | "SHORT_ROW" | "DROPPED_EDGE" | "UNCLEAR_DATE" | "NO_HEADER" | "UNCLEAR_HEADER" | "BAD_ROW" | "SEVERAL_LABELS" | "UNDIRECTED" | "MARKUP";
+    kind: "REPEATED_KEY" | "CREATED_NODE" | "NO_NODE" | "NO_END" | "NO_KEY" | "NUMBERED_ROWS" | "UNCLEAR_NUMBER" | "MIXED_CURRENCIES" | "NOT_FINITE" | "TRIMMED_KEY" | "POSSIBLE_REFERENCE" | "POSSIBLE_NODES" | "SHORT_ROW" | "DROPPED_EDGE" | "UNCLEAR_DATE" | "NO_HEADER" | "UNCLEAR_HEADER" | "BAD_ROW" | "SEVERAL_LABELS" | "UNDIRECTED" | "MARKUP";
     /** The names of the files */
     table: string;
     /** The column, or the columns of a key */

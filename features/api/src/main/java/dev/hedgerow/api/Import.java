@@ -155,7 +155,8 @@ public final class Import {
      * Import options for a column.
      *
      * @param name the property
-     * @param type its type in the schema language
+     * @param type its type in the schema language. An existing property changes only to {@code
+     *     String}
      * @param edge for a column with references, the type of the relationships
      * @param refersTo the type or file whose keys the column has, {@code Type.column} for another
      *     unique column, or empty for none. A new name with a capital letter makes nodes of the

@@ -21,6 +21,7 @@ import dev.hedgerow.imports.SchemaEdit;
 import dev.hedgerow.imports.TargetGraph;
 import dev.hedgerow.kernel.Failure;
 import dev.hedgerow.kernel.HedgerowException;
+import dev.hedgerow.kernel.ShellWords;
 import dev.hedgerow.kernel.ValueMap;
 import dev.hedgerow.kernel.Violation;
 import dev.hedgerow.schema.EdgeType;
@@ -167,6 +168,11 @@ final class DatasetMapper implements TargetGraph {
     @Override
     public Map<String, String> relationshipKeys() {
         return by;
+    }
+
+    @Override
+    public TableReadings readings(EntityType type) {
+        return new TableReadings(table(type instanceof NodeType, Dataset.nameOf(type)), choices);
     }
 
     @Override
@@ -368,6 +374,7 @@ final class DatasetMapper implements TargetGraph {
                                 table.withOptions(each.with(release.answers(table.name())).json()))
                         .orElse(table));
         if (graph.isPresent()) {
+            refusals.addAll(proposal.badCells());
             // Earlier files have decided the keys and types, and nobody reads the notes of a daily
             // job.
             proposal.losses().stream()
@@ -440,7 +447,8 @@ final class DatasetMapper implements TargetGraph {
                         old.declaration(),
                         options.map(TableOptions::json).orElse(""),
                         properties,
-                        references(table, old, proposal.schema())));
+                        references(table, old, proposal.schema()),
+                        readings(type).next(proposal, type)));
         for (InputFile file : files) {
             if (old.files().isEmpty() && !table.declared() && file.choice().type().isEmpty()) {
                 tableOf(file.name())
@@ -612,7 +620,8 @@ final class DatasetMapper implements TargetGraph {
                             Schemas.print(alone),
                             old.options(),
                             old.properties(),
-                            old.references()));
+                            old.references(),
+                            old.readings()));
         }
         for (Dataset.Table old : before.tables()) {
             if (!old.declaration().isEmpty() && type(schema, old.name()).isEmpty()) {
@@ -634,18 +643,15 @@ final class DatasetMapper implements TargetGraph {
                             loss.table(),
                             "%s with the %s of another row but other values, such as %s"
                                     .formatted(rows, loss.column(), examples),
-                            "to keep one row of each key, add --repeated first or --repeated last. To keep all rows, choose another --key as follows. "
-                                    + remedy(loss.type()));
+                            "to keep one row of each key, add --repeated first or --repeated last. To keep all rows, choose a --key that tells them apart");
             case UNCLEAR_NUMBER ->
                     new Violation(
                             loss.table(),
                             "%s has values such as %s, whose decimal mark is unclear"
                                     .formatted(loss.column(), examples),
-                            "add --decimal-mark point or --decimal-mark comma"
-                                    + (isOpen
-                                            ? ""
-                                            : ". If %s has too few decimals, give it more with 'hedgerow schema apply'"
-                                                    .formatted(loss.type())));
+                            "add --decimal-mark point or --decimal-mark comma, or widen the column to String with --string "
+                                    + ShellWords.quoted(
+                                            loss.table().split(", ", 2)[0] + "." + loss.column()));
             case NO_KEY ->
                     new Violation(
                             loss.table(),

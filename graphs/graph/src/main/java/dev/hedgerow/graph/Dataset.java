@@ -39,7 +39,8 @@ public record Dataset(String name, List<Table> tables) {
             String declaration,
             String options,
             Map<String, String> properties,
-            Map<String, String> references) {
+            Map<String, String> references,
+            Readings readings) {
         /** A table without columns. */
         public Table(
                 boolean isOfNodes,
@@ -48,7 +49,16 @@ public record Dataset(String name, List<Table> tables) {
                 List<String> files,
                 String declaration,
                 String options) {
-            this(isOfNodes, name, key, files, declaration, options, Map.of(), Map.of());
+            this(
+                    isOfNodes,
+                    name,
+                    key,
+                    files,
+                    declaration,
+                    options,
+                    Map.of(),
+                    Map.of(),
+                    Readings.NONE);
         }
 
         public Table {
@@ -70,7 +80,31 @@ public record Dataset(String name, List<Table> tables) {
 
         public Table withFiles(List<String> others) {
             return new Table(
-                    isOfNodes, name, key, others, declaration, options, properties, references);
+                    isOfNodes,
+                    name,
+                    key,
+                    others,
+                    declaration,
+                    options,
+                    properties,
+                    references,
+                    readings);
+        }
+    }
+
+    /**
+     * What makes later imports read unchanged rows of a table alike. Only the importing feature
+     * interprets the strings, which have no line breaks.
+     *
+     * @param formats by column, how its cells were parsed
+     * @param repeated by the digest of a repeated key, which of its rows counts
+     */
+    public record Readings(Map<String, String> formats, Map<String, String> repeated) {
+        public static final Readings NONE = new Readings(Map.of(), Map.of());
+
+        public Readings {
+            formats = Collections.unmodifiableMap(new TreeMap<>(formats));
+            repeated = Collections.unmodifiableMap(new TreeMap<>(repeated));
         }
     }
 

@@ -6,6 +6,7 @@ import dev.hedgerow.files.RealList;
 import dev.hedgerow.files.RowBatch;
 import dev.hedgerow.files.Utf8Literals;
 import dev.hedgerow.imports.column.Cells;
+import dev.hedgerow.imports.column.ColumnFormat;
 import dev.hedgerow.imports.column.ColumnProfile;
 import dev.hedgerow.imports.column.CompositeKey;
 import dev.hedgerow.imports.column.NonFinite;
@@ -55,6 +56,12 @@ final class CellValue {
     /** Whether the load parses the texts. */
     private final boolean isOpaque;
 
+    /**
+     * The format of earlier releases, if the column has become a string or has cells without a
+     * format.
+     */
+    private final @Nullable ColumnFormat earlier;
+
     /** The converters of the parts of a composite reference; otherwise empty. */
     private final List<CellValue> parts = new ArrayList<>();
 
@@ -83,7 +90,13 @@ final class CellValue {
                         && column.currency()
                                 .filter(found -> !found.equals(known.get()))
                                 .isPresent();
-        readsIntegers = type.isNumber() && format == ValueFormat.INTEGER;
+        boolean needsEarlier =
+                type == ValueType.Scalar.STRING
+                        || (apparent == ValueFormat.TEXT
+                                && !hasUnclearSeparator
+                                && ColumnFormat.isParsed(type));
+        earlier = needsEarlier ? column.earlier().orElse(null) : null;
+        readsIntegers = type.isNumber() && format == ValueFormat.INTEGER && earlier == null;
         readsReals = !isKey && (type == ValueType.Scalar.F32 || type == ValueType.Scalar.F64);
         hasOnlyReals =
                 apparent == ValueFormat.REAL
@@ -106,6 +119,14 @@ final class CellValue {
 
     ColumnProfile column() {
         return column;
+    }
+
+    /** Whether its values can include text that a number, boolean or date cannot hold. */
+    boolean canHaveBadCells() {
+        return ColumnFormat.isParsed(type)
+                && (type.isNumber()
+                        || type == ValueType.Scalar.BOOL
+                        || column.format().equals(Optional.of(ValueFormat.TEXT)));
     }
 
     /** The cells of the column in a batch. */
@@ -154,6 +175,9 @@ final class CellValue {
     }
 
     private boolean isTextValue(RawVector cells, int row) {
+        if (earlier != null) {
+            return false;
+        }
         if (isString()) {
             return !isKey || Cells.isStripped(cells, row);
         }
@@ -214,7 +238,15 @@ final class CellValue {
      * The value in the form that a load accepts; null if the cell has none. A cell that does not
      * fit the type stays as it is, so that the load reports its place.
      */
-    private @Nullable Object of(@Nullable Object cell) {
+    private @Nullable Object of(@Nullable Object raw) {
+        Object cell = raw;
+        if (earlier != null && raw != null) {
+            if (column.wasNull(raw) && !isKey) {
+                return null;
+            }
+            Object known = isString() ? earlier.text(raw) : earlier.value(raw);
+            cell = known == null ? raw : known;
+        }
         if (isString() || type == ValueType.Scalar.BLOB) {
             return ColumnProfile.value(ValueFormat.TEXT, cell);
         }

@@ -52,6 +52,14 @@ final class ColumnNames {
                 + column.shapes().separator().map(SPLIT::concat).orElse("");
     }
 
+    /** A {@link #reference} that finds the same nodes after they have got another key. */
+    static String rekeyed(String reference, String oldKey, String newKey) {
+        String split = separatorOf(reference).map(SPLIT::concat).orElse("");
+        String[] parts = reference.substring(0, reference.length() - split.length()).split(BY, 2);
+        String by = parts.length == 2 ? parts[1] : oldKey;
+        return parts[0] + (by.equals(newKey) ? "" : BY + by) + split;
+    }
+
     static Optional<String> separatorOf(String reference) {
         int at = reference.lastIndexOf(SPLIT);
         return Optional.of(reference)

@@ -329,6 +329,10 @@ public record InputFile(
                     type, isNode, chosen, ends, types, edges, references, isDeclared);
         }
 
+        public TableChoice withTypes(Map<String, String> chosen) {
+            return new TableChoice(type, isNode, key, ends, chosen, edges, references, isDeclared);
+        }
+
         public TableChoice withEnds(List<String> chosen) {
             return new TableChoice(type, isNode, key, chosen, types, edges, references, isDeclared);
         }

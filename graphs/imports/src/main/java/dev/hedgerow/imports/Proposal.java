@@ -2,12 +2,14 @@ package dev.hedgerow.imports;
 
 import dev.hedgerow.files.RowSource;
 import dev.hedgerow.imports.RowConversion.ConvertedRows;
+import dev.hedgerow.imports.column.ColumnFormat;
 import dev.hedgerow.imports.column.ColumnProfile;
 import dev.hedgerow.imports.column.MappedTables;
 import dev.hedgerow.imports.column.WordNames;
 import dev.hedgerow.kernel.DurableFiles;
 import dev.hedgerow.kernel.Failure;
 import dev.hedgerow.kernel.HedgerowException;
+import dev.hedgerow.kernel.Violation;
 import dev.hedgerow.schema.EntityType;
 import dev.hedgerow.schema.Property;
 import dev.hedgerow.schema.Schema;
@@ -89,10 +91,18 @@ public final class Proposal {
                 folder,
                 (tables, problems) ->
                         options.current()
-                                .map(rows ->
-                                        new SchemaExtension(schema, tables, problems)
-                                                .extended(new CurrentGraph(schema, rows)))
+                                .map(graph -> extended(schema, tables, graph, problems))
                                 .orElse(schema));
+    }
+
+    private static Schema extended(
+            Schema schema, List<TableProfile> tables, TargetGraph graph, RowProblems problems) {
+        tables.forEach(table ->
+                TableLayout.of(schema, table, false)
+                        .ifPresent(layout -> layout.recall(graph.readings(layout.type()))));
+        Schema keyed = KeyChange.of(schema, tables);
+        return new SchemaExtension(keyed, tables, problems)
+                .extended(new CurrentGraph(keyed, graph));
     }
 
     private static Proposal of(
@@ -192,6 +202,30 @@ public final class Proposal {
                         .distinct()
                         .toList();
         return orders.stream().findFirst().filter(_ -> orders.size() == 1);
+    }
+
+    /** By column, how the cells of a type's table are parsed, for {@link TargetGraph.Readings}. */
+    public Map<String, String> formats(String type) {
+        var formats = new TreeMap<String, String>();
+        layouts.stream()
+                .filter(layout ->
+                        layout.type().name().equals(type) && !layout.table().choice().isDeclared())
+                .forEach(layout ->
+                        layout.forEachColumn((property, column) ->
+                                ColumnFormat.of(property, column)
+                                        .ifPresent(format ->
+                                                formats.put(column.name(), format.toString()))));
+        return formats;
+    }
+
+    /** The digests of the first keys of a type that several rows with different values have. */
+    public Set<String> repeatedKeys(String type) {
+        return converted.repeatedKeys().getOrDefault(type, Set.of());
+    }
+
+    /** The columns with text where their property has numbers, booleans or dates. */
+    public List<Violation> badCells() {
+        return converted.badCells();
     }
 
     /**

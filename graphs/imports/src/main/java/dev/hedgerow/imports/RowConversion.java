@@ -5,10 +5,12 @@ import dev.hedgerow.imports.ImportOptions.MissingNodes;
 import dev.hedgerow.imports.ProposedTable.Reference;
 import dev.hedgerow.imports.TableLayout.End;
 import dev.hedgerow.imports.column.LongSet;
+import dev.hedgerow.kernel.Violation;
 import dev.hedgerow.schema.NodeType;
 import dev.hedgerow.schema.Schema;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -59,7 +61,13 @@ final class RowConversion {
                                             problems))
                             .toList();
             ends.addAll(own);
-            tables.add(new TableConversion(layout, own, problems, losses));
+            tables.add(
+                    new TableConversion(
+                            layout,
+                            own,
+                            problems,
+                            losses,
+                            options.current().orElse(TargetGraph.NONE).readings(layout.type())));
         }
         Set<NodeType> synced = synced();
         var known = new LinkedHashMap<NodeType, LongSet>();
@@ -69,12 +77,20 @@ final class RowConversion {
         ends.forEach(end -> end.readLookup(layouts, current));
         tables.forEach(table -> table.index(options.repeated(), known));
         List<Supplier<RowSource>> sources = new ArrayList<>();
+        var repeatedKeys = new HashMap<String, Set<String>>();
         for (int i = 0; i < tables.size(); i++) {
             sources.addAll(tables.get(i).write(folder.resolve(Integer.toString(i))));
+            repeatedKeys.put(layouts.get(i).type().name(), tables.get(i).repeatedKeys());
         }
         Map<End, Reference> references = new LinkedHashMap<>();
         ends.forEach(end -> references.put(end.end(), end.reference()));
-        return new ConvertedRows(opener(sources), problems.all(), losses.all(), references);
+        return new ConvertedRows(
+                opener(sources),
+                problems.all(),
+                losses.all(),
+                tables.stream().flatMap(TableConversion::badCells).toList(),
+                repeatedKeys,
+                references);
     }
 
     private static Supplier<List<RowSource>> opener(List<Supplier<RowSource>> sources) {
@@ -119,6 +135,8 @@ final class RowConversion {
             Supplier<List<RowSource>> sources,
             List<RowProblem> problems,
             List<RowProblem> losses,
+            List<Violation> badCells,
+            Map<String, Set<String>> repeatedKeys,
             Map<End, Reference> matches) {
         ConvertedRows {
             problems = List.copyOf(problems);

@@ -19,6 +19,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -158,9 +159,10 @@ final class RowIdentity {
     /**
      * Finds the identities that repeat.
      *
+     * @param rule says which row of an identity counts
      * @param nodes gets the hashes of all identities, if references need them
      */
-    void index(RepeatedKeys rule, Optional<LongSet> nodes) {
+    void index(Function<List<Object>, RepeatedKeys> rule, Optional<LongSet> nodes) {
         if (layout.type() instanceof EdgeType edge && edge.isMulti() && edge.key().isEmpty()) {
             // Parallel relationships without a key all count.
             return;
@@ -190,12 +192,12 @@ final class RowIdentity {
         }
     }
 
-    private void choose(Keys keys, RepeatedKeys rule) {
+    private void choose(Keys keys, Function<List<Object>, RepeatedKeys> rule) {
         long[] hashes = keys.hashes();
         for (int row = 0; row < hashes.length; row++) {
             if (repeated.contains(hashes[row]) && keys.isComplete(row)) {
                 long hash = Hash.of(keys.of(row));
-                if (rule == RepeatedKeys.LAST || counting.get(hash).isEmpty()) {
+                if (counting.get(hash).isEmpty() || rule.apply(keys.of(row)) == RepeatedKeys.LAST) {
                     var _ = counting.put(hash, keys.before() + row);
                 }
             }

@@ -257,11 +257,16 @@ final class SchemaExtension {
         for (Property property : properties) {
             ColumnProfile column = layout.get().properties().get(property);
             Property wide =
-                    column == null || !isGuessed(type, property)
+                    column == null
                             ? property
-                            : wider(property.type(), column, type.key().contains(property))
-                                    .map(each -> SchemaEdit.typed(property, each))
-                                    .orElse(property);
+                            : isChosenString(layout.get(), column)
+                                            && (isGuessed(type, property)
+                                                    || !layout.get().table().choice().isDeclared())
+                                    ? SchemaEdit.typed(property, ValueType.Scalar.STRING)
+                                    : wider(property.type(), column, type.key().contains(property))
+                                            .filter(_ -> isGuessed(type, property))
+                                            .map(each -> SchemaEdit.typed(property, each))
+                                            .orElse(property);
             changed.add(wide);
         }
         Map<String, String> names = ColumnNames.properties(layout.get().table());
@@ -297,14 +302,21 @@ final class SchemaExtension {
                 .orElse(property);
     }
 
+    private static boolean isChosenString(TableLayout layout, ColumnProfile column) {
+        return "String".equals(layout.table().choice().types().get(column.name()));
+    }
+
+    /** Whether other types have the same declaration of properties. */
+    static boolean isShared(Schema schema, EntityType type) {
+        return switch (type) {
+            case NodeType node -> !node.interfaces().isEmpty();
+            case EdgeType edge -> schema.pairs(edge).size() > 1;
+        };
+    }
+
     /** Whether the property is as an import proposes one. What somebody has declared stays. */
     private boolean isGuessed(EntityType type, Property property) {
-        boolean isShared =
-                switch (type) {
-                    case NodeType node -> !node.interfaces().isEmpty();
-                    case EdgeType edge -> schema.pairs(edge).size() > 1;
-                };
-        return !isShared
+        return !isShared(schema, type)
                 && ColumnNames.fileOf(type.description()).isPresent()
                 && property.defaultValue().isEmpty()
                 && property.convertedBy().isEmpty()
@@ -316,9 +328,8 @@ final class SchemaExtension {
     }
 
     /**
-     * The type that a first import would have chosen for the old and the new values. Integers
-     * become text because they can be codes. Text among amounts or dates is a mistake, which the
-     * load names.
+     * The type that a first import would have chosen for the old and the new values. Integer keys
+     * become strings because they can be codes. Other text is one of the {@link BadCells}.
      */
     private static Optional<ValueType> wider(ValueType type, ColumnProfile column, boolean isKey) {
         if (column.doubt().isPresent()) {
@@ -328,8 +339,7 @@ final class SchemaExtension {
                 .map(format ->
                         switch (type) {
                             case ValueType.Scalar.I64 ->
-                                    format == ValueFormat.TEXT
-                                                    || (isKey && format != ValueFormat.INTEGER)
+                                    isKey && format != ValueFormat.INTEGER
                                             ? ValueType.Scalar.STRING
                                             : format == ValueFormat.REAL
                                                             || (format != ValueFormat.INTEGER
@@ -341,8 +351,7 @@ final class SchemaExtension {
                                                             : type;
                             case ValueType.Scalar.UUID ->
                                     column.shapes().areUuids() ? type : ValueType.Scalar.STRING;
-                            case ValueType.Scalar.BOOL ->
-                                    format == ValueFormat.TEXT ? ValueType.Scalar.STRING : type;
+
                             case ValueType.Scalar.DATE ->
                                     format.type().equals("DateTime")
                                             ? ValueType.Scalar.DATE_TIME

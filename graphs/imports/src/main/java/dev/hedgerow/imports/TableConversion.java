@@ -16,6 +16,7 @@ import dev.hedgerow.imports.column.Hash;
 import dev.hedgerow.imports.column.LongMap;
 import dev.hedgerow.imports.column.LongSet;
 import dev.hedgerow.imports.column.NumberDoubt;
+import dev.hedgerow.kernel.Violation;
 import dev.hedgerow.schema.EntityType;
 import dev.hedgerow.schema.NodeType;
 import dev.hedgerow.schema.Property;
@@ -26,8 +27,10 @@ import java.util.Arrays;
 import java.util.BitSet;
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.HexFormat;
 import java.util.Iterator;
 import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -54,6 +57,9 @@ final class TableConversion {
 
     private final RowProblems problems;
     private final RowProblems losses;
+    private final TargetGraph.Readings readings;
+    private final List<BadCells> badCells;
+    private final Set<String> repeatedKeys = new LinkedHashSet<>();
 
     /** For each repeated identity, the hash of the last row with it so far. */
     private final LongMap contents = new LongMap();
@@ -62,7 +68,12 @@ final class TableConversion {
     private @Nullable BatchWriter writer;
 
     TableConversion(
-            TableLayout layout, List<EndColumn> ends, RowProblems problems, RowProblems losses) {
+            TableLayout layout,
+            List<EndColumn> ends,
+            RowProblems problems,
+            RowProblems losses,
+            TargetGraph.Readings readings) {
+        this.readings = readings;
 
         this.layout = layout;
         this.ends = ends;
@@ -76,12 +87,33 @@ final class TableConversion {
                         properties.add(new CellValue(property, column, false));
                     }
                 });
+        badCells =
+                properties.stream()
+                        .filter(each ->
+                                each.canHaveBadCells() && !layout.table().choice().isDeclared())
+                        .map(BadCells::new)
+                        .toList();
+    }
+
+    Stream<Violation> badCells() {
+        return badCells.stream()
+                .flatMap(each -> each.violation(layout.table().files().getFirst()).stream());
+    }
+
+    /** See {@link Proposal#repeatedKeys}. */
+    Set<String> repeatedKeys() {
+        return repeatedKeys;
+    }
+
+    /** No erasure covers a mapping, so it stores only 32 bits of a key's hash. */
+    private static String digest(List<Object> key) {
+        return HexFormat.of().toHexDigits((int) Hash.of(key));
     }
 
     /** Reads the keys, and adds them to the nodes of the table's type if the map has these. */
     void index(RepeatedKeys rule, Map<NodeType, LongSet> nodes) {
         identity.index(
-                rule,
+                key -> readings.rule(digest(key)).orElse(rule),
                 Optional.ofNullable(
                         layout.type() instanceof NodeType type ? nodes.get(type) : null));
     }
@@ -260,6 +292,8 @@ final class TableConversion {
                     }
                 }
             }
+            badCells.forEach(each ->
+                    each.add(input, Objects.requireNonNull(values.get(each.property())), kept));
             write();
         }
 
@@ -294,7 +328,11 @@ final class TableConversion {
                                     + " in line "
                                     + input.lines()[row];
             long content = content(row);
-            if (contents.put(Hash.of(key), content).orElse(content) != content) {
+            if (contents.put(Hash.of(key), content).orElse(content) != content
+                    && readings.rule(digest(key)).isEmpty()) {
+                if (repeatedKeys.size() < TargetGraph.Readings.REPEATED_MAX) {
+                    repeatedKeys.add(digest(key));
+                }
                 losses.of(Kind.REPEATED_KEY, layout, identity.name(), layout.type().name())
                         .add(example);
             }
@@ -351,6 +389,7 @@ final class TableConversion {
             boolean isName =
                     ColumnNames.hasOnlyValues(end.target())
                             && end.property().type() == ValueType.Scalar.STRING
+                            && end.column().earlier().isEmpty()
                             && !each.keys.isNull(at);
             if (!isName
                     && Cells.isNullWord(each.cells, at)

@@ -1,5 +1,6 @@
 package dev.hedgerow.imports;
 
+import dev.hedgerow.imports.column.ColumnFormat;
 import dev.hedgerow.imports.column.ColumnProfile;
 import dev.hedgerow.imports.column.WordNames;
 import dev.hedgerow.kernel.Failure;
@@ -429,6 +430,7 @@ final class TableLayout {
         if (choice.isDeclared()) {
             return;
         }
+        Optional<String> remedy = stored.map(graph -> graph.remedy(type.name()));
         choice.type().ifPresent(this::requireType);
         choice.references()
                 .forEach((column, chosen) -> {
@@ -446,7 +448,7 @@ final class TableLayout {
                         throw contradiction(
                                 "--ref",
                                 "a different mapping for the column '%s'".formatted(column),
-                                stored);
+                                remedy);
                     }
                 });
         List<String> own =
@@ -455,28 +457,66 @@ final class TableLayout {
             throw contradiction(
                     choice.isNode() ? "--node" : "--relationship",
                     isEdge() ? "relationships between " + own : "nodes instead of relationships",
-                    stored);
+                    remedy);
         }
-        List<String> parts =
-                ends.stream()
-                        .filter(_ -> isEdge())
-                        .flatMap(end -> end.column().parts().stream())
-                        .map(ColumnProfile::name)
-                        .toList();
-        var key = new HashSet<>(parts);
+        if (!hasChosenKey()) {
+            throw contradiction(
+                    "--key",
+                    "the key " + type.key().stream().map(Property::name).toList(),
+                    stored.map(_ ->
+                            "Edit its @key, and run 'hedgerow schema apply'. That keeps the rows and their edits"));
+        }
+    }
+
+    /** The columns of a relationship's endpoints; empty for nodes. */
+    List<String> endpointColumns() {
+        return ends.stream()
+                .filter(_ -> isEdge())
+                .flatMap(end -> end.column().parts().stream())
+                .map(ColumnProfile::name)
+                .toList();
+    }
+
+    /** Whether the type has the chosen key, or none is chosen. */
+    boolean hasChosenKey() {
+        var key = new HashSet<>(endpointColumns());
         type.key()
                 .forEach(each ->
                         key.add(
                                 Optional.ofNullable(properties.get(each))
                                         .map(ColumnProfile::name)
                                         .orElse(each.name())));
-        if (!choice.key().isEmpty()
-                && !key.equals(
-                        Stream.concat(parts.stream(), choice.key().stream())
-                                .collect(Collectors.toSet()))) {
-            throw contradiction(
-                    "--key", "the key " + type.key().stream().map(Property::name).toList(), stored);
-        }
+        List<String> chosen = table.choice().key();
+        return chosen.isEmpty()
+                || key.equals(
+                        Stream.concat(endpointColumns().stream(), chosen.stream())
+                                .collect(Collectors.toSet()));
+    }
+
+    /**
+     * Passes each column of a reference, and then of a property, with the property whose type it
+     * has.
+     */
+    void forEachColumn(BiConsumer<Property, ColumnProfile> consumer) {
+        ends.forEach(end -> end.forEachPart(consumer));
+        properties.forEach(consumer);
+    }
+
+    /** Tells the columns how earlier releases were read. */
+    void recall(TargetGraph.Readings readings) {
+        forEachColumn((property, column) ->
+                readings.format(
+                                column.name(),
+                                column.equals(properties.get(property)) ? property.name() : "")
+                        .map(ColumnFormat::parse)
+                        .ifPresent(format -> {
+                            column.setEarlier(format, table.files().getFirst().nulls());
+                            format.mark()
+                                    .filter(_ ->
+                                            readings.keepsDecimalMarks()
+                                                    && property.type().isNumber())
+                                    .ifPresent(column::setEarlierMark);
+                        }));
     }
 
     private void requireType(String chosen) {
@@ -489,13 +529,12 @@ final class TableLayout {
     }
 
     private HedgerowException contradiction(
-            String option, String decision, Optional<TargetGraph> stored) {
+            String option, String decision, Optional<String> remedy) {
         return HedgerowException.of(
                 Failure.INVALID_REQUEST,
                 "The options for %s conflict with the schema, in which the type %s has %s. To keep the type as it is, omit %s for this file. To change it: "
                                 .formatted(table.name(), type.name(), decision, option)
-                        + stored.map(graph -> graph.remedy(type.name()))
-                                .orElse(
-                                        "Edit the schema file, or delete it to infer a new schema"));
+                        + remedy.orElse(
+                                "Edit the schema file, or delete it to infer a new schema"));
     }
 }

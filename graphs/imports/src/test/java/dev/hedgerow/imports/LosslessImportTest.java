@@ -173,7 +173,9 @@ class LosslessImportTest {
 
         Proposal proposal = proposal(csv("a/events.csv", text), csv("b/events.csv", text));
 
-        assertThat(proposal.problems()).isEmpty();
+        assertThat(proposal.problems())
+                .extracting(RowProblem::kind)
+                .containsExactly(RowProblem.Kind.NUMBERED_ROWS);
         assertThat(rows(proposal).lines().filter(line -> !line.isBlank()).distinct()).hasSize(4);
     }
 
@@ -210,7 +212,7 @@ class LosslessImportTest {
         Proposal proposal = proposal(parquet("strings"));
 
         assertThat(proposal.schema().toString())
-                .contains("version: String\n", "label: String", "bytes: Blob", "day: Date");
+                .contains("version: String?\n", "label: String", "bytes: Blob", "day: Date");
         assertThat(rows(proposal)).contains("\"1.10\"", "\"NA\"", "\"1.1\"", "\"2026/1/2\"");
     }
 

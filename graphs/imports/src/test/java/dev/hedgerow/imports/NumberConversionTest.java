@@ -10,6 +10,8 @@ import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** The numbers that a load gets from files with separators and currencies. */
 class NumberConversionTest {
@@ -38,7 +40,7 @@ class NumberConversionTest {
 
         assertThat(rows(proposal))
                 .contains("\"price\":1200.50,\"count\":1000,\"weight\":1.125}")
-                .contains("\"price\":-3,\"count\":20,\"weight\":2.250}");
+                .contains("\"price\":-3,\"count\":20,\"weight\":2.25}");
     }
 
     @Test
@@ -75,6 +77,27 @@ class NumberConversionTest {
                 Proposal.of(file("id;price\nA;$12.50\n"), schema, ImportOptions.DEFAULT, folder);
 
         assertThat(rows(proposal)).contains("\"price\":\"$12.50\"");
+    }
+
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            quoteCharacter = '~',
+            textBlock =
+                    """
+                    id,v/A,"2,2"/B,3                     | String
+                    id;v/A;2,2/B;3                       | F64
+                    id,v/A,"2,2"/B,"1.003,5"             | F64
+                    id,v,w/A,"2,2","1,50 €"              | F64
+                    id,v/A,"2,20 €"                      | Decimal(18,2)
+                    id,v/A,51.5143                       | F64
+                    id,v/A,12345678901234.5678           | Decimal(18,4)
+                    """)
+    void typeIsWhatTheValuesProve(String text, String type) throws IOException {
+        Proposal proposal =
+                Proposal.of(file(text.replace('/', '\n') + "\n"), ImportOptions.DEFAULT, folder);
+
+        assertThat(Schemas.print(proposal.schema())).contains("v: " + type + "?");
     }
 
     private List<InputFile> file(String text) throws IOException {

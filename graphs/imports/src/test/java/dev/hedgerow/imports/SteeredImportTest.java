@@ -141,9 +141,10 @@ class SteeredImportTest {
         assertThatThrownBy(() -> propose(key(sales, "shop")))
                 .hasMessageContaining("no column 'shop'");
         assertThatThrownBy(() -> after(propose(shops, sales), key(sales, "shop_id")))
-                .hasMessageContainingAll("conflict with the schema", "Remove Sale");
+                .hasMessageContainingAll("Cannot change the key of Sale", "only as relationships");
         assertThatThrownBy(() -> after(propose(shops, sales), ends(sales, "id", "shop_id")))
-                .hasMessageContaining("Sale has nodes");
+                .hasMessageContainingAll(
+                        "conflict with the schema", "Sale has nodes", "Remove Sale");
         assertThatThrownBy(() -> ref(ends(sales, "id", "shop_id"), "id", ""))
                 .hasMessageContaining("Cannot import the rows as relationships");
     }
@@ -176,7 +177,7 @@ class SteeredImportTest {
 
         assertThat(propose(matches).problems())
                 .extracting(each -> each.column() + "=" + each.type())
-                .containsExactly("away_team,home_team=Team", "city=City");
+                .containsExactly("away_team,home_team=Team", "city=City", "row_number=Match");
         assertThat(rows(propose(ends(teams, "home_team", "away_team"))))
                 .contains("'edge':'Match','from':'b','to':'a'", "'type':'Team'");
         assertThat(propose(ends(matches, "city", "goals")).tables().getFirst().ends())

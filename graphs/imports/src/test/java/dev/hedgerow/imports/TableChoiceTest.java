@@ -69,13 +69,13 @@ class TableChoiceTest {
                 .isEqualTo(
                         """
                         node Customer @description("file clients.csv") {
-                            no: String
+                            no: String?
                             email: String @description("column mail") @key
                         }
 
                         node Purchase @description("file orders.csv") {
                             id: I64 @key
-                            item: String
+                            item: String?
                         }
 
                         edge BOUGHT_BY: Purchase -> Customer @card(0..1) @description("column client_no")

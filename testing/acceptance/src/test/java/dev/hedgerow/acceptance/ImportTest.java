@@ -144,7 +144,7 @@ class ImportTest {
     @Test
     @LongTier
     void laterImportDoesNotGuessASeparator() throws IOException {
-        write("prices.csv", "id,price", "1,1.50", "2,1.60");
+        write("prices.csv", "id,price", "1,150", "2,160");
         assertThat(run("import", "fuel", "prices.csv", "--yes").code()).isZero();
         write("prices.csv", "id,price", "1,1.605");
 
@@ -154,9 +154,9 @@ class ImportTest {
         assertThat(refused.err()).contains("1.605", "--decimal-mark");
         assertThat(run("import", "fuel", "prices.csv", "--decimal-mark", "comma", "--yes").out())
                 .contains("1 Price updated");
-        assertThat(run("query", "fuel", "MATCH (p) RETURN p.price").out()).contains("1605.00");
+        assertThat(run("query", "fuel", "MATCH (p) RETURN p.price").out()).contains("1605");
         assertThat(run("import", "fuel", "prices.csv", "--decimal-mark", "point", "--yes").out())
-                .contains("convert Price.price: Decimal(19,3)");
+                .contains("convert Price.price: F64");
         assertThat(run("query", "fuel", "MATCH (p) RETURN p.price").out()).contains("1.605");
     }
 
@@ -170,7 +170,7 @@ class ImportTest {
         Result refused = run("import", "grid", "meters.csv", "--yes");
 
         assertThat(refused.code()).isNotZero();
-        assertThat(refused.err()).contains("--repeated", "another --key");
+        assertThat(refused.err()).contains("--repeated", "choose a --key");
         write("meters.csv", "id,level", "3,30", "3,31");
         assertThat(run("import", "grid", "meters.csv", "--repeated", "last", "--yes").out())
                 .contains("1 Meter inserted");
@@ -196,18 +196,20 @@ class ImportTest {
                 "2,20.5,007,2026-01-02T10:00:00Z",
                 "A17,1,B,2026-01-03T00:00:00Z");
 
-        Result widened = run("import", "stock", "parts.csv", "--yes");
+        assertThat(run("import", "stock", "parts.csv", "--yes").err())
+                .contains("parts.csv:2", "--string parts.csv.code");
+        Result widened = run("import", "stock", "parts.csv", "--string", "parts.csv.code", "--yes");
 
         assertThat(widened.code()).as(widened.err()).isZero();
         String all =
                 "MATCH (p:Part) RETURN p.part_id + ' ' + toString(p.weight) + ' ' + p.code + ' ' + p.made.hour + ' ' + COUNT { (p)--() } AS x ORDER BY x";
         assertThat(run("query", "stock", all).out())
-                .contains("1 10.00 100 0 1", "2 20.50 007 10 1", "A17 1.00 B 0 0");
+                .contains("1 10.0 100 0 1", "2 20.5 007 10 1", "A17 1.0 B 0 0");
         write(
                 "more.pg",
                 run("schema", "show", "stock")
                         .out()
-                        .replace("code: String", "code: String  note: String?"));
+                        .replace("code: String?", "code: String?  note: String?"));
         assertThat(run("schema", "apply", "stock", "more.pg", "--yes").code()).isZero();
         assertThat(run("import", "stock", "parts.csv", "--yes").out()).contains("nothing changes");
         assertThat(run("schema", "show", "stock").out()).contains("note: String?");

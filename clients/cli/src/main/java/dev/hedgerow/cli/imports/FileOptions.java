@@ -34,6 +34,9 @@ final class FileOptions {
     @Option(names = "--key", paramLabel = "FILE=COLUMN,…")
     List<String> keys = new ArrayList<>();
 
+    @Option(names = "--string", paramLabel = "FILE.COLUMN,…")
+    List<String> strings = new ArrayList<>();
+
     @Option(names = "--relationship", paramLabel = "TYPE=FILE:from=column,to=column[,…]")
     List<String> edges = new ArrayList<>();
 
@@ -77,7 +80,7 @@ final class FileOptions {
 
     boolean isGivenBesidesSeparator() {
         return isOnlyForCsv()
-                || !Stream.of(references, nodes, keys, edges).allMatch(Collection::isEmpty)
+                || !Stream.of(references, nodes, keys, edges, strings).allMatch(Collection::isEmpty)
                 || dateOrder != null
                 || skipBadRows
                 || !captions.isEmpty();
@@ -149,7 +152,25 @@ final class FileOptions {
     private TableChoice choice(InputFile file, List<InputFile> files) {
         return file.choice()
                 .withKey(columns(keys, file, files))
-                .withReferences(references(file, files));
+                .withReferences(references(file, files))
+                .withTypes(types(file, files));
+    }
+
+    private Map<String, String> types(InputFile file, List<InputFile> files) {
+        var types = new HashMap<String, String>();
+        for (String option : strings) {
+            TableColumn source = TableColumn.parse(option);
+            String list =
+                    source.column()
+                            .orElseThrow(() ->
+                                    UsageErrors.of(
+                                            "Invalid column '%s': expected FILE.COLUMN"
+                                                    .formatted(option)));
+            if (means(source, file, files)) {
+                split(list, file).forEach(column -> types.put(column, "String"));
+            }
+        }
+        return types;
     }
 
     private static List<String> columns(

@@ -71,14 +71,18 @@ final class TableUpload implements AutoCloseable {
                 });
         Map<String, TableColumn> references = file.choice().references();
         var columns = new HashMap<String, ColumnChoice>();
-        Stream.of(names.keySet(), file.leftOut(), references.keySet())
+        Stream.of(
+                        names.keySet(),
+                        file.leftOut(),
+                        references.keySet(),
+                        file.choice().types().keySet())
                 .flatMap(Set::stream)
                 .forEach(column ->
                         columns.put(
                                 column,
                                 new ColumnChoice(
                                         Optional.ofNullable(names.get(column)),
-                                        Optional.empty(),
+                                        Optional.ofNullable(file.choice().types().get(column)),
                                         Optional.empty(),
                                         Optional.ofNullable(references.get(column))
                                                 .map(TableColumn::text),

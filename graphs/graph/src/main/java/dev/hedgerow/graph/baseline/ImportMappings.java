@@ -49,6 +49,8 @@ public final class ImportMappings implements AutoCloseable {
     static final int INITIAL = 9;
     private static final int PROPERTIES = 10;
     private static final int REFERENCES = 11;
+    private static final int FORMATS = 12;
+    private static final int REPEATED = 13;
 
     final GraphContext context;
     final BranchOverlay state;
@@ -113,7 +115,10 @@ public final class ImportMappings implements AutoCloseable {
                                         type(each)
                                                 .flatMap(_ -> rows.schema().find(number))
                                                 .filter(EdgeType.class::isInstance)
-                                                .map(Dataset::nameOf))));
+                                                .map(Dataset::nameOf)),
+                        new Dataset.Readings(
+                                columns(values.get(FORMATS), _ -> Optional.empty()),
+                                columns(values.get(REPEATED), _ -> Optional.empty()))));
     }
 
     /** Decodes columns. Their targets are found by number, so that they can be renamed. */
@@ -244,6 +249,8 @@ public final class ImportMappings implements AutoCloseable {
             values.put(
                     REFERENCES,
                     encoded(table.references(), name -> type(name).map(EntityType::number)));
+            values.put(FORMATS, encoded(table.readings().formats(), _ -> Optional.empty()));
+            values.put(REPEATED, encoded(table.readings().repeated(), _ -> Optional.empty()));
             if (isInitial && table.name().equals(Dataset.GRAPH_FILES)) {
                 values.put(INITIAL, true);
             }

@@ -1,6 +1,7 @@
 package dev.hedgerow.graph.dataset;
 
 import java.util.Map;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /** The values that a file has for one node or relationship. */
@@ -16,4 +17,12 @@ interface FileRow {
 
     /** A row with these values. Properties without a column stay. */
     Map<Integer, Object> onto(@Nullable Map<Integer, Object> row);
+
+    /**
+     * The properties that numbered the rows of an open graph's table until this import changed its
+     * key.
+     */
+    default Set<String> retired() {
+        return Set.of();
+    }
 }

@@ -334,12 +334,12 @@ final class ImportMerge implements AutoCloseable {
             refuse(
                     row,
                     "is identified only by its row number, and an earlier file of the same name had a different row there",
-                    "to add the rows, give the file a new name. To replace the whole table, import ALL its files with --sync --overwrite. To keep manual edits, remove the table and import it with --key");
+                    "name the columns that identify the rows with --key, which keeps manual edits. To add the rows, give the file a new name. To replace the whole table, import ALL its files with --sync --overwrite");
         } else if (identity == Identity.ENDS) {
             refuse(
                     row,
                     "would overwrite a relationship imported from another file, because only its endpoints identify it",
-                    "if it is the same relationship, name its endpoints with --key, or use --sync. Otherwise, import the table again with a --key that tells them apart");
+                    "if it is the same relationship, name its endpoints with --key, or use --sync. Otherwise, pass a --key that tells them apart");
         }
         return identity != Identity.POSITION;
     }

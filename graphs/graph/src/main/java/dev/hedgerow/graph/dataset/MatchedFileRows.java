@@ -87,6 +87,10 @@ final class MatchedFileRows implements FileRows {
     private final Map<String, List<String>> nodeKeys = new HashMap<>();
     private final Map<String, Set<List<String>>> typeKeys = new HashMap<>();
     private final Set<String> keylessTypes = new HashSet<>();
+
+    /** By table, see {@link FileRow#retired}. */
+    private final Map<String, Set<String>> retired = new HashMap<>();
+
     private final List<Shape> shapes = new ArrayList<>();
     private final List<List<String>> identities = new ArrayList<>();
     private final Map<Shape, Integer> shapeNumbers = new HashMap<>();
@@ -150,6 +154,16 @@ final class MatchedFileRows implements FileRows {
                     .filter(type -> type.isMulti() && type.key().isEmpty())
                     .map(EdgeType::declaredName)
                     .forEach(keylessTypes::add);
+        }
+        for (Dataset.Table table : files.before().tables()) {
+            var numbers = new HashSet<>(table.key());
+            numbers.removeAll(table.properties().values());
+            ImportRequest.Table next = files.tables().get(table.name());
+            if (next != null
+                    && !table.options().isEmpty()
+                    && numbers.stream().noneMatch(next.key()::contains)) {
+                retired.put(table.name(), numbers);
+            }
         }
         byHandle = new KeyJoin(newSorter());
         byKey = new KeyJoin(newSorter());
@@ -615,10 +629,12 @@ final class MatchedFileRows implements FileRows {
     @Override
     public FileRow row(KeyedBytes record, MergedRow target) {
         var row = new Mention(record.value());
-        return new Found(row, shapes.get(row.shape()), target, syncs);
+        Shape shape = shapes.get(row.shape());
+        return new Found(row, shape, target, syncs, retired.getOrDefault(shape.table(), Set.of()));
     }
 
-    private record Found(Mention mention, Shape shape, MergedRow target, boolean syncs)
+    private record Found(
+            Mention mention, Shape shape, MergedRow target, boolean syncs, Set<String> retired)
             implements FileRow {
         @Override
         public byte[] location() {
@@ -648,6 +664,7 @@ final class MatchedFileRows implements FileRows {
                                     || own.properties().size() > 1);
             var values = new HashMap<String, Object>(isWhole ? Map.of() : old.properties());
             shape.columns().forEach(values::remove);
+            retired.forEach(values::remove);
             values.putAll(own.properties());
             for (String name :
                     isWhole || (target.isOwned() && target.table().equals(table()))

@@ -13,8 +13,11 @@ import dev.hedgerow.graph.storage.Ref;
 import dev.hedgerow.schema.NodeType;
 import dev.hedgerow.schema.OpenRow;
 import dev.hedgerow.schema.OpenValues;
+import dev.hedgerow.schema.TextValues;
 import dev.hedgerow.store.Reader;
 import dev.hedgerow.store.Tuple;
+import java.time.LocalDate;
+import java.time.ZoneOffset;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collections;
@@ -156,7 +159,44 @@ final class MergedRow {
         for (FileRow file : files) {
             result = file.onto(result);
         }
-        return aligned(Objects.requireNonNull(result));
+        return aligned(withKnownTypes(Objects.requireNonNull(result)));
+    }
+
+    /**
+     * In an open graph, an unchanged cell stays an integer or date when its column gets floats or
+     * times.
+     */
+    private Map<Integer, Object> withKnownTypes(Map<Integer, Object> row) {
+        if (imported == null || table().isEmpty()) {
+            return row;
+        }
+        Map<?, Object> known = parts(base());
+        var parts = new LinkedHashMap<Object, Object>(parts(row));
+        parts.replaceAll((part, value) -> {
+            Object old = known.getOrDefault(part, value);
+            return value instanceof String || old instanceof String || !isSameCell(old, value)
+                    ? value
+                    : old;
+        });
+        return RowParts.row(type.rows(), parts, row);
+    }
+
+    /** Whether widening a column turns one value into the other. */
+    private static boolean isSameCell(Object value, Object wider) {
+        return value.equals(wider)
+                || Dataset.text(value).equals(Dataset.text(wider))
+                || (!(value instanceof String)
+                        && spelled(value)
+                                .equals(
+                                        spelled(
+                                                wider instanceof String text
+                                                        ? TextValues.guessed(text)
+                                                        : wider)));
+    }
+
+    private static String spelled(Object value) {
+        return Dataset.text(
+                value instanceof LocalDate day ? day.atStartOfDay(ZoneOffset.UTC) : value);
     }
 
     /** What an id was derived from is no value, so all versions take that from the branch. */
@@ -182,7 +222,8 @@ final class MergedRow {
 
     /**
      * A version whose values have the types of the files, where nothing else differs. The mapping
-     * of an open graph can widen a column, and no schema change converts the rows then.
+     * of an open graph can widen a column, and no schema change converts the rows then, or drops
+     * the row numbers of a former key.
      */
     @Nullable Map<Integer, Object> widened(
             @Nullable Map<Integer, Object> row, Map<Integer, Object> theirs) {
@@ -192,11 +233,10 @@ final class MergedRow {
         Map<?, Object> base = parts(base());
         Map<?, Object> next = parts(theirs);
         var parts = new LinkedHashMap<Object, Object>(parts(row));
+        files.forEach(file -> file.retired().forEach(parts::remove));
         parts.replaceAll((part, value) -> {
             Object their = next.getOrDefault(part, value);
-            return !their.equals(base.get(part)) && Dataset.text(value).equals(Dataset.text(their))
-                    ? their
-                    : value;
+            return !their.equals(base.get(part)) && isSameCell(value, their) ? their : value;
         });
         return RowParts.row(type.rows(), parts, row);
     }

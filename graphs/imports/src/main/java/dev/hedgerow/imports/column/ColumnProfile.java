@@ -115,6 +115,9 @@ public final class ColumnProfile {
     private boolean mustBeText;
     private boolean hasFewValues;
     private boolean expectsComma;
+    private boolean contradictsMark;
+    private Optional<ColumnFormat> earlier = Optional.empty();
+    private Set<String> chosenNulls = Set.of();
     private Optional<DecimalMark> fileMark = Optional.empty();
     private Optional<String> chosenType = Optional.empty();
     private List<ColumnProfile> parts = List.of();
@@ -381,6 +384,45 @@ public final class ColumnProfile {
         fileMark = Optional.of(mark);
     }
 
+    /** The decimal mark by which the values are read, if it matters. */
+    Optional<DecimalMark> usedMark() {
+        return shapes.areLists()
+                ? Optional.empty()
+                : decimalMark().or(() -> fileMark.filter(_ -> isAmbiguous()));
+    }
+
+    /**
+     * Sets the decimal mark of earlier releases. Values such as 1.000 are in doubt if others
+     * contradict it.
+     */
+    public void setEarlierMark(DecimalMark mark) {
+        fileMark = Optional.of(mark);
+        contradictsMark =
+                !shapes.areLists()
+                        && (hasBareCommas()
+                                || (amounts.ambiguous().isPresent()
+                                        && decimalMark().orElse(mark) != mark));
+    }
+
+    /**
+     * Sets how earlier releases were read.
+     *
+     * @param nulls the chosen null words. The reader of CSV leaves quoted ones
+     */
+    public void setEarlier(ColumnFormat format, Set<String> nulls) {
+        earlier = Optional.of(format);
+        chosenNulls = nulls;
+    }
+
+    public Optional<ColumnFormat> earlier() {
+        return earlier;
+    }
+
+    /** Whether a cell is null in the {@link #earlier} format. */
+    public boolean wasNull(Object cell) {
+        return chosenNulls.contains(cell) || (!hasStrings && isNullWord(cell));
+    }
+
     /** Notes that the file has semicolons between its fields, as files with decimal commas do. */
     public void expectComma() {
         expectsComma = true;
@@ -405,8 +447,8 @@ public final class ColumnProfile {
         if (amounts.isMixed() && formats.stream().anyMatch(AMOUNTS::contains)) {
             return Optional.of(NumberDoubt.CURRENCY);
         }
-        return (isAmbiguous() || (hasBareCommas() && shapes.separator().isEmpty()))
-                        && fileMark.isEmpty()
+        boolean isUnclear = isAmbiguous() || (hasBareCommas() && shapes.separator().isEmpty());
+        return contradictsMark || (isUnclear && fileMark.isEmpty())
                 ? Optional.of(NumberDoubt.SEPARATOR)
                 : Optional.empty();
     }

@@ -82,7 +82,9 @@ public final class SystemTypes {
                     property(8, "type", Scalar.I64, true),
                     property(9, "initial", Scalar.BOOL, true),
                     set(10, "properties"),
-                    set(11, "references"));
+                    set(11, "references"),
+                    set(12, "formats"),
+                    set(13, "repeated"));
 
     /** What a dataset last read for one node or relationship. */
     public static final NodeType BASELINE =

@@ -3150,7 +3150,7 @@ components:
       type: object
       properties:
         name: {type: string, description: "The property"}
-        type: {type: string, description: "Its type in the schema language"}
+        type: {type: string, description: "Its type in the schema language. An existing property changes only to `String`"}
         edge: {type: string, description: "For a column with references, the type of the relationships"}
         refersTo: {type: string, description: "The type or file whose keys the column has, `Type.column` for another unique column, or empty for none. A new name with a capital letter makes nodes of the values. Brackets, as in `[Person]`, split each string at a bar, a semicolon or a comma. The column `a+b` refers to a composite key, in the order of that key"}
         leftOut: {type: boolean}
@@ -5115,7 +5115,7 @@ components:
       type: object
       required: [kind, table, column, type, rows, created, examples]
       properties:
-        kind: {type: string, enum: [REPEATED_KEY, CREATED_NODE, NO_NODE, NO_END, NO_KEY, UNCLEAR_NUMBER, MIXED_CURRENCIES, NOT_FINITE, TRIMMED_KEY, POSSIBLE_REFERENCE, POSSIBLE_NODES, SHORT_ROW, DROPPED_EDGE, UNCLEAR_DATE, NO_HEADER, UNCLEAR_HEADER, BAD_ROW, SEVERAL_LABELS, UNDIRECTED, MARKUP]}
+        kind: {type: string, enum: [REPEATED_KEY, CREATED_NODE, NO_NODE, NO_END, NO_KEY, NUMBERED_ROWS, UNCLEAR_NUMBER, MIXED_CURRENCIES, NOT_FINITE, TRIMMED_KEY, POSSIBLE_REFERENCE, POSSIBLE_NODES, SHORT_ROW, DROPPED_EDGE, UNCLEAR_DATE, NO_HEADER, UNCLEAR_HEADER, BAD_ROW, SEVERAL_LABELS, UNDIRECTED, MARKUP]}
         table: {type: string, description: "The names of the files"}
         column: {type: string, description: "The column, or the columns of a key"}
         type: {type: string, description: "The type whose key the column has; for numbers in doubt the type of the property"}

@@ -267,8 +267,13 @@ final class DatasetTest {
         ImportedGraph graph = create(kind);
         graph.rows(
                 "MATCH (a:Person {id: 1}), (b:Person {id: 2}) SET a.name = 'Anna', a.age = 31 DELETE b");
-        assertThat(sync(graph, "1,Ann,30 2,Bob,40 x4,Di,old").get("keptEdits").asInt())
-                .isEqualTo(2);
+        var string = Map.of(FILE, Map.of("columns", Map.of("age", Map.of("type", "String"))));
+        Answer answer =
+                graph.load(
+                        Map.of("sync", true, "files", string),
+                        FILE,
+                        people("1,Ann,30 2,Bob,40 x4,Di,old"));
+        assertThat(answer.json().path("keptEdits").asInt()).as(answer.body()).isEqualTo(2);
         assertThat(graph.query(ALL)).isEqualTo("[[Anna,31],[Di,old]]");
     }
 
@@ -298,8 +303,8 @@ final class DatasetTest {
                 graph,
                 false,
                 text ->
-                        text.replace("age: I64", "")
-                                .replace("name: String", "title: String @rename_from(\"name\")"));
+                        text.replace("age: I64?", "")
+                                .replace("name: String?", "title: String? @rename_from(\"name\")"));
         changeSchema(graph, false, text -> text.replace("@rename_from(\"name\")", ""));
         for (String name : List.of("Bobby", "Robert")) {
             sync(graph, "1,Ann,31 2,%s,41".formatted(name));
@@ -586,7 +591,7 @@ final class DatasetTest {
         ImportedGraph graph = create(Kind.TYPED);
         sync(graph, "1,Hd5rT2pQ8,30");
         assertThat(FileSearch.filesWith(server.data(), "Hd5rT2pQ8")).isNotEmpty();
-        changeSchema(graph, true, text -> text.replace("name: String", ""));
+        changeSchema(graph, true, text -> text.replace("name: String?", ""));
         assertThat(FileSearch.filesWith(server.data(), "Hd5rT2pQ8")).isEmpty();
         assertThat(sync(graph, "1,Ann,31").at("/written/counts/Person/updated").asInt())
                 .isEqualTo(1);

@@ -1,0 +1,187 @@
+package dev.hedgerow.imports;
+
+import dev.hedgerow.imports.column.ColumnProfile;
+import dev.hedgerow.kernel.Failure;
+import dev.hedgerow.kernel.HedgerowException;
+import dev.hedgerow.schema.Annotation;
+import dev.hedgerow.schema.EdgeType;
+import dev.hedgerow.schema.EntityType;
+import dev.hedgerow.schema.NodeType;
+import dev.hedgerow.schema.Property;
+import dev.hedgerow.schema.RowDefinition;
+import dev.hedgerow.schema.Schema;
+import dev.hedgerow.schema.ValueType;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/**
+ * Gives an existing type the key that a later import has chosen. This edits only the schema. In a
+ * typed graph, applying it copies the rows and their baseline. An open graph finds its ids by the
+ * new key in the baseline.
+ */
+final class KeyChange {
+    private final TableLayout layout;
+    private final EntityType type;
+    private final List<Property> key;
+
+    private KeyChange(TableLayout layout) {
+        this.layout = layout;
+        type = layout.type();
+        key =
+                layout.table().choice().key().stream()
+                        .filter(column -> !layout.endpointColumns().contains(column))
+                        .map(this::property)
+                        .toList();
+    }
+
+    /** The schema with the chosen keys. Types that share their declaration keep theirs. */
+    static Schema of(Schema schema, List<TableProfile> tables) {
+        Schema changed = schema;
+        for (TableProfile table : tables) {
+            TableLayout layout =
+                    table.choice().isDeclared()
+                            ? null
+                            : TableLayout.of(changed, table, false).orElse(null);
+            if (layout != null
+                    && !layout.hasChosenKey()
+                    && !SchemaExtension.isShared(changed, layout.type())) {
+                changed = new KeyChange(layout).applyTo(changed);
+            }
+        }
+        return changed;
+    }
+
+    private Property property(String name) {
+        Map.Entry<Property, ColumnProfile> found =
+                layout.properties().entrySet().stream()
+                        .filter(each -> each.getValue().name().equals(name))
+                        .findFirst()
+                        .orElseThrow(() ->
+                                invalid(
+                                        (layout.endOf(name).isPresent()
+                                                        ? "the column '%s' is stored only as relationships. Choose columns that are properties"
+                                                        : "its rows have no property for the column '%s' yet. Import that column first, without --key")
+                                                .formatted(name)));
+        if (layout.table().hasNulls(found.getValue())) {
+            throw invalid(
+                    "the column '%s' has empty cells. Choose columns that every row has"
+                            .formatted(name));
+        }
+        return found.getKey();
+    }
+
+    private HedgerowException invalid(String reason) {
+        return HedgerowException.of(
+                Failure.INVALID_REQUEST,
+                "Cannot change the key of %s to %s: %s"
+                        .formatted(type.name(), layout.table().choice().key(), reason));
+    }
+
+    private Schema applyTo(Schema schema) {
+        List<NodeType> nodes =
+                schema.nodes().stream()
+                        .map(node ->
+                                node.equals(type)
+                                        ? new NodeType(
+                                                node.number(),
+                                                node.name(),
+                                                node.interfaces(),
+                                                shape(),
+                                                node.annotations())
+                                        : node)
+                        .toList();
+        List<EdgeType> edges = schema.edges().stream().map(this::edge).toList();
+        // This gives the relationship types their changed ends.
+        return SchemaEdit.of(
+                new Schema(
+                        schema.version(), schema.nextNumber(), schema.interfaces(), nodes, edges),
+                (_, all) -> all);
+    }
+
+    /** An inferred key becomes optional like other columns, and row numbers are dropped. */
+    private RowDefinition shape() {
+        var properties = new ArrayList<Property>();
+        for (Property each : type.properties()) {
+            if (key.contains(each)) {
+                // A float cannot be part of a key.
+                ValueType exact =
+                        each.type() == ValueType.Scalar.F64 ? ValueType.Scalar.STRING : each.type();
+                properties.add(
+                        new Property(
+                                each.number(),
+                                each.name(),
+                                exact,
+                                false,
+                                Optional.empty(),
+                                Optional.empty(),
+                                each.annotations()));
+            } else if (!type.key().contains(each)) {
+                properties.add(each);
+            } else if (layout.properties().containsKey(each)
+                    || !layout.isKeyedBy(ColumnNames.ROW_NUMBER)
+                    || !type.constraints().isEmpty()) {
+                properties.add(
+                        Proposal.isInferred(type) || !layout.properties().containsKey(each)
+                                ? SchemaEdit.nullable(each)
+                                : each);
+            }
+        }
+        return new RowDefinition(
+                properties,
+                key.stream().map(Property::number).toList(),
+                type.constraints(),
+                type.shape().next());
+    }
+
+    private EdgeType edge(EdgeType edge) {
+        boolean isChanged = edge.equals(type);
+        List<Annotation> annotations =
+                edge.annotations().stream()
+                        .map(each ->
+                                each.name().equals(Annotation.DESCRIPTION)
+                                        ? new Annotation(
+                                                each.name(),
+                                                Optional.of(description(edge)),
+                                                each.options())
+                                        : each)
+                        .toList();
+        return new EdgeType(
+                edge.number(),
+                edge.name(),
+                edge.declaration(),
+                edge.from(),
+                edge.to(),
+                new EdgeType.Rules(edge.isMulti() && !isChanged, edge.outgoing(), edge.incoming()),
+                isChanged ? shape() : edge.shape(),
+                annotations);
+    }
+
+    private String description(EdgeType edge) {
+        Optional<String> text = edge.description();
+        List<String> ends = ColumnNames.endsOf(text);
+        if (ends.size() == 2 && ColumnNames.fileOf(text).isPresent()) {
+            return ColumnNames.ends(
+                    ColumnNames.fileOf(text).orElseThrow(),
+                    reference(edge, edge.from(), ends.getFirst()),
+                    reference(edge, edge.to(), ends.getLast()));
+        }
+        return ColumnNames.columnOf(text)
+                .map(column -> ColumnNames.column(reference(edge, edge.to(), column)))
+                .orElse(text.orElse(""));
+    }
+
+    /** The columns that refer to the type still have the values of its old key. */
+    private String reference(EdgeType edge, NodeType target, String reference) {
+        if (!target.equals(type)) {
+            return reference;
+        }
+        if (key.size() != 1 || type.key().size() != 1) {
+            throw invalid(
+                    "the relationships %s refer to it, which needs an old and a new key of one column each"
+                            .formatted(edge.name()));
+        }
+        return ColumnNames.rekeyed(reference, type.key().getFirst().name(), key.getFirst().name());
+    }
+}
