@@ -171,6 +171,11 @@ final class DatasetMapper implements TargetGraph {
     }
 
     @Override
+    public boolean takesOptions() {
+        return true;
+    }
+
+    @Override
     public TableReadings readings(EntityType type) {
         return new TableReadings(table(type instanceof NodeType, Dataset.nameOf(type)), choices);
     }

@@ -18,11 +18,16 @@ final class BadCells {
     private static final int LISTED_MAX = 10;
 
     private final CellValue column;
+    private final boolean rejectsZeros;
     private final Set<String> cells = new LinkedHashSet<>();
     private String place = "";
     private long rows;
 
-    BadCells(CellValue column) {
+    /**
+     * @param isInferred whether nobody has declared the type, so that 007 is a code and no number
+     */
+    BadCells(CellValue column, boolean isInferred) {
+        this.rejectsZeros = isInferred && column.property().type().isNumber();
         this.column = column;
     }
 
@@ -38,7 +43,9 @@ final class BadCells {
         for (int row = loaded.nextSetBit(0); row >= 0; row = loaded.nextSetBit(row + 1)) {
             if (values.kind(row) == RawVector.Kind.TEXT
                     && values.raw(row) instanceof String text
-                    && Values.typed(column.property(), text, "") instanceof Values.Refused) {
+                    && ((rejectsZeros && text.startsWith("0"))
+                            || Values.typed(column.property(), text, "")
+                                    instanceof Values.Refused)) {
                 place =
                         rows++ == 0
                                 ? new SourceLocation(batch.file(), batch.lines()[row]).toString()

@@ -101,7 +101,7 @@ public final class Proposal {
                 TableLayout.of(schema, table, false)
                         .ifPresent(layout -> layout.recall(graph.readings(layout.type()))));
         Schema keyed = KeyChange.of(schema, tables);
-        return new SchemaExtension(keyed, tables, problems)
+        return new SchemaExtension(keyed, tables, problems, graph.takesOptions())
                 .extended(new CurrentGraph(keyed, graph));
     }
 

@@ -43,9 +43,12 @@ final class SchemaExtension {
     private final Map<String, TableLayout> dropped = new TreeMap<>();
 
     private final RowProblems problems;
+    private final boolean takesOptions;
 
-    SchemaExtension(Schema schema, List<TableProfile> tables, RowProblems problems) {
+    SchemaExtension(
+            Schema schema, List<TableProfile> tables, RowProblems problems, boolean takesOptions) {
         this.problems = problems;
+        this.takesOptions = takesOptions;
         this.schema = corrected(schema, tables, dropped);
         Stream.concat(schema.nodes().stream(), schema.edges().stream())
                 .forEach(type -> taken.add(type.declaredName()));
@@ -259,9 +262,7 @@ final class SchemaExtension {
             Property wide =
                     column == null
                             ? property
-                            : isChosenString(layout.get(), column)
-                                            && (isGuessed(type, property)
-                                                    || !layout.get().table().choice().isDeclared())
+                            : becomesString(layout.get(), property, column)
                                     ? SchemaEdit.typed(property, ValueType.Scalar.STRING)
                                     : wider(property.type(), column, type.key().contains(property))
                                             .filter(_ -> isGuessed(type, property))
@@ -302,8 +303,17 @@ final class SchemaExtension {
                 .orElse(property);
     }
 
-    private static boolean isChosenString(TableLayout layout, ColumnProfile column) {
-        return "String".equals(layout.table().choice().types().get(column.name()));
+    /** Only a user makes a property a string, unless the files or their caller take no options. */
+    private boolean becomesString(TableLayout layout, Property property, ColumnProfile column) {
+        InputFile.TableChoice choice = layout.table().choice();
+        if (takesOptions && !choice.isDeclared()) {
+            return "String".equals(choice.types().get(column.name()));
+        }
+        return isGuessed(layout.type(), property)
+                && (property.type() == ValueType.Scalar.I64
+                        || property.type() == ValueType.Scalar.BOOL)
+                && column.doubt().isEmpty()
+                && column.apparentFormat().equals(Optional.of(ValueFormat.TEXT));
     }
 
     /** Whether other types have the same declaration of properties. */

@@ -91,7 +91,7 @@ final class TableConversion {
                 properties.stream()
                         .filter(each ->
                                 each.canHaveBadCells() && !layout.table().choice().isDeclared())
-                        .map(BadCells::new)
+                        .map(each -> new BadCells(each, Proposal.isInferred(layout.type())))
                         .toList();
     }
 

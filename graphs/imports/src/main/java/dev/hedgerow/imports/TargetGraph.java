@@ -27,6 +27,13 @@ public interface TargetGraph {
         return Map.of();
     }
 
+    /**
+     * Whether the caller can pass options. Otherwise, text widens integers and booleans to strings.
+     */
+    default boolean takesOptions() {
+        return false;
+    }
+
     /** How earlier imports have read the table of a type. */
     default Readings readings(EntityType type) {
         return new Readings() {};

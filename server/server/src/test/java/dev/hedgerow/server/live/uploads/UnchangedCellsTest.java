@@ -134,6 +134,7 @@ final class UnchangedCellsTest {
         assertThat(graph.query(ALL)).isEqualTo("[[null],[5],[null]]");
         assertThat(graph.load(Map.of(), FILE, towns("NA|x|6?")).body())
                 .contains("--null '6?' --null x");
+        assertThat(graph.load(Map.of(), FILE, towns("0|007")).body()).contains("got '007'");
         assertNoChange(graph, towns("NA"));
     }
 
