@@ -75,7 +75,15 @@ public record Dataset(String name, List<Table> tables) {
 
         public Table withOptions(String others) {
             return new Table(
-                    isOfNodes, name, key, files, declaration, others, properties, references);
+                    isOfNodes,
+                    name,
+                    key,
+                    files,
+                    declaration,
+                    others,
+                    properties,
+                    references,
+                    readings);
         }
 
         public Table withFiles(List<String> others) {

@@ -10,6 +10,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Function;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
@@ -91,7 +92,15 @@ final class KeyChangeTest {
         graph.rows("MATCH (a:Town {id: 1}), (b:Town {id: 2}) SET a.size = 11 DELETE b");
         graph.rows("MATCH (:Shop {shop_id: 'S2'})-[v:Visit]->() SET v.times = 6");
 
-        ok(graph.load(key("towns.csv", "tag"), "towns.csv", TOWNS));
+        ok(
+                graph.load(
+                        key("towns.csv", "tag"),
+                        "towns.csv",
+                        TOWNS,
+                        "shops.csv",
+                        shops,
+                        "visits.csv",
+                        visits));
         // The publisher numbers its rows again.
         ok(
                 graph.load(
@@ -126,24 +135,26 @@ final class KeyChangeTest {
         String file = "visits.csv";
         String header = "shop_id,town_id,line,badge,times\n";
         String rows = "S1,1,1,x,5\nS1,1,%d,y,5\nS2,1,1,x,5\n".formatted(secondLine);
-        ImportedGraph graph =
-                create(
-                        kind,
-                        "towns.csv",
-                        TOWNS,
-                        "shops.csv",
-                        "shop_id\nS1\nS2\n",
-                        file,
-                        header + rows);
+        Function<String, String[]> files =
+                visits ->
+                        new String[] {
+                            "towns.csv",
+                            TOWNS,
+                            "shops.csv",
+                            "shop_id\nS1\nS2\n",
+                            file,
+                            header + visits
+                        };
+        ImportedGraph graph = create(kind, files.apply(rows));
         assertThat(keys(graph)).contains(guessed);
         graph.rows(
                 "MATCH (:Shop {shop_id: 'S1'})-[v {badge: 'y'}]->(), (:Shop {shop_id: 'S2'})-[w]->() SET v.times = 9 DELETE w");
 
-        ok(graph.load(key(file, "badge"), file, header + "S1,1,1,z,1\n" + rows));
+        ok(graph.load(key(file, "badge"), files.apply("S1,1,1,z,1\n" + rows)));
 
         String all = "MATCH ()-[v]->() RETURN v.badge, v.times, size(keys(v)) ORDER BY v.badge";
         assertThat(graph.query(all)).isEqualTo("[[x,5,3],[y,9,3],[z,1,3]]");
-        ok(graph.load(SYNC, file, header + "S2,1,1,x,5\nS1,1,3,y,5\nS1,1,1,x,6\n"));
+        ok(graph.load(SYNC, files.apply("S2,1,1,x,5\nS1,1,3,y,5\nS1,1,1,x,6\n")));
         assertThat(graph.query(all)).isEqualTo("[[x,6,3],[y,9,3]]");
         assertThat(keys(graph)).contains("[badge]");
     }
@@ -155,7 +166,7 @@ final class KeyChangeTest {
         ImportedGraph graph = create(kind, file, TOWNS.replace("b,", "a,"));
         String head = graph.head();
 
-        assertThat(graph.load(key(file, "code"), file, "id,code\n1,x\n").body())
+        assertThat(graph.load(key(file, "code"), file, "id,tag,size,code\n1,a,10,x\n").body())
                 .contains("no property for the column 'code'");
         assertThat(graph.load(key(file, "tag"), file, TOWNS.replace("b,", ",")).body())
                 .contains("empty cells");
