@@ -25,7 +25,9 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * Compares the columns of one file with the mapping of its table. A <i>column</i> is a name in the
@@ -51,6 +53,14 @@ final class ColumnCheck {
     private final Map<String, ReferenceColumn> references = new HashMap<>();
     private final Map<String, String> nameOf = new HashMap<>();
     private final List<String> dropped = new ArrayList<>();
+
+    /**
+     * The columns by which references find these rows. Without their values, they would find none.
+     */
+    private final Set<String> referenced = new HashSet<>();
+
+    /** The missing columns that this request has answered for. */
+    final Set<String> answered = new HashSet<>();
 
     /**
      * @param file with its dialect
@@ -87,6 +97,19 @@ final class ColumnCheck {
             ReferenceColumn.ofEnds(edge).forEach(each -> references.put(each.column(), each));
             identifying.addAll(references.keySet());
         }
+        schema.edges().stream()
+                .flatMap(edge ->
+                        Stream.concat(
+                                ReferenceColumn.ofReference(edge).stream(),
+                                ReferenceColumn.ofEnds(edge).stream()))
+                .filter(each -> each.target().name().equals(type.name()))
+                .forEach(each ->
+                        table.properties()
+                                .forEach((column, property) -> {
+                                    if (property.equals(each.property())) {
+                                        referenced.add(column);
+                                    }
+                                }));
         leftOut.addAll(TableOptions.of(table).orElseThrow().leftOut());
         leftOut.addAll(file.leftOut());
         known.addAll(new TreeSet<>(references.keySet()));
@@ -97,8 +120,18 @@ final class ColumnCheck {
         return Optional.ofNullable(table.properties().get(column)).flatMap(type::property);
     }
 
-    /** Applies the answers, and asks about the other missing columns. */
-    Header run(boolean syncs, TargetGraph graph) {
+    /** The columns that the file has, after {@link #run}. */
+    Set<String> present() {
+        return nameOf.keySet();
+    }
+
+    /**
+     * Applies the answers, and asks about the other missing columns.
+     *
+     * @param isFirst whether no other file of the table has had this header, and so the same
+     *     questions
+     */
+    Header run(boolean syncs, TargetGraph graph, Predicate<Set<String>> isFirst) {
         Set<String> header =
                 file.names(names ->
                         known.stream()
@@ -142,15 +175,26 @@ final class ColumnCheck {
         var renamed = new HashMap<String, String>();
         nameOf.forEach((column, name) -> renamed.put(name, column));
         renamed.entrySet().removeIf(each -> each.getKey().equals(each.getValue()));
-        if (!missing.isEmpty()) {
-            ask(missing, added, syncs, graph);
+        // A kept column can return under another name.
+        List<String> kept =
+                answers.stream()
+                        .filter(each ->
+                                each.kind() == Kind.KEPT && each.active() && !added.isEmpty())
+                        .map(StoredAnswer::column)
+                        .filter(column ->
+                                known.contains(column)
+                                        && !answered.contains(column)
+                                        && !leftOut.contains(column))
+                        .toList();
+        if (!(missing.isEmpty() && kept.isEmpty()) && isFirst.test(header)) {
+            ask(missing, kept, added, syncs, graph);
         }
         return new Header(renamed, dropped);
     }
 
     /** An old name that is back beside the new one becomes another column, such as people_2. */
     private void separate(String name, Set<String> header) {
-        if (nameOf.containsKey(name) && !nameOf.containsValue(name)) {
+        if (nameOf.containsKey(name) && !nameOf.containsValue(name) && !leftOut.contains(name)) {
             int number = 2;
             while (known.contains(name + "_" + number) || header.contains(name + "_" + number)) {
                 number++;
@@ -232,21 +276,32 @@ final class ColumnCheck {
      */
     private boolean applyAbsence(String column, boolean repeats) {
         Optional<StoredAnswer> stored = StoredAnswer.takeAbsence(answers, column);
-        Optional<StoredAnswer> answer =
+        Optional<StoredAnswer> given =
                 given(column)
-                        .filter(each -> !each.isRename() && !identifying.contains(column))
-                        .or(() -> stored.map(each -> each.with(each.active() || repeats)));
+                        .filter(each ->
+                                !each.isRename()
+                                        && !identifying.contains(column)
+                                        && (each.kind() == Kind.KEPT
+                                                || !referenced.contains(column)));
+        given.ifPresent(_ -> answered.add(column));
+        Optional<StoredAnswer> answer =
+                given.or(() -> stored.map(each -> each.with(each.active() || repeats)));
         answer.ifPresent(answers::add);
         answer.filter(each -> each.active() && each.kind() == Kind.DROPPED)
                 .ifPresent(_ -> dropped.add(column));
         return answer.filter(StoredAnswer::active).isPresent();
     }
 
-    private void ask(List<String> missing, List<String> added, boolean syncs, TargetGraph graph) {
+    private void ask(
+            List<String> missing,
+            List<String> kept,
+            List<String> added,
+            boolean syncs,
+            TargetGraph graph) {
         // The values of the other columns are compared by key.
         boolean lacksKey = missing.stream().anyMatch(identifying::contains);
         List<String> asked =
-                missing.stream()
+                Stream.concat(missing.stream(), kept.stream())
                         .filter(column -> !lacksKey || identifying.contains(column))
                         .toList();
         var comparison = new ValueComparison(file);
@@ -265,7 +320,8 @@ final class ColumnCheck {
                             .collect(
                                     Collectors.toMap(
                                             name -> name, name -> comparison.share(source, name)));
-            if (!isPartial || Collections.max(shares.values()) >= ValueComparison.LIKELY) {
+            if (!(isPartial || kept.contains(column))
+                    || Collections.max(shares.values()) >= ValueComparison.LIKELY) {
                 ask(
                         column,
                         added.stream()
@@ -299,12 +355,14 @@ final class ColumnCheck {
         String last = namesOf(column).getFirst();
         String subject = file.name() + "." + last;
         var offered = new ArrayList<ImportAnswer>();
-        if (!identifying.contains(column)) {
+        if (!identifying.contains(column) && !referenced.contains(column)) {
             offered.add(
                     ImportQuestions.answer(
                             subject,
                             "dropped",
                             "Dropped: clear its imported values, and keep manual edits"));
+        }
+        if (!identifying.contains(column)) {
             offered.add(
                     ImportQuestions.answer(subject, "kept", "Kept: leave its values as they are"));
         }

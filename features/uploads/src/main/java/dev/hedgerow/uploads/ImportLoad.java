@@ -263,7 +263,15 @@ record ImportLoad(
                                 request.take(),
                                 request.resolutions())
                         .toString();
-        var waiting = WaitingImports.of(core, reviews, principal, graph, proposal.files(), input);
+        var waiting =
+                WaitingImports.of(
+                        core,
+                        reviews,
+                        principal,
+                        graph,
+                        proposal.files(),
+                        !request.resolutions().orElse(List.of()).isEmpty(),
+                        input);
         LoadedImport loaded =
                 waiting.identical()
                         .map(same ->

@@ -65,6 +65,15 @@ final class ReleaseCheck {
     /** By table, its dropped columns. */
     private final Map<String, Set<String>> droppedColumns = new HashMap<>();
 
+    /** By table, the columns that any of its files has. */
+    private final Map<String, Set<String>> presentColumns = new HashMap<>();
+
+    /** Each table and property for whose missing column this request has an answer. */
+    private final Set<List<String>> answered = new HashSet<>();
+
+    /** Each table and header that was compared with the baseline. */
+    private final Set<List<Object>> compared = new HashSet<>();
+
     ReleaseCheck(ImportChoices choices, Dataset dataset, TargetGraph graph) {
         questions = new ImportQuestions(choices);
         this.dataset = dataset;
@@ -81,7 +90,14 @@ final class ReleaseCheck {
 
     /** In a fixed order, so that an equal release leaves the mapping as it is. */
     List<StoredAnswer> answers(String table) {
+        Set<String> present = presentColumns.getOrDefault(table, Set.of());
+        // While one file has a column, the answer for another must not clear it in a partial
+        // update.
         return answers.getOrDefault(table, List.of()).stream()
+                .map(each ->
+                        !each.isRename() && present.contains(each.column())
+                                ? each.with(false)
+                                : each)
                 .sorted(Comparator.comparing(StoredAnswer::toString))
                 .toList();
     }
@@ -398,14 +414,18 @@ final class ReleaseCheck {
         if (similarity(table.files(), file.name()) == 0 && file.choice().type().isEmpty()) {
             read = read.with(read.choice().withType(type.name()), read.dialect());
         }
-        Header header =
+        var check =
                 new ColumnCheck(
-                                read,
-                                table,
-                                schema,
-                                questions,
-                                Objects.requireNonNull(answers.get(table.name())))
-                        .run(syncs, graph);
+                        read,
+                        table,
+                        schema,
+                        questions,
+                        Objects.requireNonNull(answers.get(table.name())));
+        Header header =
+                check.run(syncs, graph, names -> compared.add(List.of(table.name(), names)));
+        presentColumns.computeIfAbsent(table.name(), _ -> new HashSet<>()).addAll(check.present());
+        check.answered.forEach(column ->
+                answered.add(List.of(table.name(), table.properties().getOrDefault(column, ""))));
         droppedColumns.computeIfAbsent(table.name(), _ -> new HashSet<>()).addAll(header.empty());
         return options.applyTo(header.on(read), table, schema, type, statesNulls, isIncluded);
     }
@@ -416,21 +436,10 @@ final class ReleaseCheck {
 
     /**
      * The schema in which the properties of missing columns are optional, as new rows lack them.
+     * Only a given answer does that: a stored one must not undo a later declaration.
      */
     Schema relaxed(Schema schema) {
-        var absent = new HashSet<List<String>>();
-        tables.values()
-                .forEach(table ->
-                        answers(table.name()).stream()
-                                .filter(each -> !each.isRename() && each.active())
-                                .forEach(each ->
-                                        absent.add(
-                                                List.of(
-                                                        table.name(),
-                                                        table.properties()
-                                                                .getOrDefault(
-                                                                        each.column(), "")))));
-        return absent.isEmpty()
+        return answered.isEmpty()
                 ? schema
                 : SchemaEdit.of(
                         schema,
@@ -439,7 +448,7 @@ final class ReleaseCheck {
                                         .map(each ->
                                                 each.isRequired()
                                                                 && !type.key().contains(each)
-                                                                && absent.contains(
+                                                                && answered.contains(
                                                                         List.of(
                                                                                 Dataset.nameOf(
                                                                                         type),

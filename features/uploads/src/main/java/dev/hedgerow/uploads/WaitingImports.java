@@ -21,6 +21,8 @@ import java.util.TreeSet;
  * duplicate nor outdated reviews, nor their branches.
  *
  * @param series stands for the actor, dataset and tables of a sync; empty for another import
+ * @param hasChoices whether a person has resolved conflicts or changed a key, so that no sync may
+ *     supersede it
  * @param input stands for the files and options
  * @param begun when this import began. It supersedes no later one
  */
@@ -30,6 +32,7 @@ record WaitingImports(
         Principal principal,
         Graph graph,
         String series,
+        boolean hasChoices,
         String input,
         CommitTimestamp begun) {
     /** A review that waits, with its branch. */
@@ -41,7 +44,15 @@ record WaitingImports(
             Principal principal,
             Graph graph,
             ImportRequest.Files files,
+            boolean hasResolutions,
             String input) {
+        boolean changesKey =
+                files.before().tables().stream()
+                        .anyMatch(old ->
+                                files.tables().containsKey(old.name())
+                                        && !files.tables().get(old.name()).key().equals(old.key()));
+        // The review of a new key conflicts with later edits of its target, so it is made again.
+        Object target = changesKey ? graph.head(Branch.MAIN) : "";
         String series =
                 files.syncs()
                         ? digest(
@@ -57,7 +68,8 @@ record WaitingImports(
                     principal,
                     graph,
                     series,
-                    digest(List.of(input, files.syncs(), files.after())),
+                    hasResolutions || changesKey,
+                    digest(List.of(input, files.syncs(), files.after(), target)),
                     now.stamp());
         }
     }
@@ -102,7 +114,10 @@ record WaitingImports(
                                                     tx,
                                                     graph.id(),
                                                     branch,
-                                                    new ImportBranch(commit, series, input)));
+                                                    new ImportBranch(
+                                                            commit,
+                                                            hasChoices ? "" : series,
+                                                            input)));
                             return branch;
                         });
     }

@@ -46,6 +46,8 @@ final class EntityMatcher implements AutoCloseable {
         IMPORTED,
         FOREIGN,
         DELETED,
+        /** Deleted, and an earlier release has removed it. */
+        ABSENT,
         REKEYED
     }
 
@@ -73,8 +75,13 @@ final class EntityMatcher implements AutoCloseable {
                             imported == null
                                     ? List.of()
                                     : keys.apply(key, OpenRow.of(type.decode(imported.values())));
-                    known.forEach(
-                            each -> add(each, stored == null ? Rank.DELETED : Rank.IMPORTED, key));
+                    Rank rank =
+                            stored != null
+                                    ? Rank.IMPORTED
+                                    : Objects.requireNonNull(imported).decisions().isAbsent()
+                                            ? Rank.ABSENT
+                                            : Rank.DELETED;
+                    known.forEach(each -> add(each, rank, key));
                     if (stored != null
                             && (imported == null
                                     || !RowParts.areEqual(type, stored, imported.values()))) {
@@ -131,20 +138,20 @@ final class EntityMatcher implements AutoCloseable {
                                 .filter(each -> each.rank() == rank)
                                 .map(Candidate::ref)
                                 .toList();
-        List<Ref> deleted = of.apply(Rank.DELETED);
+        List<Ref> deleted =
+                Stream.of(Rank.DELETED, Rank.ABSENT).map(of).flatMap(List::stream).toList();
         List<Ref> foreign = of.apply(Rank.FOREIGN);
         for (int i = 0;
                 i < Math.min(deleted.size(), foreign.size()) && (!isUnique || all.size() == 2);
                 i++) {
             moves.accept(deleted.get(i), foreign.get(i));
         }
+        Rank best = Collections.min(all, Comparator.comparing(Candidate::rank)).rank();
+        // After a change of the key, deleted entities can share one. Nobody could tell them apart.
         Stream<Ref> found =
                 isUnique
-                        ? of
-                                .apply(
-                                        Collections.min(all, Comparator.comparing(Candidate::rank))
-                                                .rank())
-                                .stream()
+                        ? of.apply(best).stream()
+                                .limit(best == Rank.DELETED || best == Rank.ABSENT ? 1 : all.size())
                         : Stream.concat(
                                 Stream.concat(of.apply(Rank.IMPORTED).stream(), foreign.stream()),
                                 deleted.stream().skip(foreign.size()));

@@ -79,7 +79,7 @@ final class ImportMerge implements AutoCloseable {
     private final int progressRows;
     private final Map<Integer, LoadedType> types = new LinkedHashMap<>();
     private final Map<Integer, String> typedTables = new HashMap<>();
-    private final Map<Integer, ConvertedKeys> convertedKeys = new HashMap<>();
+    private final IdentityChecks identities;
     private final MemoryReservation memory = new MemoryReservation();
 
     private final Counts.Tally withdrawn = new Counts.Tally();
@@ -110,6 +110,7 @@ final class ImportMerge implements AutoCloseable {
         rows = datasets.rows;
         baseline = datasets.baseline(request.files().after().name());
         writes = new ImportWrites(request, datasets, files.violations(), locations, out);
+        identities = new IdentityChecks(request, datasets, this::refuse);
         hasReferences =
                 request.files().tables().values().stream()
                         .anyMatch(table -> table.kind().isReference());
@@ -117,8 +118,6 @@ final class ImportMerge implements AutoCloseable {
             if (!Schema.isSystem(type.type().name())) {
                 types.put(type.type().number(), type);
                 typedTables.put(type.type().number(), Dataset.nameOf(type.type()));
-                ConvertedKeys.of(datasets.context.history(), type.type())
-                        .ifPresent(keys -> convertedKeys.put(type.type().number(), keys));
             }
         }
         LoadRequest.Limits limits = datasets.context.loads();
@@ -204,6 +203,10 @@ final class ImportMerge implements AutoCloseable {
             row.isOrphan = deleted.has(key);
             if (row.isOrphan) {
                 deleted.skip();
+            }
+            ImportRequest.Table table = row.isInFiles() || row.imported == null ? null : table(row);
+            if (table != null) {
+                identities.checkMissing(row, tableName(row), table);
             }
             merge.accept(row);
         }
@@ -298,16 +301,8 @@ final class ImportMerge implements AutoCloseable {
     }
 
     private @Nullable Map<Integer, Object> merged(MergedRow row, Map<Integer, Object> theirs) {
-        ConvertedKeys keys = convertedKeys.get(row.type.type().number());
-        if (keys != null && row.imported == null && !row.isInGraph() && !request.overwrites()) {
-            keys.of(row.ref(), theirs)
-                    .filter(baseline::mayHave)
-                    .ifPresent(ref ->
-                            refuse(
-                                    row,
-                                    "has the key from before a @convert, which made it "
-                                            + rows.key(ref),
-                                    "convert the keys of the files in the same way"));
+        if (row.imported == null && !row.isInGraph()) {
+            identities.checkNew(row, theirs);
         }
         if (theirs.equals(row.base())) {
             return !request.overwrites()
@@ -315,7 +310,10 @@ final class ImportMerge implements AutoCloseable {
                     : row.isInGraph() ? row.onto(row.ours()) : theirs;
         }
         Map<Integer, Object> base = row.widened(row.base(), theirs);
-        boolean isReplaced = base != null && !theirs.equals(base) && !checkSameEntity(row);
+        boolean isReplaced =
+                base != null
+                        && row.differsBeyondDropped(base, theirs, table(row))
+                        && !identities.checkSameEntity(row, table(row));
         if (request.overwrites()) {
             return isReplaced || !row.isInGraph() ? theirs : row.onto(row.ours());
         }
@@ -324,24 +322,6 @@ final class ImportMerge implements AutoCloseable {
                 row.widened(row.decidedBase(theirs, writes.keptParts(row, table(row))), theirs),
                 row.widened(row.ours(), theirs),
                 theirs);
-    }
-
-    /** Whether a changed row of the files is the known entity. Otherwise, it may be rejected. */
-    private boolean checkSameEntity(MergedRow row) {
-        ImportRequest.Table table = table(row);
-        Identity identity = table == null ? Identity.RELIABLE : table.identity();
-        if (identity == Identity.POSITION && !(request.files().syncs() && request.overwrites())) {
-            refuse(
-                    row,
-                    "is identified only by its row number, and an earlier file of the same name had a different row there",
-                    "name the columns that identify the rows with --key, which keeps manual edits. To add the rows, give the file a new name. To replace the whole table, import ALL its files with --sync --overwrite");
-        } else if (identity == Identity.ENDS) {
-            refuse(
-                    row,
-                    "would overwrite a relationship imported from another file, because only its endpoints identify it",
-                    "if it is the same relationship, name its endpoints with --key, or use --sync. Otherwise, pass a --key that tells them apart");
-        }
-        return identity != Identity.POSITION;
     }
 
     /**
@@ -447,7 +427,7 @@ final class ImportMerge implements AutoCloseable {
      */
     private void removeRelationship(MergedRow row, boolean isReplaced) {
         if (isReplaced) {
-            var _ = checkSameEntity(row);
+            var _ = identities.checkSameEntity(row, table(row));
         }
         // A node that outlives its row keeps its relationships, like its other values. Their
         // baselines stay for its return, as do those of the references of any remembered node.
@@ -487,7 +467,7 @@ final class ImportMerge implements AutoCloseable {
             }
             return;
         }
-        var _ = checkSameEntity(from);
+        var _ = identities.checkSameEntity(from, table(from));
         boolean stays =
                 Objects.equals(
                         from.ours(),

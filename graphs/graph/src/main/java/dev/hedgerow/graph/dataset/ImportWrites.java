@@ -86,12 +86,7 @@ final class ImportWrites {
                 .flatMap(other -> other.find(row.ref()).stream())
                 .filter(each -> !each.decisions().isAbsent())
                 .forEach(each -> kept.addAll(row.parts(type.decode(each.values())).keySet()));
-        kept.removeIf(part ->
-                !table.droppedProperties()
-                        .contains(
-                                part instanceof Integer number
-                                        ? type.type().shape().property(number).name()
-                                        : part.toString()));
+        kept.removeIf(part -> !row.isDropped(part, table));
         return kept;
     }
 

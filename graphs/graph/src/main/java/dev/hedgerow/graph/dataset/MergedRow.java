@@ -295,6 +295,25 @@ final class MergedRow {
         return decisions;
     }
 
+    /** Whether two versions differ in more than the columns that the files have dropped. */
+    boolean differsBeyondDropped(
+            Map<Integer, Object> one,
+            Map<Integer, Object> other,
+            ImportRequest.@Nullable Table table) {
+        return (table == null || table.droppedProperties().isEmpty())
+                ? !one.equals(other)
+                : !RowParts.differing(parts(one), parts(other)).stream()
+                        .allMatch(part -> isDropped(part, table));
+    }
+
+    boolean isDropped(Object part, ImportRequest.Table table) {
+        return table.droppedProperties()
+                .contains(
+                        part instanceof Integer number
+                                ? type.type().shape().property(number).name()
+                                : part.toString());
+    }
+
     /** Whether a result undoes something that users have done to the row. */
     boolean losesEditTo(@Nullable Map<Integer, Object> result) {
         return !Objects.equals(base(), ours())

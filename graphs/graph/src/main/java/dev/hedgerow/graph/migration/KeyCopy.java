@@ -1,5 +1,6 @@
 package dev.hedgerow.graph.migration;
 
+import dev.hedgerow.disk.KeyedBytes;
 import dev.hedgerow.files.RowOperation;
 import dev.hedgerow.graph.Counts;
 import dev.hedgerow.graph.Dataset;
@@ -12,7 +13,6 @@ import dev.hedgerow.graph.conversion.RowConverter;
 import dev.hedgerow.graph.load.BulkLoadSink;
 import dev.hedgerow.graph.load.LoadWriter;
 import dev.hedgerow.graph.load.LoadedRow;
-import dev.hedgerow.graph.load.PeekingCursor;
 import dev.hedgerow.graph.load.SourceLocations;
 import dev.hedgerow.graph.storage.BranchOverlay;
 import dev.hedgerow.graph.storage.GraphContext;
@@ -35,6 +35,7 @@ import dev.hedgerow.store.ExternalSorter;
 import dev.hedgerow.store.Key;
 import dev.hedgerow.store.Reader.Entry;
 import dev.hedgerow.store.Tuple;
+import java.util.Arrays;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -183,10 +184,15 @@ public final class KeyCopy {
                             });
                 }
             }
-            // A deleted row can have the new key of another one.
-            var distinct = new PeekingCursor(hidden.sorted());
-            for (var row = distinct.peek(); row != null; distinct.skip(), row = distinct.peek()) {
-                sorter.add(row.key(), row.value());
+            // A deleted row can have the new key of another one. The best comes first.
+            var sorted = hidden.sorted();
+            for (byte[] last = {}; sorted.hasNext(); ) {
+                KeyedBytes row = sorted.next();
+                byte[] key = Tuple.decode(row.key()).bytes(0);
+                if (!Arrays.equals(last, key)) {
+                    sorter.add(key, row.value());
+                }
+                last = key;
             }
         }
     }
@@ -234,8 +240,9 @@ public final class KeyCopy {
         cells.values().removeIf(RowConverter.Failed.class::isInstance);
         byte[] values =
                 target.encode(hidden, row.with(key, copy.after().encode(cells)).stored(target));
+        long rank = (storedRow(old).isPresent() ? 0L : 2L) + (row.decisions().isAbsent() ? 1 : 0);
         out.add(
-                LoadedRow.key(hidden),
+                Tuple.of(LoadedRow.key(hidden), rank).encode(),
                 LoadedRow.value(
                         RowOperation.UPSERT, LoadedRow.mergeLocation(), false, true, values));
     }

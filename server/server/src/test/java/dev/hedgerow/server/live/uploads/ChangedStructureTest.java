@@ -362,4 +362,138 @@ final class ChangedStructureTest {
                 FIRST.replace("people", "population"));
         assertThat(graph.query("MATCH (t:Town) RETURN DISTINCT size(keys(t))")).isEqualTo("[[2]]");
     }
+
+    private static Map<String, Object> answering(String subject, String answer) {
+        return Map.of("sync", true, "answers", Map.of(subject, answer));
+    }
+
+    @ParameterizedTest
+    @EnumSource(names = {"TYPED", "OPEN"})
+    void formerKeyCannotBeDroppedWhileReferencesUseIt(Kind kind) {
+        String towns = "id,name,region_code 1,Bon,N 2,Kiel,S";
+        ImportedGraph graph = create(kind, TOWNS, towns, "regions.csv", REGIONS);
+        ok(
+                graph.load(
+                        Map.of("files", Map.of("regions.csv", Map.of("key", List.of("name")))),
+                        files("regions.csv", REGIONS)));
+        String[] release = files(TOWNS, towns, "regions.csv", "name North South West");
+
+        assertThat(graph.load(answering("regions.csv.code", "dropped"), release).body())
+                .contains("code=kept")
+                .doesNotContain("code=dropped");
+
+        ok(graph.load(answering("regions.csv.code", "kept"), release));
+        ok(graph.load(SYNC, release));
+        assertThat(graph.query(REGION)).isEqualTo("[[1,N],[2,S]]");
+    }
+
+    @ParameterizedTest
+    @EnumSource(names = {"TYPED", "OPEN"})
+    void columnThatOneFileDropsStaysInAPartialUpdateOfAnother(Kind kind) {
+        ImportedGraph graph =
+                create(
+                        kind,
+                        "towns-1.csv",
+                        "id,name,people 1,Bon,330",
+                        "towns-2.csv",
+                        "id,name,people 2,Kiel,24");
+        ok(
+                graph.load(
+                        answering("towns-2.csv.people", "dropped"),
+                        files(
+                                "towns-1.csv",
+                                "id,name,people 1,Bon,330",
+                                "towns-2.csv",
+                                "id,name 2,Kiel")));
+
+        ok(graph.load(Map.of(), files("towns-1.csv", "id,name 1,Bonn")));
+
+        assertThat(graph.query(PEOPLE)).isEqualTo("[[330],[null]]");
+    }
+
+    @ParameterizedTest
+    @EnumSource(names = {"TYPED", "OPEN"})
+    void keptColumnCanReturnUnderAnotherName(Kind kind) {
+        ImportedGraph graph = corrected(kind);
+        ok(
+                graph.load(
+                        answering("towns.csv.people", "kept"),
+                        files(TOWNS, "id,name 1,Bon 2,Kiel 3,Ulm 4,Hof")));
+        String[] release =
+                files(TOWNS, FIRST.replace("people", "population").replace("330", "336"));
+
+        assertThat(graph.load(SYNC, release).body()).contains("people=renamed:population");
+
+        ok(graph.load(answering("towns.csv.people", "renamed:population"), release));
+        assertThat(graph.query(PEOPLE)).isEqualTo("[[336],[247],[128]]");
+    }
+
+    @Test
+    void storedAnswerDoesNotRelaxALaterDeclaration() {
+        ImportedGraph graph = create(Kind.TYPED, TOWNS, FIRST);
+        String[] release = files(TOWNS, "id,name 1,Bon 2,Kiel 3,Ulm 4,Hof");
+        ok(graph.load(answering("towns.csv.people", "kept"), release));
+        String required =
+                server.get(graph.path("/schema"))
+                        .text("text")
+                        .replace("people: I64?", "people: I64");
+        server.ended(
+                graph.post("/schema/apply", Map.of("schema", required))
+                        .at("/operation/id")
+                        .asString());
+
+        ok(graph.load(SYNC, release));
+
+        assertThat(server.get(graph.path("/schema")).text("text")).isEqualTo(required);
+    }
+
+    @ParameterizedTest
+    @EnumSource(names = {"TYPED", "OPEN"})
+    void numberedRowsCanDropAColumn(Kind kind) {
+        ImportedGraph graph = create(kind, "readings.csv", "size,tag 1,a 1,a 2,b");
+
+        ok(
+                graph.load(
+                        answering("readings.csv.tag", "dropped"),
+                        files("readings.csv", "size 1 1 2")));
+
+        assertThat(graph.query("MATCH (r:Reading) RETURN count(r), count(r.tag)"))
+                .isEqualTo("[[3,0]]");
+    }
+
+    @ParameterizedTest
+    @EnumSource(names = {"TYPED", "OPEN"})
+    void omittedColumnStaysOmittedUnderBothNames(Kind kind) {
+        ImportedGraph graph = create(kind, TOWNS, "id,name 1,Bon");
+        var omitted = Map.of(TOWNS, Map.of("columns", Map.of("pin", Map.of("leftOut", true))));
+        ok(graph.load(Map.of("files", omitted), files(TOWNS, "id,name,pin 1,Bon,secret")));
+        sync(graph, TOWNS, "id,name,PIN 1,Bon,secret");
+
+        sync(graph, TOWNS, "id,name,PIN,pin 1,Bon,secret,secret");
+
+        assertThat(graph.query("MATCH (t:Town) RETURN properties(t)")).doesNotContain("secret");
+    }
+
+    @Test
+    void filesWithOneHeaderGetOneQuestion() {
+        ImportedGraph graph =
+                create(
+                        Kind.TYPED,
+                        "towns-1.csv",
+                        "id,people 1,330",
+                        "towns-2.csv",
+                        "id,people 2,24");
+
+        assertThat(
+                        graph.load(
+                                        SYNC,
+                                        files(
+                                                "towns-1.csv",
+                                                "id,size 1,330",
+                                                "towns-2.csv",
+                                                "id,size 2,24"))
+                                .json()
+                                .get("questions"))
+                .hasSize(1);
+    }
 }

@@ -197,4 +197,37 @@ final class KeyChangeTest {
         ok(graph.load(SYNC, "towns.csv", "id,tag,size\n5,a,10\n"));
         assertThat(graph.query("MATCH (t:Town) RETURN t.id, t.size")).isEqualTo("[[5,11]]");
     }
+
+    @ParameterizedTest
+    @EnumSource(names = {"TYPED", "OPEN"})
+    void liveRowKeepsItsBaselineBesideADeletedOneWithItsNewKey(Kind kind) {
+        String file = "towns.csv";
+        String size = "MATCH (t:Town {tag: 'a'}) RETURN t.size";
+        ImportedGraph graph = create(kind, file, TOWNS);
+        graph.rows("MATCH (t:Town {id: 1}) DELETE t");
+        String renumbered = TOWNS.replace("1,a,10", "7,a,15");
+        ok(graph.load(SYNC, file, renumbered));
+        ok(graph.load(key(file, "tag"), file, renumbered));
+
+        ok(graph.load(SYNC, file, renumbered.replace("15", "10")));
+        assertThat(graph.query(size)).isEqualTo("[[10]]");
+
+        graph.rows("MATCH (t:Town {tag: 'a'}) DELETE t");
+        ok(graph.load(SYNC, file, renumbered.replace("15", "10")));
+        assertThat(graph.query(size)).isEqualTo("[]");
+    }
+
+    @Test
+    void correctedValueOfTheNewKeyDuplicatesNoRow() {
+        String file = "towns.csv";
+        ImportedGraph graph = create(Kind.TYPED, file, TOWNS);
+        graph.rows("MATCH (t:Town {id: 2}) SET t.tag = 'x'");
+
+        assertThat(graph.load(key(file, "tag"), file, TOWNS).body())
+                .contains("corrected value in its new key");
+
+        ok(graph.load(key(file, "tag"), file, TOWNS.replace("2,b", "2,x")));
+        assertThat(graph.query("MATCH (t:Town) RETURN t.tag ORDER BY t.id"))
+                .isEqualTo("[[a],[x],[c]]");
+    }
 }

@@ -177,4 +177,18 @@ final class WeeklyImportTest {
 
         assertThat(waiting(graph)).containsExactly("1", "2", "3", "4", "5", "6", "7");
     }
+
+    @Test
+    void syncSupersedesNoReviewOfANewKey() {
+        ImportedGraph graph = create(Kind.TYPED);
+        Map<String, Object> key =
+                Map.of("sync", true, "files", Map.of(FILE, Map.of("key", List.of("name"))));
+        release(graph, key, FILE, people(30));
+        graph.rows("MATCH (p:Person {id: 2}) SET p.age = 41");
+
+        assertThat(sync(graph, 30)).isEmpty();
+        assertThat(waiting(graph)).containsExactly("1");
+        graph.post("/reviews/%s/merge".formatted(release(graph, key, FILE, people(30))), Map.of());
+        assertThat(graph.query("MATCH (p:Person {name: 'Bob'}) RETURN p.age")).isEqualTo("[[41]]");
+    }
 }
