@@ -252,7 +252,7 @@ final class ColumnCheck {
     }
 
     private static String letters(String name) {
-        return name.replaceAll("[\\s_-]", "").toLowerCase(Locale.ROOT);
+        return name.replaceAll("[\\s_\\uFEFF-]", "").toLowerCase(Locale.ROOT);
     }
 
     private Optional<StoredAnswer> given(String column) {

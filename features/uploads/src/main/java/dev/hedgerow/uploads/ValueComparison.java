@@ -28,6 +28,9 @@ final class ValueComparison {
     private static final int PAIRS_MAX = 1_000;
     private static final Pattern NUMBER = Pattern.compile("-?\\d{1,15}\\.\\d{1,30}");
 
+    /** Booleans and UUIDs. The case of other text tells similar columns apart. */
+    private static final Pattern CASELESS = Pattern.compile("(?i)true|false|[0-9a-f-]{36}");
+
     /**
      * A property of a node type.
      *
@@ -104,9 +107,9 @@ final class ValueComparison {
 
     /** One spelling for a cell and the value that it has become, such as 1.50 and 1.5. */
     private static String text(@Nullable Object value) {
-        String text = String.valueOf(value).strip().toLowerCase(Locale.ROOT);
+        String text = String.valueOf(value).strip();
         return NUMBER.matcher(text).matches()
                 ? new BigDecimal(text).stripTrailingZeros().toPlainString()
-                : text;
+                : CASELESS.matcher(text).matches() ? text.toLowerCase(Locale.ROOT) : text;
     }
 }

@@ -135,6 +135,24 @@ final class ChangedStructureTest {
         }
     }
 
+    @Test
+    void renameThatKeepsTheCaseOfTheValuesComesFirst() {
+        ImportedGraph graph = create(Kind.TYPED, TOWNS, "id,name,big 1,Bon,TRUE 2,Kiel,FALSE");
+        answer(
+                graph,
+                SYNC,
+                List.of("towns.csv.name=renamed:title*", "towns.csv.big=renamed:large*"),
+                TOWNS,
+                "id,sign,title,large 1,BON,Bon,TRUE 2,KIEL,Kiel,FALSE");
+    }
+
+    @Test
+    void byteOrderMarkInsideTheHeaderNeedsNoAnswer() {
+        ImportedGraph graph = corrected(Kind.TYPED);
+        sync(graph, TOWNS, FIRST.replace("people", "\uFEFFpeople").replace("330", "336"));
+        assertThat(graph.query(PEOPLE)).isEqualTo("[[336],[247],[128]]");
+    }
+
     @ParameterizedTest
     @EnumSource
     void droppedColumnClearsOnlyItsUneditedValuesAndCanReturn(Kind kind) {
