@@ -66,7 +66,7 @@ final class KeyChange {
                                                 .formatted(name)));
         if (layout.table().hasNulls(found.getValue())) {
             throw invalid(
-                    "the column '%s' has empty cells. Choose columns that every row has"
+                    "the column '%s' has empty cells. Choose columns that every row has, or remove these rows from the file for this import"
                             .formatted(name));
         }
         return found.getKey();

@@ -169,10 +169,30 @@ final class KeyChangeTest {
         assertThat(graph.load(key(file, "code"), file, "id,tag,size,code\n1,a,10,x\n").body())
                 .contains("no property for the column 'code'");
         assertThat(graph.load(key(file, "tag"), file, TOWNS.replace("b,", ",")).body())
-                .contains("empty cells");
+                .contains("empty cells", "remove these rows from the file");
         assertThat(graph.load(key(file, "tag"), file, TOWNS).body())
                 .contains(kind.isOpen() ? "several nodes match" : "Town[1]");
         assertThat(graph.head()).isEqualTo(head);
+    }
+
+    /**
+     * The publisher has renumbered two edited rows, so the baseline has each of their tags twice.
+     */
+    @ParameterizedTest
+    @CsvSource({"TYPED, 0", "TYPED, 7", "TYPED_LARGE, 7", "OPEN, 0", "OPEN, 7", "OPEN_LARGE, 7"})
+    void deletedRowsDoNotCompeteForTheNewKey(Kind kind, int id) {
+        String file = "towns.csv";
+        ImportedGraph graph = create(kind, file, TOWNS);
+        graph.rows("MATCH (a:Town {id: 1}), (b:Town {id: 2}) SET a.size = 9 DELETE b");
+        String renumbered = "id,tag,size\n%d,a,11\n%d,b,21\n3,c,30\n".formatted(id, 2 * id - 1);
+        ok(graph.load(Map.of("sync", true, "take", "ours"), file, renumbered));
+        graph.rows("MATCH (t:Town) WHERE t.id = 1 OR t.tag = 'b' DELETE t");
+        graph.rows("MATCH (t:Town {tag: 'a'}) SET t.size = 10");
+
+        ok(graph.load(key(file, "tag"), file, renumbered));
+
+        assertThat(graph.query("MATCH (t:Town) RETURN t.tag, t.size ORDER BY t.tag"))
+                .isEqualTo("[[a,10],[c,30]]");
     }
 
     @Test
