@@ -131,19 +131,7 @@ final class LeaveOuts {
         Graph graph =
                 core.authorizer().graph(principal, Privilege.APPROVE, ReviewAudit.LEAVE_OUT, name);
         StoredReview review = reviews.find(graph, id);
-        var _ =
-                core.authorizer()
-                        .branch(
-                                principal,
-                                Privilege.APPROVE,
-                                ReviewAudit.LEAVE_OUT,
-                                name,
-                                review.into());
-        core.authorizer().checkStorage(principal);
-        validate(request);
-        if (request.erase().orElse(false)) {
-            var _ = core.authorizer().checkAllBranches(principal, "erase a fact", graph.entry());
-        }
+        authorize(principal, name, graph, review, request);
         CommitTimestamp head = Parameters.commit(request.ifFrom());
 
         // the key only binds the request, whose repetition finds its note
@@ -212,6 +200,23 @@ final class LeaveOuts {
                 .changesAt(principal, graph, reviews.find(graph, id).merge(decisions), into)
                 .map(changes ->
                         ReviewViews.version(ReviewStore.digest(decisions, changes), from, into));
+    }
+
+    private void authorize(
+            Principal principal, String name, Graph graph, StoredReview review, LeaveOut request) {
+        var _ =
+                core.authorizer()
+                        .branch(
+                                principal,
+                                Privilege.APPROVE,
+                                ReviewAudit.LEAVE_OUT,
+                                name,
+                                review.into());
+        core.authorizer().checkStorage(principal);
+        validate(request);
+        if (request.erase().orElse(false)) {
+            var _ = core.authorizer().checkAllBranches(principal, "erase a fact", graph.entry());
+        }
     }
 
     /** The state to which rows return. */

@@ -175,21 +175,23 @@ final class ColumnCheck {
         var renamed = new HashMap<String, String>();
         nameOf.forEach((column, name) -> renamed.put(name, column));
         renamed.entrySet().removeIf(each -> each.getKey().equals(each.getValue()));
-        // A kept column can return under another name.
-        List<String> kept =
-                answers.stream()
-                        .filter(each ->
-                                each.kind() == Kind.KEPT && each.active() && !added.isEmpty())
-                        .map(StoredAnswer::column)
-                        .filter(column ->
-                                known.contains(column)
-                                        && !answered.contains(column)
-                                        && !leftOut.contains(column))
-                        .toList();
+        List<String> kept = added.isEmpty() ? List.of() : kept();
         if (!(missing.isEmpty() && kept.isEmpty()) && isFirst.test(header)) {
             ask(missing, kept, added, syncs, graph);
         }
         return new Header(renamed, dropped);
+    }
+
+    /** The columns that earlier answers have kept. They can return under another name. */
+    private List<String> kept() {
+        return answers.stream()
+                .filter(each -> each.kind() == Kind.KEPT && each.active())
+                .map(StoredAnswer::column)
+                .filter(column ->
+                        known.contains(column)
+                                && !answered.contains(column)
+                                && !leftOut.contains(column))
+                .toList();
     }
 
     /** An old name that is back beside the new one becomes another column, such as people_2. */

@@ -176,8 +176,8 @@ final class DatasetMapper implements TargetGraph {
     }
 
     @Override
-    public TableReadings readings(EntityType type) {
-        return new TableReadings(table(type instanceof NodeType, Dataset.nameOf(type)), choices);
+    public StoredParseRules parseRules(EntityType type) {
+        return new StoredParseRules(table(type instanceof NodeType, Dataset.nameOf(type)), choices);
     }
 
     @Override
@@ -453,7 +453,7 @@ final class DatasetMapper implements TargetGraph {
                         options.map(TableOptions::json).orElse(""),
                         properties,
                         references(table, old, proposal.schema()),
-                        readings(type).next(proposal, type)));
+                        parseRules(type).next(proposal, type)));
         for (InputFile file : files) {
             if (old.files().isEmpty() && !table.declared() && file.choice().type().isEmpty()) {
                 tableOf(file.name())
@@ -626,7 +626,7 @@ final class DatasetMapper implements TargetGraph {
                             old.options(),
                             old.properties(),
                             old.references(),
-                            old.readings()));
+                            old.parseRules()));
         }
         for (Dataset.Table old : before.tables()) {
             if (!old.declaration().isEmpty() && type(schema, old.name()).isEmpty()) {

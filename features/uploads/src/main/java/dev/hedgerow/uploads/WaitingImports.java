@@ -36,7 +36,7 @@ record WaitingImports(
         String input,
         CommitTimestamp begun) {
     /** A review that waits, with its branch. */
-    record Waiting(String review, String branch, CommitTimestamp head) {}
+    record OpenReview(String review, String branch, CommitTimestamp head) {}
 
     static WaitingImports of(
             Core core,
@@ -85,9 +85,9 @@ record WaitingImports(
     }
 
     /** The review of the same input. What others have made of their own does not count. */
-    Optional<Waiting> identical() {
+    Optional<OpenReview> identical() {
         for (var each : branches().entrySet()) {
-            Optional<Waiting> found =
+            Optional<OpenReview> found =
                     graph.findBranch(each.getKey())
                             .filter(_ -> each.getValue().input().equals(input))
                             .filter(branch ->
@@ -95,7 +95,8 @@ record WaitingImports(
                                             || graph.head(branch.name())
                                                     .equals(each.getValue().commit()))
                             .flatMap(branch -> reviews.idOfOpen(graph, branch.name(), Branch.MAIN))
-                            .map(id -> new Waiting(id, each.getKey(), graph.head(each.getKey())));
+                            .map(id ->
+                                    new OpenReview(id, each.getKey(), graph.head(each.getKey())));
             if (found.isPresent()) {
                 return found;
             }

@@ -40,7 +40,7 @@ public record Dataset(String name, List<Table> tables) {
             String options,
             Map<String, String> properties,
             Map<String, String> references,
-            Readings readings) {
+            ParseRules parseRules) {
         /** A table without columns. */
         public Table(
                 boolean isOfNodes,
@@ -58,7 +58,7 @@ public record Dataset(String name, List<Table> tables) {
                     options,
                     Map.of(),
                     Map.of(),
-                    Readings.NONE);
+                    ParseRules.NONE);
         }
 
         public Table {
@@ -83,7 +83,7 @@ public record Dataset(String name, List<Table> tables) {
                     others,
                     properties,
                     references,
-                    readings);
+                    parseRules);
         }
 
         public Table withFiles(List<String> others) {
@@ -96,7 +96,7 @@ public record Dataset(String name, List<Table> tables) {
                     options,
                     properties,
                     references,
-                    readings);
+                    parseRules);
         }
     }
 
@@ -107,10 +107,10 @@ public record Dataset(String name, List<Table> tables) {
      * @param formats by column, how its cells were parsed
      * @param repeated by the digest of a repeated key, which of its rows counts
      */
-    public record Readings(Map<String, String> formats, Map<String, String> repeated) {
-        public static final Readings NONE = new Readings(Map.of(), Map.of());
+    public record ParseRules(Map<String, String> formats, Map<String, String> repeated) {
+        public static final ParseRules NONE = new ParseRules(Map.of(), Map.of());
 
-        public Readings {
+        public ParseRules {
             formats = Collections.unmodifiableMap(new TreeMap<>(formats));
             repeated = Collections.unmodifiableMap(new TreeMap<>(repeated));
         }

@@ -99,7 +99,7 @@ public final class Proposal {
             Schema schema, List<TableProfile> tables, TargetGraph graph, RowProblems problems) {
         tables.forEach(table ->
                 TableLayout.of(schema, table, false)
-                        .ifPresent(layout -> layout.recall(graph.readings(layout.type()))));
+                        .ifPresent(layout -> layout.recall(graph.parseRules(layout.type()))));
         Schema keyed = KeyChange.of(schema, tables);
         return new SchemaExtension(keyed, tables, problems, graph.takesOptions())
                 .extended(new CurrentGraph(keyed, graph));
@@ -204,7 +204,9 @@ public final class Proposal {
         return orders.stream().findFirst().filter(_ -> orders.size() == 1);
     }
 
-    /** By column, how the cells of a type's table are parsed, for {@link TargetGraph.Readings}. */
+    /**
+     * By column, how the cells of a type's table are parsed, for {@link TargetGraph.ParseRules}.
+     */
     public Map<String, String> formats(String type) {
         var formats = new TreeMap<String, String>();
         layouts.stream()

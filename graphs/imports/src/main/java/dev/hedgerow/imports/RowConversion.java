@@ -67,7 +67,7 @@ final class RowConversion {
                             own,
                             problems,
                             losses,
-                            options.current().orElse(TargetGraph.NONE).readings(layout.type())));
+                            options.current().orElse(TargetGraph.NONE).parseRules(layout.type())));
         }
         Set<NodeType> synced = synced();
         var known = new LinkedHashMap<NodeType, LongSet>();

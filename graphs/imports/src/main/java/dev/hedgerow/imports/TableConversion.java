@@ -57,7 +57,7 @@ final class TableConversion {
 
     private final RowProblems problems;
     private final RowProblems losses;
-    private final TargetGraph.Readings readings;
+    private final TargetGraph.ParseRules parseRules;
     private final List<BadCells> badCells;
     private final Set<String> repeatedKeys = new LinkedHashSet<>();
 
@@ -72,8 +72,8 @@ final class TableConversion {
             List<EndColumn> ends,
             RowProblems problems,
             RowProblems losses,
-            TargetGraph.Readings readings) {
-        this.readings = readings;
+            TargetGraph.ParseRules parseRules) {
+        this.parseRules = parseRules;
 
         this.layout = layout;
         this.ends = ends;
@@ -105,7 +105,7 @@ final class TableConversion {
         return repeatedKeys;
     }
 
-    /** No erasure covers a mapping, so it stores only 32 bits of a key's hash. */
+    /** A mapping stores only 32 bits of a key's hash, so that a thousand of them stay small. */
     private static String digest(List<Object> key) {
         return HexFormat.of().toHexDigits((int) Hash.of(key));
     }
@@ -113,7 +113,7 @@ final class TableConversion {
     /** Reads the keys, and adds them to the nodes of the table's type if the map has these. */
     void index(RepeatedKeys rule, Map<NodeType, LongSet> nodes) {
         identity.index(
-                key -> readings.rule(digest(key)).orElse(rule),
+                key -> parseRules.rule(digest(key)).orElse(rule),
                 Optional.ofNullable(
                         layout.type() instanceof NodeType type ? nodes.get(type) : null));
     }
@@ -329,8 +329,8 @@ final class TableConversion {
                                     + input.lines()[row];
             long content = content(row);
             if (contents.put(Hash.of(key), content).orElse(content) != content
-                    && readings.rule(digest(key)).isEmpty()) {
-                if (repeatedKeys.size() < TargetGraph.Readings.REPEATED_MAX) {
+                    && parseRules.rule(digest(key)).isEmpty()) {
+                if (repeatedKeys.size() < TargetGraph.ParseRules.REPEATED_MAX) {
                     repeatedKeys.add(digest(key));
                 }
                 losses.of(Kind.REPEATED_KEY, layout, identity.name(), layout.type().name())

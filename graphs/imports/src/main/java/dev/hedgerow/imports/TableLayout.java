@@ -503,9 +503,10 @@ final class TableLayout {
     }
 
     /** Tells the columns how earlier releases were read. */
-    void recall(TargetGraph.Readings readings) {
+    void recall(TargetGraph.ParseRules parseRules) {
         forEachColumn((property, column) ->
-                readings.format(
+                parseRules
+                        .format(
                                 column.name(),
                                 column.equals(properties.get(property)) ? property.name() : "")
                         .map(ColumnFormat::parse)
@@ -513,7 +514,7 @@ final class TableLayout {
                             column.setEarlier(format, table.files().getFirst().nulls());
                             format.mark()
                                     .filter(_ ->
-                                            readings.keepsDecimalMarks()
+                                            parseRules.keepsDecimalMarks()
                                                     && property.type().isNumber())
                                     .ifPresent(column::setEarlierMark);
                         }));

@@ -35,12 +35,12 @@ public interface TargetGraph {
     }
 
     /** How earlier imports have read the table of a type. */
-    default Readings readings(EntityType type) {
-        return new Readings() {};
+    default ParseRules parseRules(EntityType type) {
+        return new ParseRules() {};
     }
 
     /** What a dataset remembers, so that unchanged rows get the same values again. */
-    interface Readings {
+    interface ParseRules {
         /** The number of repeated keys that a table remembers. */
         int REPEATED_MAX = 1_000;
 

@@ -296,8 +296,8 @@ public final class DatasetChanges implements AutoCloseable {
                                         ? each.getKey()
                                         : each.getKey() + " as " + each.getValue())
                         .toList());
-        all.put("formats", List.copyOf(table.readings().formats().entrySet()));
-        all.put("repeated keys", List.copyOf(table.readings().repeated().entrySet()));
+        all.put("formats", List.copyOf(table.parseRules().formats().entrySet()));
+        all.put("repeated keys", List.copyOf(table.parseRules().repeated().entrySet()));
         return all;
     }
 

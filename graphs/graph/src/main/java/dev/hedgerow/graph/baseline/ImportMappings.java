@@ -9,6 +9,7 @@ import dev.hedgerow.graph.storage.GraphContext;
 import dev.hedgerow.graph.storage.GraphKeys;
 import dev.hedgerow.graph.storage.Ref;
 import dev.hedgerow.graph.storage.RowMapper;
+import dev.hedgerow.graph.storage.TypeRowCodec;
 import dev.hedgerow.kernel.CommitTimestamp;
 import dev.hedgerow.kernel.Failure;
 import dev.hedgerow.kernel.HedgerowException;
@@ -27,6 +28,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Function;
 import java.util.stream.Stream;
@@ -61,6 +63,18 @@ public final class ImportMappings implements AutoCloseable {
         this.context = context;
         this.state = state;
         this.rows = rows;
+    }
+
+    /**
+     * A mapping row without its digests of repeated keys, any of which can be that of an erased
+     * row. Empty if it has none.
+     */
+    public static Optional<byte[]> withoutKeys(byte[] row) {
+        return (row.length == 0
+                        || OpenRow.names(new TypeRowCodec(Schema.DATASET).decode(row).get(REPEATED))
+                                .isEmpty())
+                ? Optional.empty()
+                : TypeRowCodec.without(row, Set.of(REPEATED));
     }
 
     /** All datasets, ordered by name. */
@@ -116,7 +130,7 @@ public final class ImportMappings implements AutoCloseable {
                                                 .flatMap(_ -> rows.schema().find(number))
                                                 .filter(EdgeType.class::isInstance)
                                                 .map(Dataset::nameOf)),
-                        new Dataset.Readings(
+                        new Dataset.ParseRules(
                                 columns(values.get(FORMATS), _ -> Optional.empty()),
                                 columns(values.get(REPEATED), _ -> Optional.empty()))));
     }
@@ -249,8 +263,8 @@ public final class ImportMappings implements AutoCloseable {
             values.put(
                     REFERENCES,
                     encoded(table.references(), name -> type(name).map(EntityType::number)));
-            values.put(FORMATS, encoded(table.readings().formats(), _ -> Optional.empty()));
-            values.put(REPEATED, encoded(table.readings().repeated(), _ -> Optional.empty()));
+            values.put(FORMATS, encoded(table.parseRules().formats(), _ -> Optional.empty()));
+            values.put(REPEATED, encoded(table.parseRules().repeated(), _ -> Optional.empty()));
             if (isInitial && table.name().equals(Dataset.GRAPH_FILES)) {
                 values.put(INITIAL, true);
             }

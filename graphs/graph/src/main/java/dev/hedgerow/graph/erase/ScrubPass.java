@@ -10,6 +10,7 @@ import dev.hedgerow.graph.storage.Ref;
 import dev.hedgerow.graph.storage.RetainedBranches;
 import dev.hedgerow.kernel.CommitTimestamp;
 import dev.hedgerow.schema.EntityType;
+import dev.hedgerow.schema.Schema;
 import dev.hedgerow.store.Key;
 import dev.hedgerow.store.KeyRange;
 import dev.hedgerow.store.NamedFields;
@@ -125,7 +126,7 @@ final class ScrubPass {
         if (traces.hasType(number)) {
             erase(space.ofType("c", number), INDEXES, _ -> true);
             erase(space.ofType("z", number), INDEXES, _ -> true);
-        } else if (!traces.hasNodes()) {
+        } else if (!traces.hasNodes() || number == Schema.DATASET.number()) {
             for (Version version : versions(space.rows(type))) {
                 version.value()
                         .flatMap(row -> traces.stripped(GraphKeys.ref(type, version.key()), row))

@@ -2,6 +2,7 @@ package dev.hedgerow.graph.erase;
 
 import dev.hedgerow.graph.EntityKey;
 import dev.hedgerow.graph.baseline.Baseline;
+import dev.hedgerow.graph.baseline.ImportMappings;
 import dev.hedgerow.graph.storage.EntityKeyCodec;
 import dev.hedgerow.graph.storage.Ref;
 import dev.hedgerow.graph.storage.Ref.EdgeRef;
@@ -91,6 +92,7 @@ public final class Traces {
                         : Set.of(type.number());
         return hasType(type.number())
                 || type.number() == Schema.BASELINE.number()
+                || type.number() == Schema.DATASET.number()
                 || properties.containsKey(type.number())
                 || subject.nodes().stream().anyMatch(node -> numbers.contains(node.type()));
     }
@@ -144,6 +146,9 @@ public final class Traces {
 
     /** The stored row without the erased properties; empty if it has none of them. */
     Optional<byte[]> stripped(Ref ref, byte[] row) {
+        if (ref.type() == Schema.DATASET.number()) {
+            return ImportMappings.withoutKeys(row);
+        }
         boolean isBaseline = ref.type() == Schema.BASELINE.number();
         Set<Integer> numbers = properties.get((isBaseline ? Baseline.subject(ref) : ref).type());
         if (numbers == null || row.length == 0) {

@@ -248,4 +248,32 @@ final class DecisionsTest {
         assertThat(said.getLast()).contains("in its files again");
         assertThat(graph.query(ALL)).startsWith("[[1,Anna],[8,");
     }
+
+    @ParameterizedTest
+    @EnumSource(names = {"TYPED_LARGE", "OPEN"})
+    void erasureForgetsTheRepeatedKeys(Kind kind) {
+        ImportedGraph graph = create(kind, "1,Ann,A");
+        String twice = "1,Anne,A 1,Ann,A";
+        sync(graph, Map.of("repeated", "LAST"), twice);
+        sync(graph, Map.of(), twice);
+        String key =
+                kind.isOpen()
+                        ? graph.rows("MATCH (p:Person {id: 1}) RETURN elementId(p)")
+                                .at("/0/0")
+                                .asString()
+                        : "1";
+
+        server.ended(
+                graph.post(
+                                "/erase",
+                                Map.of(
+                                        "type",
+                                        kind.isOpen() ? "Node" : "Person",
+                                        "key",
+                                        List.of(key)))
+                        .get("id")
+                        .asString());
+
+        assertThat(graph.load(Map.of(), FILE, file(twice)).body()).contains("--repeated");
+    }
 }

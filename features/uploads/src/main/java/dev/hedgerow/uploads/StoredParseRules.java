@@ -13,12 +13,14 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * The stored {@link Dataset.Readings} of a table, unless the options of this import override them.
+ * The stored {@link Dataset.ParseRules} of a table, unless the options of this import override
+ * them.
  */
-record TableReadings(Dataset.Table table, ImportChoices choices) implements TargetGraph.Readings {
+record StoredParseRules(Dataset.Table table, ImportChoices choices)
+        implements TargetGraph.ParseRules {
     @Override
     public Optional<String> format(String column, String property) {
-        Map<String, String> formats = table.readings().formats();
+        Map<String, String> formats = table.parseRules().formats();
         // A renamed column has the format of its property.
         return Optional.ofNullable(formats.get(column))
                 .or(() ->
@@ -35,14 +37,14 @@ record TableReadings(Dataset.Table table, ImportChoices choices) implements Targ
 
     @Override
     public Optional<RepeatedKeys> rule(String digest) {
-        return Optional.ofNullable(table.readings().repeated().get(digest))
+        return Optional.ofNullable(table.parseRules().repeated().get(digest))
                 .filter(_ -> choices.repeated().isEmpty())
                 .map(rule -> RepeatedKeys.valueOf(rule.toUpperCase(Locale.ROOT)));
     }
 
     /** What to store after this import. The keys of these files displace earlier ones. */
-    Dataset.Readings next(Proposal proposal, EntityType type) {
-        var formats = new HashMap<>(table.readings().formats());
+    Dataset.ParseRules next(Proposal proposal, EntityType type) {
+        var formats = new HashMap<>(table.parseRules().formats());
         formats.putAll(proposal.formats(type.name()));
         var repeated = new LinkedHashMap<String, String>();
         choices.repeated()
@@ -51,13 +53,13 @@ record TableReadings(Dataset.Table table, ImportChoices choices) implements Targ
                                 .forEach(digest ->
                                         repeated.put(
                                                 digest, rule.name().toLowerCase(Locale.ROOT))));
-        table.readings()
+        table.parseRules()
                 .repeated()
                 .forEach((digest, rule) -> {
                     if (repeated.size() < REPEATED_MAX) {
                         repeated.putIfAbsent(digest, rule);
                     }
                 });
-        return new Dataset.Readings(formats, repeated);
+        return new Dataset.ParseRules(formats, repeated);
     }
 }
