@@ -13,6 +13,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
@@ -37,6 +38,10 @@ record TableOptions(
         List<String> leftOut,
         List<String> chosen,
         List<StoredAnswer> answers) {
+    TableOptions {
+        // As in all metadata, a missing field has its default (decision 0169).
+        answers = Objects.requireNonNullElse(answers, List.of());
+    }
 
     static Optional<TableOptions> of(Dataset.Table table) {
         return Optional.of(table.options())
