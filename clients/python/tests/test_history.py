@@ -86,6 +86,18 @@ def test_log_shows_summaries_and_the_review_of_a_merge(shop: Graph) -> None:
     assert 'Update Customer "a": visits' in repr(shop.log())
 
 
+def test_log_says_that_a_merge_counts_converted_rows(db: hedgerow.Client) -> None:
+    graph = db.create_graph("widened", "node Stop { id: I64 @key  x: I64 }")
+    graph.query("CREATE (:Stop {id: 1, x: 1})")
+    graph.create_branch("exact")
+    change = graph.apply_schema("node Stop { id: I64 @key  x: F64 }", at="exact")
+    assert change
+    change.wait()
+    graph.merge("exact")
+
+    assert repr(graph.log()).count("including conversions") == 1
+
+
 def test_blame_lists_the_nodes_of_an_ambiguous_caption(shop: Graph) -> None:
     shop.rules.caption("Customer", "visits")
     shop.query("UNWIND ['a', 'b'] AS id CREATE (:Customer {id_: id, visits: 7})")

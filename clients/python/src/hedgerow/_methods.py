@@ -95,7 +95,8 @@ def _with_review(commit: models.Commit | models.NodeChange) -> str:
 
 
 def _commit_rows(commit: models.Commit) -> list[Sequence[Any]]:
-    rows = Verbatim(counts_text(commit.counts) if commit.counts else "")
+    counts = counts_text(commit.counts) if commit.counts else ""
+    rows = Verbatim(counts + ", including conversions" * commit.converts)
     return [(commit.commit, _time(commit.at), _by(commit), _title(commit), rows)]
 
 
