@@ -19,10 +19,14 @@ import dev.hedgerow.kernel.HedgerowException;
 import dev.hedgerow.schema.OpenRow;
 import dev.hedgerow.schema.Schema;
 import dev.hedgerow.store.Store;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** Names the rows of some conflicts as a review names its changes. */
@@ -55,6 +59,11 @@ final class ConflictCaptions {
                     .forEach(
                             commit -> read(new ViewAddress.AtCommit(commit.id()), nodes(conflict)));
         }
+        conflicts.stream()
+                .flatMap(conflict -> conflict.mentions().stream())
+                .flatMap(mention -> mention.imported().stream())
+                .filter(node -> !isNamed.containsKey(node.entity()))
+                .forEach(this::add);
         var _ = captions.complete(List.of());
     }
 
@@ -135,17 +144,29 @@ final class ConflictCaptions {
                 : conflict.problem();
     }
 
-    /** A text with the caption of the row that it mentions. It stays if it can mean several. */
+    /** A string with the captions of the rows that it mentions. An ambiguous mention stays. */
     String mentioned(MergeConflict conflict, String text) {
-        List<Mention> found =
+        Map<String, List<Mention>> byText =
                 conflict.mentions().stream()
-                        .filter(each -> text.contains(each.text()))
                         .distinct()
-                        .toList();
-        return found.size() == 1
-                ? of(found.getFirst().entity())
-                        .map(caption -> text.replace(found.getFirst().text(), caption))
-                        .orElse(text)
-                : text;
+                        .collect(Collectors.groupingBy(Mention::text));
+        if (byText.isEmpty()) {
+            return text;
+        }
+        // One pass, so that no caption is taken for a mention.
+        String any =
+                byText.keySet().stream()
+                        .sorted(Comparator.comparingInt(String::length).reversed())
+                        .map(Pattern::quote)
+                        .collect(Collectors.joining("|"));
+        return Pattern.compile(any)
+                .matcher(text)
+                .replaceAll(found -> {
+                    List<Mention> rows = byText.getOrDefault(found.group(), List.of());
+                    return Matcher.quoteReplacement(
+                            rows.size() == 1
+                                    ? of(rows.getFirst().entity()).orElse(found.group())
+                                    : found.group());
+                });
     }
 }

@@ -2,7 +2,7 @@ package dev.hedgerow.uploads;
 
 import dev.hedgerow.api.Import.ImportAnswer;
 import dev.hedgerow.graph.Dataset;
-import dev.hedgerow.imports.Header;
+import dev.hedgerow.imports.ColumnAliases;
 import dev.hedgerow.imports.InputFile;
 import dev.hedgerow.imports.ReferenceColumn;
 import dev.hedgerow.imports.TargetGraph;
@@ -131,7 +131,7 @@ final class ColumnCheck {
      * @param isFirst whether no other file of the table has had this header, and so the same
      *     questions
      */
-    Header run(boolean syncs, TargetGraph graph, Predicate<Set<String>> isFirst) {
+    ColumnAliases run(boolean syncs, TargetGraph graph, Predicate<Set<String>> isFirst) {
         Set<String> header =
                 file.names(names ->
                         known.stream()
@@ -139,7 +139,7 @@ final class ColumnCheck {
                                         leftOut.contains(column)
                                                 || !Collections.disjoint(names, namesOf(column))));
         if (header.isEmpty()) {
-            return Header.UNCHANGED;
+            return ColumnAliases.UNCHANGED;
         }
         known.forEach(column -> findStored(column, header));
         known.forEach(column -> findNew(column, header));
@@ -179,7 +179,7 @@ final class ColumnCheck {
         if (!(missing.isEmpty() && kept.isEmpty()) && isFirst.test(header)) {
             ask(missing, kept, added, syncs, graph);
         }
-        return new Header(renamed, dropped);
+        return new ColumnAliases(renamed, dropped);
     }
 
     /** The columns that earlier answers have kept. They can return under another name. */

@@ -78,7 +78,7 @@ final class DatasetMapper implements TargetGraph {
     private final Map<String, String> by;
     private final List<Dataset> datasets;
     private final Dataset before;
-    private final ReleaseCheck release;
+    private final StructureCheck release;
     private final Map<List<Object>, Dataset.Table> after = new LinkedHashMap<>();
     private final Map<String, ImportRequest.Table> rules = new HashMap<>();
 
@@ -115,7 +115,7 @@ final class DatasetMapper implements TargetGraph {
                         .toList();
         put(new Dataset.Table(true, Dataset.GRAPH_FILES, List.of(), List.of(), "", ""));
         before.tables().forEach(this::put);
-        release = new ReleaseCheck(choices, before, this);
+        release = new StructureCheck(choices, before, this);
     }
 
     /** Fails with a question if the files belong to a dataset that the request does not name. */

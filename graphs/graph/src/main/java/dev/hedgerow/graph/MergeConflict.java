@@ -89,8 +89,14 @@ public record MergeConflict(
     /**
      * A row, and the text that stands for it. This module does not know a graph's captions, so the
      * server replaces such texts.
+     *
+     * @param imported its values in the baseline, which name a node that the graph has deleted
      */
-    public record Mention(String text, EntityKey entity) {}
+    public record Mention(String text, EntityKey entity, Optional<Node> imported) {
+        public Mention(String text, EntityKey entity) {
+            this(text, entity, Optional.empty());
+        }
+    }
 
     /** The text for the entity, with which the problem begins. */
     public String subject() {

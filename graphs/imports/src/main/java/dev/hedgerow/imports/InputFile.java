@@ -59,7 +59,7 @@ public record InputFile(
         Optional<Character> decimalMark,
         TableChoice choice,
         Dialect dialect,
-        Header header,
+        ColumnAliases header,
         Progress progress) {
     /**
      * The values of a file have at most this many characters, or {@link #EXPANSION_MAX} for each
@@ -394,7 +394,7 @@ public record InputFile(
                 decimalMark,
                 choice,
                 dialect,
-                Header.UNCHANGED,
+                ColumnAliases.UNCHANGED,
                 progress);
     }
 

@@ -10,6 +10,7 @@ import dev.hedgerow.graph.ImportRequest.Kind;
 import dev.hedgerow.graph.LoadRequest;
 import dev.hedgerow.graph.MergeConflict.Mention;
 import dev.hedgerow.graph.MergeRequest.Resolution;
+import dev.hedgerow.graph.Node;
 import dev.hedgerow.graph.baseline.Baseline;
 import dev.hedgerow.graph.baseline.Datasets;
 import dev.hedgerow.graph.baseline.PlannedRows;
@@ -55,7 +56,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The three-way merge of an import: one pass over the files, the baseline and the branch, in key
- * order. All nodes are decided before the first relationship, whose fate depends on its ends.
+ * order. All nodes are decided before the first relationship, whose outcome depends on its ends.
  *
  * <p>The baseline always advances to the files, whichever side wins. So a decision holds until the
  * files have a value that nobody has overruled yet: see {@link RowDecisions}.
@@ -92,7 +93,7 @@ final class ImportMerge implements AutoCloseable {
     private final ExternalSorter orphans;
 
     /** The nodes that the files and the graph disagree about. */
-    private final Map<Ref, Fate> fates = new HashMap<>();
+    private final Map<Ref, NodeOutcome> outcomes = new HashMap<>();
 
     ImportMerge(
             ImportRequest request,
@@ -249,13 +250,17 @@ final class ImportMerge implements AutoCloseable {
         return request.files().tables().get(tableName(row));
     }
 
-    private void remember(Ref node, Fate fate) {
+    private void remember(Ref node, NodeOutcome outcome) {
         memory.accept(KEY_BYTES + Sizes.of(node.tuple()));
-        fates.put(node, fate);
+        outcomes.put(node, outcome);
     }
 
     private void rememberAbsent(MergedRow node, boolean isKept) {
-        remember(node.ref(), !node.isInGraph() ? Fate.DELETED : isKept ? Fate.KEPT : Fate.RELEASED);
+        remember(
+                node.ref(),
+                !node.isInGraph()
+                        ? NodeOutcome.DELETED
+                        : isKept ? NodeOutcome.KEPT : NodeOutcome.RELEASED);
     }
 
     private void mergeNode(MergedRow row) {
@@ -266,7 +271,7 @@ final class ImportMerge implements AutoCloseable {
             } else if (table != null && request.files().syncs()) {
                 removeNode(row, table);
             } else if (!row.isInGraph()) {
-                remember(row.ref(), Fate.DELETED);
+                remember(row.ref(), NodeOutcome.DELETED);
             }
             return;
         }
@@ -285,13 +290,13 @@ final class ImportMerge implements AutoCloseable {
                     new Baseline.Imported(
                             row.key, row.type.rows().encode(row.theirs()), false, row.table()),
                     out);
-            remember(row.ref(), Fate.DELETED);
+            remember(row.ref(), NodeOutcome.DELETED);
         } else if (!isSettled(row)) {
             Map<Integer, Object> theirs = row.theirs();
             Map<Integer, Object> result = merged(row, theirs);
             writes.advance(row, theirs, result);
             if (!row.isInGraph() && row.imported != null) {
-                remember(row.ref(), result == null ? Fate.DELETED : Fate.RESTORED);
+                remember(row.ref(), result == null ? NodeOutcome.DELETED : NodeOutcome.RESTORED);
             }
         }
     }
@@ -389,9 +394,7 @@ final class ImportMerge implements AutoCloseable {
                                         null,
                                         "it was removed from the files, and its relationship %s was added or changed in the graph"
                                                 .formatted(caption(foreign.get())),
-                                        new Mention(
-                                                caption(foreign.get()),
-                                                rows.key(foreign.get().ref())));
+                                        mention(foreign.get()));
         remove(row, result, isDisputed);
         if (result == null) {
             rows.edges(branch, node).forEach(edge -> orphans.add(LoadedRow.key(edge), NEW));
@@ -399,7 +402,7 @@ final class ImportMerge implements AutoCloseable {
             writes.keptEdits++;
         }
         if (isDisputed) {
-            remember(node, result == null ? Fate.DISCARDED : Fate.KEPT);
+            remember(node, result == null ? NodeOutcome.DISCARDED : NodeOutcome.KEPT);
         }
     }
 
@@ -410,16 +413,17 @@ final class ImportMerge implements AutoCloseable {
                 rows.endOf(edge.type(), edge.to(), false));
     }
 
-    private boolean hasEnd(MergedRow row, Fate fate) {
-        return !fates.isEmpty() && ends(row).stream().anyMatch(end -> fates.get(end) == fate);
+    private boolean hasEnd(MergedRow row, NodeOutcome outcome) {
+        return !outcomes.isEmpty()
+                && ends(row).stream().anyMatch(end -> outcomes.get(end) == outcome);
     }
 
     private boolean lacksEnd(MergedRow row) {
-        return hasEnd(row, Fate.DELETED) || hasEnd(row, Fate.NEEDED);
+        return hasEnd(row, NodeOutcome.DELETED) || hasEnd(row, NodeOutcome.NEEDED);
     }
 
     private boolean returnsWithEnd(MergedRow row) {
-        return !row.isInGraph() && hasEnd(row, Fate.RESTORED) && !lacksEnd(row);
+        return !row.isInGraph() && hasEnd(row, NodeOutcome.RESTORED) && !lacksEnd(row);
     }
 
     /**
@@ -432,8 +436,8 @@ final class ImportMerge implements AutoCloseable {
         // A node that outlives its row keeps its relationships, like its other values. Their
         // baselines stay for its return, as do those of the references of any remembered node.
         if (!isReplaced
-                && ((row.isInGraph() && hasEnd(row, Fate.KEPT))
-                        || (isReference(row) && fates.containsKey(ends(row).getFirst())))) {
+                && ((row.isInGraph() && hasEnd(row, NodeOutcome.KEPT))
+                        || (isReference(row) && outcomes.containsKey(ends(row).getFirst())))) {
             return;
         }
         boolean stays =
@@ -496,6 +500,8 @@ final class ImportMerge implements AutoCloseable {
             result = theirs;
         }
         if (row.imported == null && !row.isInGraph() && lacksEnd(row)) {
+            Mention source = mention(read(ends(row).getFirst()));
+            Mention target = mention(read(ends(row).getLast()));
             result =
                     conflicts.choose(
                             row.ref(),
@@ -503,13 +509,13 @@ final class ImportMerge implements AutoCloseable {
                             null,
                             theirs,
                             "the files add it from %s to %s, and one of these nodes was deleted in the graph"
-                                    .formatted(
-                                            caption(read(ends(row).getFirst())),
-                                            caption(read(ends(row).getLast()))));
+                                    .formatted(source.text(), target.text()),
+                            source,
+                            target);
         }
         if (result != null && lacksEnd(row)) {
             for (Ref end : ends(row)) {
-                if (fates.replace(end, Fate.DELETED, Fate.NEEDED)) {
+                if (outcomes.replace(end, NodeOutcome.DELETED, NodeOutcome.NEEDED)) {
                     MergedRow node = read(end);
                     writes.write(node, node.base());
                     Baseline.Imported old = Objects.requireNonNull(node.imported);
@@ -521,6 +527,15 @@ final class ImportMerge implements AutoCloseable {
         }
         writes.advance(row, theirs, result);
         return result != null;
+    }
+
+    private Mention mention(MergedRow row) {
+        return new Mention(
+                caption(row),
+                rows.key(row.ref()),
+                Optional.ofNullable(rows.entity(row.ref(), row.base()))
+                        .filter(Node.class::isInstance)
+                        .map(Node.class::cast));
     }
 
     private String caption(MergedRow row) {
@@ -577,7 +592,7 @@ final class ImportMerge implements AutoCloseable {
         }
 
         void merge(MergedRow row) {
-            if (row.isOrphan || (!row.isInFiles() && hasEnd(row, Fate.DISCARDED))) {
+            if (row.isOrphan || (!row.isInFiles() && hasEnd(row, NodeOutcome.DISCARDED))) {
                 removeOrphan(row);
                 return;
             }
@@ -666,7 +681,8 @@ final class ImportMerge implements AutoCloseable {
             // Beside the imported relationship, another one is an addition and no move.
             boolean isIntact = old != null && writes.mayReplace(old);
             MergedRow rival = isIntact ? null : rivals(row).findFirst().orElse(null);
-            boolean isDeleted = old != null && !old.isInGraph() && !hasEnd(old, Fate.RESTORED);
+            boolean isDeleted =
+                    old != null && !old.isInGraph() && !hasEnd(old, NodeOutcome.RESTORED);
             if (row.imported == null
                     && (rival != null || isDeleted)
                     && !filesWin(old, rival, row)) {

@@ -276,4 +276,19 @@ final class DecisionsTest {
 
         assertThat(graph.load(Map.of(), FILE, file(twice)).body()).contains("--repeated");
     }
+
+    @ParameterizedTest
+    @EnumSource(names = {"TYPED", "OPEN"})
+    void conflictOfANewRelationshipNamesBothEndsByCaption(Kind kind) {
+        ImportedGraph graph = create(kind, "1,Ann,");
+        graph.rows("MATCH (p:Person {id: 1}) DELETE p");
+
+        String problem =
+                graph.load(Map.of(), FILE, file("1,Ann,A"))
+                        .json()
+                        .at("/conflicts/0/problem")
+                        .asString();
+
+        assertThat(problem.substring(problem.indexOf("the files add it"))).contains("Ann", "Bonn");
+    }
 }

@@ -7,7 +7,7 @@ import dev.hedgerow.api.Import.ImportAnswer;
 import dev.hedgerow.api.Import.ImportChoices;
 import dev.hedgerow.graph.Dataset;
 import dev.hedgerow.graph.ImportRequest;
-import dev.hedgerow.imports.Header;
+import dev.hedgerow.imports.ColumnAliases;
 import dev.hedgerow.imports.InputFile;
 import dev.hedgerow.imports.SchemaEdit;
 import dev.hedgerow.imports.TargetGraph;
@@ -44,7 +44,7 @@ import java.util.stream.Collectors;
  * <p>The questions come in rounds, because each depends on the answers before it: the dataset, the
  * table of each file, and then the {@linkplain ColumnCheck columns}.
  */
-final class ReleaseCheck {
+final class StructureCheck {
     final ImportQuestions questions;
 
     private final Dataset dataset;
@@ -74,7 +74,7 @@ final class ReleaseCheck {
     /** Each table and header that was compared with the baseline. */
     private final Set<List<Object>> compared = new HashSet<>();
 
-    ReleaseCheck(ImportChoices choices, Dataset dataset, TargetGraph graph) {
+    StructureCheck(ImportChoices choices, Dataset dataset, TargetGraph graph) {
         questions = new ImportQuestions(choices);
         this.dataset = dataset;
         this.graph = graph;
@@ -421,7 +421,7 @@ final class ReleaseCheck {
                         schema,
                         questions,
                         Objects.requireNonNull(answers.get(table.name())));
-        Header header =
+        ColumnAliases header =
                 check.run(syncs, graph, names -> compared.add(List.of(table.name(), names)));
         presentColumns.computeIfAbsent(table.name(), _ -> new HashSet<>()).addAll(check.present());
         check.answered.forEach(column ->

@@ -17,9 +17,9 @@ import org.jspecify.annotations.Nullable;
  * @param renamed by name in the file, the earlier name
  * @param empty the columns that the file lacks, and that are read as nulls
  */
-public record Header(Map<String, String> renamed, List<String> empty) {
+public record ColumnAliases(Map<String, String> renamed, List<String> empty) {
     /** The columns are read as they are. */
-    public static final Header UNCHANGED = new Header(Map.of(), List.of());
+    public static final ColumnAliases UNCHANGED = new ColumnAliases(Map.of(), List.of());
 
     /** The values of a row or batch under their earlier names. */
     <T extends @Nullable Object> Map<String, T> apply(

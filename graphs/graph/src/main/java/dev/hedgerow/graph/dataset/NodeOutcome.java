@@ -1,7 +1,7 @@
 package dev.hedgerow.graph.dataset;
 
 /** What an import does with a node that the files and the graph disagree about. */
-enum Fate {
+enum NodeOutcome {
     /** A user has deleted it. */
     DELETED,
     /** A user has deleted it, and it returns for a relationship. */
