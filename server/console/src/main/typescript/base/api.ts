@@ -434,7 +434,7 @@ export interface ChangeRules {
     captions?: Record<string, string>;
 }
 
-/** A request to change a schema. It has exactly one of `schema`, `addProperty` and `addRelationship`. */
+/** A request to change a schema. It has exactly one of `schema`, `addProperty`, `addRelationship` and `relax`. */
 export interface ChangeSchema {
     /** The text of a .pg file */
     schema?: string;
@@ -448,6 +448,7 @@ export interface ChangeSchema {
     allowDataLoss?: boolean;
     addProperty?: NewProperty;
     addRelationship?: NewRelationship;
+    relax?: RelaxedRule;
 }
 
 /** A request to control a source. */
@@ -2512,6 +2513,15 @@ export interface RedactComment {
     comment: number;
 }
 
+/** A rule of the current schema of a typed graph to loosen. */
+export interface RelaxedRule {
+    /** The node type or relationship type that has it */
+    owner: string;
+    rule: "required" | "unique" | "range" | "check" | "card" | "type";
+    /** Its properties; for `card`, `out` or `in`; for `type`, a property and its wider type */
+    arguments: string[];
+}
+
 /** The commit that readers of a branch see. */
 export interface Release {
     graph: string;
@@ -3038,6 +3048,16 @@ export interface Schema {
     edges: EdgeType[];
     /** The number of nodes or relationships by type */
     counts?: Record<string, number>;
+}
+
+/** The `hedgerow schema` command that would allow a rejected write. Validators know only the schema, so the command appears in a message when a caller {@linkplain #addressed names the graph}. */
+export interface SchemaAdvice {
+    /** `add-property`, `add-relationship` or `relax` */
+    command: string;
+    /** Its first argument, such as `shop@next` */
+    graph?: string;
+    /** The others */
+    arguments: string[];
 }
 
 /** One change of the schema. */
@@ -3634,6 +3654,8 @@ export interface Violation {
     fix?: string;
     /** The name of the property, if the problem is that of one value in a row */
     property?: string;
+    /** The schema command that would allow the input */
+    advice?: SchemaAdvice;
 }
 
 /** A volume: storage for the files of graphs. One instance at a time can attach it. */

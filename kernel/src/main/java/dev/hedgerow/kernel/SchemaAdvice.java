@@ -3,45 +3,62 @@ package dev.hedgerow.kernel;
 import java.time.Instant;
 import java.time.LocalDate;
 import java.time.ZonedDateTime;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.regex.Matcher;
+import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The commands that errors suggest when the schema does not allow a write. Validators know only the
- * schema, so they write {@code GRAPH}, which a caller replaces with {@link #addressed}.
+ * The {@code hedgerow schema} command that would allow a rejected write. Validators know only the
+ * schema, so the command appears in a message when a caller {@linkplain #addressed names the
+ * graph}.
+ *
+ * @param command {@code add-property}, {@code add-relationship} or {@code relax}
+ * @param graph its first argument, such as {@code shop@next}
+ * @param arguments the others
  */
-public final class SchemaAdvice {
+public record SchemaAdvice(String command, Optional<String> graph, List<String> arguments) {
     /** The placeholder for a property type that the write does not show. */
     public static final String ANY_VALUE = "VALUE_TYPE";
 
-    private SchemaAdvice() {}
+    private static final String RELAX = "relax";
 
-    public static String addProperty(String type, String name, String valueType) {
-        return command("add-property", type, name, valueType);
+    /** Its key in the context of a failure. */
+    private static final String KEY = "advice";
+
+    public SchemaAdvice {
+        arguments = List.copyOf(arguments);
     }
 
-    public static String addRelationship(String name, String from, String to) {
-        return command("add-relationship", name, from, to);
+    public static SchemaAdvice addProperty(String type, String name, String valueType) {
+        return new SchemaAdvice("add-property", Optional.empty(), List.of(type, name, valueType));
     }
 
-    /** Appends the command that relaxes a rule to a change, such as {@code remove @range}. */
-    public static String relax(String change) {
-        return change + " with 'hedgerow schema apply'";
+    public static SchemaAdvice addRelationship(String name, String from, String to) {
+        return new SchemaAdvice("add-relationship", Optional.empty(), List.of(name, from, to));
     }
 
-    private static String command(String verb, String... words) {
-        // A name from a file must not become an option.
-        String start = Stream.of(words).anyMatch(word -> word.startsWith("-")) ? " -- " : " ";
-        return "`hedgerow schema "
-                + verb
-                + " GRAPH"
-                + Stream.of(words)
-                        .map(ShellWords::quoted)
-                        .collect(Collectors.joining(" ", start, "`"));
+    /** The command that loosens a rule of a type, such as the {@code range} of a property. */
+    public static SchemaAdvice relax(String type, String rule, List<String> arguments) {
+        return new SchemaAdvice(
+                RELAX,
+                Optional.empty(),
+                Stream.concat(Stream.of(type, rule), arguments.stream()).toList());
+    }
+
+    /** The same failure with this advice. */
+    public HedgerowException addedTo(HedgerowException e) {
+        return addedTo(e, String.valueOf(e.getMessage()), e.violations());
+    }
+
+    private HedgerowException addedTo(
+            HedgerowException e, String message, List<Violation> violations) {
+        var context = new LinkedHashMap<>(e.context());
+        context.put(KEY, this);
+        return HedgerowException.refused(e.failure(), message, context, violations);
     }
 
     /** A type of the schema language that can hold the value, or {@link #ANY_VALUE}. */
@@ -62,29 +79,83 @@ public final class SchemaAdvice {
         };
     }
 
-    /** Fills in the graph and branch of the command in a message, if it has one. */
-    public static String addressed(String message, String graph, String branch) {
-        String address = branch.equals("main") ? graph : graph + "@" + branch;
-        return message.replaceFirst(
-                "(`hedgerow schema add-\\w+ )GRAPH",
-                "$1" + Matcher.quoteReplacement(ShellWords.quoted(address)));
-    }
-
+    /** Appends to the fix of each violation the command that it advises, unless that is done. */
     public static List<Violation> addressed(List<Violation> all, String graph, String branch) {
         return all.stream()
-                .map(v ->
-                        v.reworded(
-                                addressed(v.problem(), graph, branch),
-                                addressed(v.fix(), graph, branch)))
+                .map(each ->
+                        pending(each.advice(), graph, branch)
+                                .map(advice -> advice.appendedTo(each))
+                                .orElse(each))
                 .toList();
     }
 
-    /** Returns the failure itself unless it suggests a command. */
+    /** The same for a failure and its message. Returns the failure itself if it advises nothing. */
     public static HedgerowException addressed(HedgerowException e, String graph, String branch) {
-        String message = addressed(String.valueOf(e.getMessage()), graph, branch);
-        List<Violation> violations = addressed(e.violations(), graph, branch);
-        return message.equals(e.getMessage()) && violations.equals(e.violations())
-                ? e
-                : HedgerowException.refused(e.failure(), message, e.context(), violations);
+        String message = String.valueOf(e.getMessage());
+
+        Optional<SchemaAdvice> own =
+                Optional.ofNullable(e.context().get(KEY))
+                        .filter(SchemaAdvice.class::isInstance)
+                        .map(SchemaAdvice.class::cast);
+        List<Violation> violations =
+                addressed(
+                        e.violations().stream()
+                                .map(each ->
+                                        own.filter(_ -> each.advice().isEmpty())
+                                                .map(each::advising)
+                                                .orElse(each))
+                                .toList(),
+                        graph,
+                        branch);
+        // A message quotes the first violation.
+        return pending(
+                        own.or(() ->
+                                e.violations().stream().findFirst().flatMap(Violation::advice)),
+                        graph,
+                        branch)
+                .map(advice ->
+                        advice.addedTo(
+                                e,
+                                "%s%s To %s."
+                                        .formatted(
+                                                message,
+                                                message.endsWith(".") || message.endsWith("?")
+                                                        ? ""
+                                                        : ".",
+                                                advice.suggestion()),
+                                violations))
+                .orElseGet(() ->
+                        violations.equals(e.violations())
+                                ? e
+                                : HedgerowException.refused(
+                                        e.failure(), message, e.context(), violations));
+    }
+
+    /** The advice with its graph; empty if it had one before. */
+    private static Optional<SchemaAdvice> pending(
+            Optional<SchemaAdvice> advice, String graph, String branch) {
+        String address = branch.equals("main") ? graph : graph + "@" + branch;
+        return advice.filter(each -> each.graph.isEmpty())
+                .map(each -> new SchemaAdvice(each.command, Optional.of(address), each.arguments));
+    }
+
+    private Violation appendedTo(Violation violation) {
+        String fix = violation.fix();
+        String joint = fix.isEmpty() ? "to " : fix.endsWith("?") ? " To " : "; to ";
+        return violation.reworded(violation.problem(), fix + joint + suggestion()).advising(this);
+    }
+
+    private String suggestion() {
+        // A name from a file must not become an option.
+        String start = arguments.stream().anyMatch(word -> word.startsWith("-")) ? " -- " : " ";
+        return "%s it, use `hedgerow schema %s %s%s%s`"
+                .formatted(
+                        command.equals(RELAX) ? "allow" : "add",
+                        command,
+                        ShellWords.quoted(graph.orElseThrow()),
+                        start,
+                        arguments.stream()
+                                .map(ShellWords::quoted)
+                                .collect(Collectors.joining(" ")));
     }
 }

@@ -133,7 +133,7 @@ public enum CypherError {
     public HedgerowException withHint(Position position, String sentence, String hint) {
         Map<String, Object> context = context(type);
         context.put("summary", position + ": " + sentence);
-        return at(position, sentence + " " + hint, context);
+        return at(position, (sentence + " " + hint).stripTrailing(), context);
     }
 
     /** An error that a value causes while the query runs. */

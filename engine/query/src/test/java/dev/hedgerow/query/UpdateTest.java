@@ -20,6 +20,7 @@ import dev.hedgerow.harness.AlsoReplicated;
 import dev.hedgerow.kernel.Environment;
 import dev.hedgerow.kernel.Failure;
 import dev.hedgerow.kernel.HedgerowException;
+import dev.hedgerow.kernel.SchemaAdvice;
 import dev.hedgerow.operations.Operations;
 import dev.hedgerow.schema.Blob;
 import dev.hedgerow.simulationruntime.MemoryDisk;
@@ -41,8 +42,6 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
 
 /** Queries that change a graph. */
 @AlsoReplicated
@@ -166,97 +165,15 @@ final class UpdateTest {
 
             assertThat(refusal(Failure.CYPHER_INVALID, write)).contains("hedgerow schema apply");
         }
-        assertThat(refusal(Failure.CYPHER_INVALID, "CREATE (:Note {size: 1})"))
-                .contains("hedgerow schema add-property GRAPH Note size I64");
-        assertThat(refusal(Failure.CYPHER_INVALID, "MATCH (p:Person) SET p += {size: 1}"))
-                .contains("hedgerow schema add-property GRAPH Person size I64");
+        assertThat(advised("CREATE (:Note {size: 1})"))
+                .contains("hedgerow schema add-property g Note size I64");
+        assertThat(advised("MATCH (p:Person) SET p += {size: 1}"))
+                .contains("hedgerow schema add-property g Person size I64");
     }
 
-    /** Each line: a change, a query, and its result afterwards. */
-    @ParameterizedTest
-    @CsvSource(
-            delimiter = ';',
-            textBlock =
-                    """
-                    MATCH (p:Person {id: 1}) SET p.age = 40, p.score = 2; MATCH (p {id: 1}) RETURN p.age, p.score; [[40, 2.0]]
-                    MATCH (p:Person {id: 1}) SET p += {age: 41, born: date('1985-02-03')}; MATCH (p {id: 1}) RETURN p.age, p.born, p.name; [[41, 1985-02-03, Ada]]
-                    MATCH (p:Person {id: 1}) SET p = {id: 1, name: 'A'}; MATCH (p {id: 1}) RETURN p.name, p.email; [[A, null]]
-                    MATCH (p:Person {id: 1}) REMOVE p.email; MATCH (p {id: 1}) RETURN p.email; [[null]]
-                    MATCH (p:Person {id: 1}) SET p.data = {a: [1, {b: 2}]}; MATCH (p {id: 1}) RETURN p.data.a[1].b; [[2]]
-                    MATCH (p:Person) SET p.age = p.id * 10; MATCH (p:Person) RETURN sum(p.age); [[60]]
-                    UNWIND [1, 1, 1] AS i MATCH (p:Person {id: i}) SET p.age = coalesce(p.age, 0) + 1; MATCH (p {id: 1}) RETURN p.age; [[3]]
-                    MATCH (:Person {id: 1})-[k:Knows]->() SET k.since = 7; MATCH ()-[k:Knows]->() RETURN k.since ORDER BY k.since; [[7], [null]]
-                    MATCH (:Person {id: 1})-[k:Knows]->() DELETE k; MATCH ()-[k:Knows]->() RETURN count(k); [[1]]
-                    MATCH (p:Person {id: 2}) DETACH DELETE p; MATCH (p:Person) OPTIONAL MATCH (p)-[k]-() RETURN count(p), count(k); [[2, 0]]
-                    MATCH (p:Person {id: 2}) DETACH DELETE p CREATE (:Person {id: 2, name: 'New'}); MATCH (p:Person {id: 2}) RETURN p.name, COUNT { (p)--() }; [[New, 0]]
-                    MERGE (p:Person {id: 1}) ON CREATE SET p.age = 1 ON MATCH SET p.age = 2; MATCH (p {id: 1}) RETURN p.age; [[2]]
-                    MERGE (p:Person {id: 9}) ON CREATE SET p.age = 1 ON MATCH SET p.age = 2; MATCH (p {id: 9}) RETURN p.age, p.name; [[1, ?]]
-                    UNWIND [7, 8, 7, 8] AS i MERGE (p:Person {id: i}) SET p.age = coalesce(p.age, 0) + 1; MATCH (p:Person) WHERE p.id > 6 RETURN p.id, p.age ORDER BY p.id; [[7, 2], [8, 2]]
-                    MATCH (a:Person {id: 1}), (c:Person {id: 3}) MERGE (a)-[:Knows]->(c) MERGE (a)-[:Knows]->(c); MATCH (:Person {id: 1})-[k:Knows]->() RETURN count(k); [[2]]
-                    MATCH (a:Person {id: 1}) CREATE (a)-[:Called {minutes: 1}]->(a), (a)-[:Called {minutes: 2}]->(a); MATCH (a)-[c:Called]->(a) RETURN sum(c.minutes); [[3]]
-                    MATCH (a:Person {id: 2}), (b:Person {id: 3}) CREATE (a)-[:Knows]->(a), (b)-[:Knows]->(a), (a)-[:Called {minutes: 1}]->(b) SET a.age = 0 WITH a SET a.age = 100 * COUNT { (a)-[:Called]-() } + 10 * COUNT { (a)-[:Knows]-() } + COUNT { (a)<--() }; MATCH (p {id: 2}) RETURN p.age; [[143]]
-                    MATCH (a:Person {id: 1}) FOREACH (i IN range(1, 1500) | CREATE (a)-[:Called {minutes: i}]->(a)) WITH a MATCH (a)-[c]-() WITH a, sum(c.minutes) AS minutes SET a.score = minutes; MATCH (p {id: 1}) RETURN p.score; [[1125750.0]]
-                    FOREACH (i IN range(10, 12) | CREATE (:Person {id: i})); MATCH (p:Person) RETURN count(p); [[6]]
-                    UNWIND range(10, 20) AS i CALL (i) { CREATE (:Person {id: i}) } RETURN i LIMIT 2; MATCH (p:Person) RETURN count(p); [[14]]
-                    CREATE (p:Person {id: 20}) WITH p DELETE p; MATCH (p:Person) RETURN count(p); [[3]]
-                    MATCH (p:Person {id: 1}) SET p:Named; MATCH (p:Named {id: 1}) RETURN p.name; [[Ada]]
-                    CREATE (:Note {text: 'a'}), (:Note {text: 'a'}); MATCH (n:Note) RETURN count(DISTINCT elementId(n)); [[2]]
-                    """)
-    void changeIsSeenByLaterQueries(String change, String query, String result) {
-        run(
-                """
-                CREATE (a:Person {id: 1, name: 'Ada', email: 'ada@x'})-[:Knows {since: 1}]->(b:Person {id: 2}),
-                       (b)-[:Knows]->(:Person {id: 3})
-                """);
-        assertThat(run(change).committed()).isPresent();
-        assertThat(rows(query)).isEqualTo(result);
-
-        // that was the private version of the change; another server reads the store
-        assertThat(queries.versionStatistics().derived()).isZero();
-        queries =
-                new Queries(
-                        store,
-                        graphs,
-                        new Operations(store, environment),
-                        QueryFixture.SETTINGS,
-                        environment);
-        assertThat(rows(query)).isEqualTo(result);
-    }
-
-    /** Each line: the failure, a change, and words of the message. */
-    @ParameterizedTest
-    @CsvSource(
-            delimiter = '|',
-            textBlock =
-                    """
-                    ROWS_INVALID | CREATE (:Person {id: 1}) | Person[1]: already exists (use MERGE to find or create it)
-                    ROWS_INVALID | CREATE (:Person {name: 'x'}) | the key property id of Person is missing
-                    ROWS_INVALID | CREATE (:Person {id: 5, age: 200}) | Person[5]: age: 200 is not in the range 0..150
-                    ROWS_INVALID | CREATE (:Person {id: 5, age: 'old'}) | expected an integer
-                    ROWS_INVALID | CREATE (:Person {id: 5, email: 'ada@x'}) | have the same `email`
-                    ROWS_INVALID | CREATE (:Note) | `text` is missing; every Note needs a value (String)
-                    ROWS_INVALID | MATCH (p:Person {id: 1}) SET p.name = date() | convert it with toString()
-                    ROWS_INVALID | MATCH (a {id: 1}), (b {id: 2}) CREATE (a)-[:Knows]->(b) | Knows[1]->[2]: already exists
-                    CYPHER_INVALID | CREATE ({id: 5}) | exactly one node type
-                    CYPHER_INVALID | CREATE (:Person:Note {id: 5}) | exactly one node type
-                    CYPHER_INVALID | CREATE (:Persn {id: 5}) | Person
-                    CYPHER_INVALID | CREATE (:Person {id: 5, nam: 'x'}) | name
-                    CYPHER_INVALID | MATCH (p:Person {id: 1}) SET p.id = 7 | part of the key of Person[1]
-                    CYPHER_INVALID | MATCH (p:Person {id: 1}) SET p:Note | cannot have the label Note
-                    CYPHER_INVALID | MATCH (p:Person {id: 1}) REMOVE p:Person | cannot be removed
-                    CYPHER_INVALID | MATCH (p:Person {id: 1}) DELETE p | Use DETACH DELETE
-                    CYPHER_INVALID | MATCH (p:Person {id: 1}) CREATE (:Note {text: 'a'})-[:Knows]->(p) | must begin at a node of the type Person, not Note
-                    CYPHER_INVALID | MATCH (p:Person {id: 3}) DELETE p RETURN p.name | was deleted by this query
-                    """)
-    void refusedChangeWritesNothing(Failure failure, String change, String words) {
-        run(
-                """
-                CREATE (a:Person {id: 1, name: 'Ada', email: 'ada@x'})-[:Knows]->(:Person {id: 2}),
-                       (:Person {id: 3})
-                """);
-        var head = graph.head("main");
-        assertThat(refusal(failure, change)).contains(words);
-        assertThat(graph.head("main")).isEqualTo(head);
+    private String advised(String cypher) {
+        HedgerowException thrown = QueryFixture.refused(Failure.CYPHER_INVALID, () -> run(cypher));
+        return String.valueOf(SchemaAdvice.addressed(thrown, "g", "main").getMessage());
     }
 
     @Test

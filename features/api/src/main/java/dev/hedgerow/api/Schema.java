@@ -168,8 +168,8 @@ public record Schema(
     public record FailedGraphs(String reason, long count, List<String> graphs) {}
 
     /**
-     * A request to change a schema. It has exactly one of {@code schema}, {@code addProperty} and
-     * {@code addRelationship}.
+     * A request to change a schema. It has exactly one of {@code schema}, {@code addProperty},
+     * {@code addRelationship} and {@code relax}.
      *
      * @param schema the text of a .pg file
      * @param on a branch. Default: {@code main}.
@@ -185,7 +185,8 @@ public record Schema(
             Optional<Integer> ifVersion,
             Optional<Boolean> allowDataLoss,
             Optional<NewProperty> addProperty,
-            Optional<NewRelationship> addRelationship) {
+            Optional<NewRelationship> addRelationship,
+            Optional<RelaxedRule> relax) {
         /** Replaces the whole schema. */
         public ChangeSchema(
                 String schema,
@@ -200,6 +201,7 @@ public record Schema(
                     ifVersion,
                     allowDataLoss,
                     Optional.empty(),
+                    Optional.empty(),
                     Optional.empty());
         }
     }
@@ -211,6 +213,19 @@ public record Schema(
      * @param type the type of its values, in the schema language
      */
     public record NewProperty(String owner, String name, String type) {}
+
+    /**
+     * A rule of the current schema of a typed graph to loosen.
+     *
+     * @param owner the node type or relationship type that has it
+     * @param arguments its properties; for {@code card}, {@code out} or {@code in}; for {@code
+     *     type}, a property and its wider type
+     */
+    public record RelaxedRule(
+            String owner,
+            @Constraint(oneOf = {"required", "unique", "range", "check", "card", "type"})
+                    String rule,
+            List<String> arguments) {}
 
     /**
      * A relationship type between two node types, to add to the current schema of a typed graph.

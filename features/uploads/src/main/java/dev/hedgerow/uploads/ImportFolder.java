@@ -509,7 +509,7 @@ final class ImportFolder implements AutoCloseable {
         }
         List<Violation> violations =
                 failure.violations().stream()
-                        .map(v -> new Violation(named(v.place()), named(v.problem()), v.fix()))
+                        .map(v -> v.at(named(v.place())).reworded(named(v.problem()), v.fix()))
                         .toList();
         return HedgerowException.refused(
                 failure.failure(), named(String.valueOf(failure.getMessage())), violations);

@@ -46,6 +46,7 @@ import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Predicate;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -277,8 +278,7 @@ public final class Graph {
      * @throws dev.hedgerow.kernel.HedgerowException like {@link #load}
      */
     public WriteOutcome commit(CommitPolicy policy, Statement.Write write) {
-        return graphContext.written(
-                write.branch(), Datasets.loader(graphContext.with(policy)).commit(write));
+        return written(write.branch(), Datasets.loader(graphContext.with(policy)).commit(write));
     }
 
     /** The number of written rows from which {@link #encode} pays. */
@@ -314,10 +314,14 @@ public final class Graph {
      * @throws dev.hedgerow.kernel.HedgerowException ROWS_INVALID if the load would be refused
      */
     public LoadRequest.Preview previewLoad(LoadRequest request) {
+        return advised(request.branch(), () -> loader.preview(request));
+    }
+
+    private <T> T advised(String branch, Supplier<T> work) {
         try {
-            return loader.preview(request);
+            return work.get();
         } catch (HedgerowException e) {
-            throw SchemaAdvice.addressed(e, entry.name(), request.branch());
+            throw SchemaAdvice.addressed(e, entry.name(), branch);
         }
     }
 
@@ -330,7 +334,10 @@ public final class Graph {
      */
     public ImportRequest.Outcome importFiles(
             CommitPolicy policy, LoadRequest load, ImportRequest request) {
-        ImportRequest.Outcome outcome = new Importer(graphContext.with(policy)).run(load, request);
+        ImportRequest.Outcome outcome =
+                advised(
+                        load.branch(),
+                        () -> new Importer(graphContext.with(policy)).run(load, request));
         return request.isPreview() ? outcome : graphContext.written(load.branch(), outcome);
     }
 

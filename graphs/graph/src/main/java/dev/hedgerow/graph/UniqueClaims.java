@@ -135,13 +135,13 @@ public final class UniqueClaims {
     }
 
     private static void refuse(RowMapper rows, Move move, Ref other) {
-        EntityKey key = rows.key(move.entity());
         Violation violation =
-                Uniqueness.alike(
-                        key.toString(),
-                        key,
-                        rows.key(other),
-                        rows.describe(move.value().type(), move.value().values()));
+                Uniqueness.duplicate(
+                        rows,
+                        rows.key(move.entity()).toString(),
+                        move.entity(),
+                        other,
+                        move.value().values());
         var _ = new WriteOutcome.Rejected(List.of(violation), 1).orThrow();
     }
 

@@ -298,13 +298,12 @@ public final class RowCheck {
             values.put(property.number(), property.defaultValue().get());
         } else if (property.isRequired()) {
             violations.add(
-                    new Violation(
+                    Objects.requireNonNull(columns.get(property.name()))
+                            .missing(
                                     place,
                                     "`%s` is missing; every %s needs a value (%s)"
                                             .formatted(
-                                                    property.name(), type.name(), property.type()),
-                                    Objects.requireNonNull(columns.get(property.name()))
-                                            .fixOfMissing())
+                                                    property.name(), type.name(), property.type()))
                             .of(property.name()));
         }
     }

@@ -4,6 +4,7 @@ import dev.hedgerow.kernel.Violation;
 import dev.hedgerow.schema.value.JsonEncoder;
 import dev.hedgerow.schema.value.TupleConverter;
 import dev.hedgerow.schema.value.ValueParser;
+import dev.hedgerow.schema.value.WiderType;
 import dev.hedgerow.store.Tuple;
 import java.time.Instant;
 import java.time.LocalDate;
@@ -37,6 +38,15 @@ public final class Values {
      */
     public static Outcome typed(Property property, @Nullable Object raw, String place) {
         return ValueParser.of(property).read(raw, place);
+    }
+
+    /** The same for a property of a type. A violation advises a wider type if one would do. */
+    public static Outcome typed(
+            EntityType owner, Property property, @Nullable Object raw, String place) {
+        Outcome outcome = typed(property, raw, place);
+        return outcome instanceof Refused(Violation violation)
+                ? new Refused(WiderType.advised(owner, property, raw, violation))
+                : outcome;
     }
 
     /** The same for the parameter of a query, which only the place of a violation names. */

@@ -19,12 +19,13 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 import tools.jackson.databind.JsonNode;
 
-/** The commands {@code schema show|plan|apply|add-property|add-relationship}. */
+/** The commands {@code schema show|plan|apply|add-property|add-relationship|relax}. */
 @Command(name = "schema")
 public final class SchemaCommands {
     private static final int NAMES_SHOWN = 10;
@@ -126,9 +127,10 @@ public final class SchemaCommands {
             @Parameters(paramLabel = "TYPE") String owner,
             @Parameters(paramLabel = "NAME") String name,
             @Parameters(paramLabel = "VALUE_TYPE") String type) {
-        return add(
+        return edit(
                 graphAddress,
                 Optional.of(new Schema.NewProperty(owner, name, type)),
+                Optional.empty(),
                 Optional.empty());
     }
 
@@ -138,16 +140,29 @@ public final class SchemaCommands {
             @Parameters(paramLabel = "NAME") String name,
             @Parameters(paramLabel = "FROM") String from,
             @Parameters(paramLabel = "TO") String to) {
-        return add(
+        return edit(
                 graphAddress,
                 Optional.empty(),
-                Optional.of(new Schema.NewRelationship(name, from, to)));
+                Optional.of(new Schema.NewRelationship(name, from, to)),
+                Optional.empty());
     }
 
-    private int add(
+    @Command(name = "relax")
+    int relax(
+            @Parameters(paramLabel = "GRAPH[@BRANCH]") GraphAddress graphAddress,
+            @Parameters(paramLabel = "TYPE") String owner,
+            @Parameters(paramLabel = "RULE") String rule,
+            @Parameters(paramLabel = "ARGUMENT", arity = "0..*") @Nullable List<String> arguments) {
+        var relaxed =
+                new Schema.RelaxedRule(owner, rule, arguments == null ? List.of() : arguments);
+        return edit(graphAddress, Optional.empty(), Optional.empty(), Optional.of(relaxed));
+    }
+
+    private int edit(
             GraphAddress graphAddress,
             Optional<Schema.NewProperty> property,
-            Optional<Schema.NewRelationship> relationship) {
+            Optional<Schema.NewRelationship> relationship,
+            Optional<Schema.RelaxedRule> rule) {
         var change =
                 new Schema.ChangeSchema(
                         Optional.empty(),
@@ -156,7 +171,8 @@ public final class SchemaCommands {
                         Optional.empty(),
                         Optional.empty(),
                         property,
-                        relationship);
+                        relationship,
+                        rule);
         Schema.Plan plan = session.server().graph(graphAddress.graph()).applySchema(change);
         if (plan.operation().isEmpty()) {
             return session.answer(plan, this::print);

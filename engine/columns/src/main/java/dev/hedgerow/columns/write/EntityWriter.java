@@ -198,13 +198,12 @@ final class EntityWriter implements GraphWriter {
                         .filter(each -> each.declaredName().equals(name))
                         .toList();
         if (pairs.isEmpty()) {
-            throw CypherError.UNKNOWN_NAME.of(
-                    PropertyChanges.unknown(
-                            "The schema has no relationship type " + name,
-                            name,
-                            List.copyOf(graph.vocabulary().relationshipTypes()),
-                            SchemaAdvice.addRelationship(
-                                    name, typeOf(source).name(), typeOf(target).name())));
+            throw PropertyChanges.unknown(
+                    "The schema has no relationship type " + name,
+                    name,
+                    List.copyOf(graph.vocabulary().relationshipTypes()),
+                    SchemaAdvice.addRelationship(
+                            name, typeOf(source).name(), typeOf(target).name()));
         }
         return withEnd(withEnd(pairs, source, true), target, false).getFirst();
     }

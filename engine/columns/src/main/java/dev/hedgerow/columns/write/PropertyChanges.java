@@ -33,7 +33,7 @@ final class PropertyChanges {
             values[i] =
                     value == null
                             ? all.get(i).defaultValue().orElse(null)
-                            : typed(type::name, all.get(i), value);
+                            : typed(type::name, type, all.get(i), value);
         }
         return values;
     }
@@ -49,7 +49,7 @@ final class PropertyChanges {
                     "The property '%s' is part of the key of %s and cannot change. Create a new node or relationship instead."
                             .formatted(property.name(), entity.get()));
         }
-        return value == null ? null : typed(() -> entity.get().toString(), property, value);
+        return value == null ? null : typed(() -> entity.get().toString(), type, property, value);
     }
 
     /** The place of a property among those of its type. The value is only for the error. */
@@ -60,25 +60,24 @@ final class PropertyChanges {
                 return i;
             }
         }
-        throw CypherError.UNKNOWN_NAME.of(
-                unknown(
-                        "%s has no property '%s'".formatted(type.name(), name),
-                        name,
-                        all.stream().map(Property::name).toList(),
-                        SchemaAdvice.addProperty(type.name(), name, SchemaAdvice.typeOf(value))));
+        throw unknown(
+                "%s has no property '%s'".formatted(type.name(), name),
+                name,
+                all.stream().map(Property::name).toList(),
+                SchemaAdvice.addProperty(type.name(), name, SchemaAdvice.typeOf(value)));
     }
 
-    /** The message for a name that the schema lacks. */
-    static String unknown(String problem, String name, List<String> known, String command) {
+    /** The error for a name that the schema lacks. */
+    static HedgerowException unknown(
+            String problem, String name, List<String> known, SchemaAdvice advice) {
         String fix = SpellingSuggester.fix(name, known);
-        return problem
-                + (fix.isEmpty() ? "" : " (" + fix + ")")
-                + ". To add it, use "
-                + command
-                + ".";
+        return advice.addedTo(
+                CypherError.UNKNOWN_NAME.of(
+                        problem + (fix.isEmpty() ? "" : " (" + fix + ")") + "."));
     }
 
-    private static Object typed(Supplier<String> place, Property property, Object value) {
+    private static Object typed(
+            Supplier<String> place, EntityType type, Property property, Object value) {
         boolean time = value instanceof Temporal || value instanceof DurationValue;
         if (time && property.type() == ValueType.Scalar.STRING) {
             throw refused(
@@ -87,11 +86,10 @@ final class PropertyChanges {
                             .formatted(property.name(), value, property.type()),
                     "convert it with toString()");
         }
-        return switch (Values.typed(property, RawValues.of(property.type(), value), "")) {
+        return switch (Values.typed(type, property, RawValues.of(property.type(), value), "")) {
             case Values.Typed(Object found) when found != null -> found;
             case Values.Typed _ -> throw new IllegalStateException("no value for " + value);
-            case Values.Refused(Violation violation) ->
-                    throw refused(place.get(), violation.problem(), violation.fix());
+            case Values.Refused(Violation violation) -> throw refused(violation.at(place.get()));
         };
     }
 

@@ -27,7 +27,7 @@ final class NameCheck {
     private final UsedProperties properties = new UsedProperties();
 
     /** For written names, by name and whether it is a property: the command that adds it. */
-    private final Map<List<Object>, Supplier<String>> commands = new HashMap<>();
+    private final Map<List<Object>, Supplier<SchemaAdvice>> commands = new HashMap<>();
 
     NameCheck(GraphVocabulary vocabulary) {
         this.vocabulary = vocabulary;
@@ -96,16 +96,17 @@ final class NameCheck {
             String fix = SpellingSuggester.fix(use.name(), names);
             String message = Warnings.absence(use) + (fix.isEmpty() ? "" : "; " + fix);
             boolean looksMisspelt = SpellingSuggester.word(use.name(), names).isPresent();
-            Supplier<String> command = commands.get(List.<Object>of(use.name(), use.isProperty()));
-            if (command == null && looksMisspelt) {
-                throw CypherError.UNKNOWN_NAME.at(use.position(), message);
+            Supplier<SchemaAdvice> command =
+                    commands.get(List.<Object>of(use.name(), use.isProperty()));
+            String sentence = looksMisspelt ? message : message + ".";
+            if (command != null) {
+                throw command.get()
+                        .addedTo(CypherError.UNKNOWN_NAME.withHint(use.position(), sentence, ""));
             }
-            throw CypherError.UNKNOWN_NAME.withHint(
-                    use.position(),
-                    looksMisspelt ? message : message + ".",
-                    "To add it, use %s."
-                            .formatted(
-                                    command == null ? "'hedgerow schema apply'" : command.get()));
+            throw looksMisspelt
+                    ? CypherError.UNKNOWN_NAME.at(use.position(), sentence)
+                    : CypherError.UNKNOWN_NAME.withHint(
+                            use.position(), sentence, "To add it, use 'hedgerow schema apply'.");
         }
     }
 }

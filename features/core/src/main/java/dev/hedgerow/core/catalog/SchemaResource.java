@@ -31,8 +31,9 @@ import dev.hedgerow.kernel.HedgerowException;
 import dev.hedgerow.kernel.OperationId;
 import dev.hedgerow.kernel.ResourceAccount;
 import dev.hedgerow.kernel.Violation;
+import dev.hedgerow.schema.Relaxation;
 import dev.hedgerow.schema.Schema;
-import dev.hedgerow.schema.SchemaAddition;
+import dev.hedgerow.schema.SchemaAmendment;
 import dev.hedgerow.schema.SchemaStep;
 import dev.hedgerow.schema.Schemas;
 import dev.hedgerow.store.Transaction;
@@ -107,7 +108,7 @@ public final class SchemaResource {
      * @param file the file name in error positions
      * @param ifVersion the migration is rejected if the branch follows another version
      * @param allowDataLoss whether what it drops is erased from all history
-     * @param addition if present, the text only describes it until the change is {@link #resolved}
+     * @param edit if present, the text only describes it until the change is {@link #resolved}
      */
     public record Change(
             String branch,
@@ -115,7 +116,7 @@ public final class SchemaResource {
             String file,
             Optional<Integer> ifVersion,
             boolean allowDataLoss,
-            Optional<SchemaAddition> addition) {
+            Optional<SchemaAmendment> edit) {
         public Change(
                 String branch,
                 String text,
@@ -131,39 +132,48 @@ public final class SchemaResource {
         }
 
         private static Change of(ChangeSchema body) {
-            var additions = new ArrayList<SchemaAddition>();
+            var edits = new ArrayList<SchemaAmendment>();
             body.addProperty()
-                    .map(p -> new SchemaAddition.OfProperty(p.owner(), p.name(), p.type()))
-                    .ifPresent(additions::add);
+                    .map(p -> new SchemaAmendment.OfProperty(p.owner(), p.name(), p.type()))
+                    .ifPresent(edits::add);
             body.addRelationship()
-                    .map(r -> new SchemaAddition.OfRelationship(r.name(), r.from(), r.to()))
-                    .ifPresent(additions::add);
-            if (additions.size() != (body.schema().isPresent() ? 0 : 1)) {
+                    .map(r -> new SchemaAmendment.OfRelationship(r.name(), r.from(), r.to()))
+                    .ifPresent(edits::add);
+            body.relax()
+                    .map(r ->
+                            new Relaxation(r.owner(), Relaxation.Rule.of(r.rule()), r.arguments()))
+                    .ifPresent(edits::add);
+            if (edits.size() != (body.schema().isPresent() ? 0 : 1)) {
                 throw Call.invalid(
-                        "The request must have exactly one of the fields 'schema', 'addProperty' and 'addRelationship'");
+                        "The request must have exactly one of the fields 'schema', 'addProperty', 'addRelationship' and 'relax'");
             }
-            if (!additions.isEmpty() && body.allowDataLoss().orElse(false)) {
+            if (!edits.isEmpty() && body.allowDataLoss().orElse(false)) {
                 throw Call.invalid(
-                        "'allowDataLoss' cannot be combined with 'addProperty' or 'addRelationship': remove 'allowDataLoss'");
+                        "'allowDataLoss' cannot be combined with 'addProperty', 'addRelationship' or 'relax': remove 'allowDataLoss'");
             }
             return new Change(
                     Parameters.branch(body.on()),
-                    body.schema().orElseGet(additions::toString),
+                    body.schema().orElseGet(edits::toString),
                     body.file().filter(name -> !name.isEmpty()).orElse("schema"),
                     body.ifVersion(),
                     body.allowDataLoss().orElse(false),
-                    additions.stream().findFirst());
+                    edits.stream().findFirst());
         }
 
         /**
-         * Applies the addition to the branch's schema. The result is conditional on that version,
+         * Applies the edit to the branch's schema. The result is conditional on that version,
          * because its text would undo any change that overtakes it.
          */
         private Change resolved(Graph graph) {
-            if (addition.isEmpty()) {
+            if (edit.isEmpty()) {
                 return this;
             }
             Schema current = graph.schema(branch);
+            if (current.isOpen() && edit.get() instanceof Relaxation) {
+                throw Call.invalid(
+                        "The graph %s is open, so its rules have names: list them with SHOW CONSTRAINTS, and remove one with DROP CONSTRAINT"
+                                .formatted(graph.entry().name()));
+            }
             if (current.isOpen()) {
                 throw Call.invalid(
                         ("No schema change is needed: the graph %s is open, so it accepts any property and"
@@ -178,7 +188,7 @@ public final class SchemaResource {
                                 .formatted(branch, version, ifVersion.orElseThrow()));
             }
             return new Change(
-                    branch, addition.get().applyTo(current), file, Optional.of(version), false);
+                    branch, edit.get().applyTo(current), file, Optional.of(version), false);
         }
     }
 
@@ -442,7 +452,7 @@ public final class SchemaResource {
         Change change = asked.resolved(graph);
         Schema requested = Schemas.parse(change.file(), change.text());
         SchemaMigrationResult.Preview preview = sampled.get();
-        if (asked.addition().isPresent()) {
+        if (asked.edit().isPresent()) {
             // Reading the branch makes the transaction retry if its schema changes meanwhile.
             var _ = graph.findBranch(tx, change.branch());
             preview = graph.planSchema(change.branch(), requested, 0);
@@ -464,16 +474,16 @@ public final class SchemaResource {
                             change.ifVersion().orElse(0),
                             ApplySchema.notAdditive(migration.details()),
                             change.allowDataLoss());
-            operation =
-                    applySchema
-                            .start(
-                                    tx,
-                                    graph,
-                                    request,
-                                    requested,
-                                    preview,
-                                    Authorizer.schemaOrigin(principal, graph))
-                            .value();
+            OperationId id =
+                    applySchema.start(
+                            tx,
+                            graph,
+                            request,
+                            requested,
+                            preview,
+                            Authorizer.schemaOrigin(principal, graph));
+            engine.operations().putInput(tx, id, principal);
+            operation = id.value();
         }
         var lines =
                 new ArrayList<>(

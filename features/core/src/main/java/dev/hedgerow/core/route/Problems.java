@@ -95,7 +95,8 @@ public final class Problems {
                                             each.place(),
                                             each.problem(),
                                             Objects.requireNonNullElse(each.fix(), ""),
-                                            each.property()))
+                                            each.property(),
+                                            each.advice()))
                             .toList();
             return HedgerowException.refused(
                     Failure.valueOf(String.valueOf(problem.code()).toUpperCase(Locale.ROOT)),

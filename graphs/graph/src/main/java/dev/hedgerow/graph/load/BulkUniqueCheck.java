@@ -247,14 +247,12 @@ final class BulkUniqueCheck implements AutoCloseable {
 
     private void reportDuplicate(ValueUse claim, Tuple holder) {
         TypeRowCodec type = rowMapper.of(rowMapper.schema().find(claim.type()).orElseThrow());
+        Ref claimant = Ref.of(type.type(), claim.entity());
+        Ref other = Ref.of(type.type(), holder);
         violations.addAlike(
-                Uniqueness.alike(
-                        claim.location(),
-                        rowMapper.key(Ref.of(type.type(), claim.entity())),
-                        rowMapper.key(Ref.of(type.type(), holder)),
-                        rowMapper.describe(claim.type(), claim.values())),
-                Ref.of(type.type(), claim.entity()),
-                Ref.of(type.type(), holder));
+                Uniqueness.duplicate(rowMapper, claim.location(), claimant, other, claim.values()),
+                claimant,
+                other);
     }
 
     @Override

@@ -2,7 +2,6 @@ package dev.hedgerow.graph.storage;
 
 import dev.hedgerow.graph.EntityKey;
 import dev.hedgerow.graph.storage.Ref.EdgeRef;
-import dev.hedgerow.kernel.SchemaAdvice;
 import dev.hedgerow.kernel.Violation;
 import dev.hedgerow.schema.Cardinality;
 import dev.hedgerow.schema.Constraint;
@@ -10,6 +9,7 @@ import dev.hedgerow.schema.EdgeType;
 import dev.hedgerow.schema.LabelRule;
 import dev.hedgerow.schema.NodeType;
 import dev.hedgerow.schema.OpenRow;
+import dev.hedgerow.schema.Relaxation;
 import dev.hedgerow.schema.Schema;
 import dev.hedgerow.schema.SchemaStep;
 import dev.hedgerow.schema.Schemas;
@@ -153,7 +153,7 @@ public record DegreeLimit(
             return Optional.empty();
         }
         String caption = labelled.map(row -> OpenRow.of(row).caption()).orElseGet(() -> name(node));
-        return Optional.of(
+        var violation =
                 new Violation(
                         place.get(),
                         "%s would have %s%d %s relationships of type %s; %s are allowed"
@@ -166,13 +166,18 @@ public record DegreeLimit(
                                         allowed()),
                         over
                                 ? "remove a relationship in the same request, or " + removal()
-                                : "add relationships in the same request"));
+                                : "add relationships in the same request, or " + removal());
+        return Optional.of(
+                rule.isPresent()
+                        ? violation
+                        : violation.advising(
+                                Relaxation.Rule.CARD.advice(type, outgoing ? "out" : "in")));
     }
 
     private String removal() {
         return rule.map(each ->
                         "remove the limit with DROP CONSTRAINT " + Schemas.quoted(each.name()))
-                .orElse(SchemaAdvice.relax("remove @card from " + type.declaredName()));
+                .orElse("remove @card from " + type.declaredName());
     }
 
     /**

@@ -185,12 +185,7 @@ public final class TypeRowCodec {
 
     /** The values of a row in a unique constraint, for messages. */
     public String describe(Tuple taken) {
-        Constraint.Columns columns =
-                uniques.stream()
-                        .filter(unique -> unique.number() == taken.number(0))
-                        .findFirst()
-                        .orElseThrow()
-                        .columns();
+        Constraint.Columns columns = columns(taken).orElseThrow();
         if (columns.rule().isPresent()) {
             LabelRule rule = columns.rule().get();
             String values = "values %s in the %s".formatted(taken.from(1).elements(), rule);
@@ -219,13 +214,12 @@ public final class TypeRowCodec {
         return text.toString();
     }
 
-    /** The first property of the typed constraint to which a unique entry belongs. */
-    public Optional<String> firstProperty(Tuple taken) {
+    /** The columns of the constraint to which a unique entry belongs; empty for a pending one. */
+    public Optional<Constraint.Columns> columns(Tuple taken) {
         return uniques.stream()
-                .filter(unique -> unique.number() == taken.number(0) && !isOpen())
-                .flatMap(unique -> type.shape().properties(unique.columns()).stream())
-                .map(Property::name)
-                .findFirst();
+                .filter(unique -> unique.number() == taken.number(0))
+                .findFirst()
+                .map(Constraint.Unique::columns);
     }
 
     /** Whether an update leaves alone all that the constraint names, so that its entry stays. */

@@ -196,35 +196,28 @@ public final class RowValidator {
                     "name the pair: " + listed(pairs));
             return;
         }
-        String fix = SpellingSuggester.fix(type, names(node));
-        if (!node) {
-            // Keys do not show the types of the ends, unless the row names its pair.
-            String[] pair = type.split(":", 4);
-            fix =
-                    withCommand(
-                            fix,
-                            SpellingSuggester.word(type, names(node)).isPresent(),
-                            pair.length == 3
-                                    ? SchemaAdvice.addRelationship(pair[1], pair[0], pair[2])
-                                    : SchemaAdvice.addRelationship(type, "FROM", "TO"));
-        }
         boolean other = node ? !pairs.isEmpty() : rowMapper.schema().node(type).isPresent();
-        violations.add(
-                row.place().toString(),
-                other
-                        ? "'%s' is %s type".formatted(type, node ? "a relationship" : "a node")
-                        : "unknown %s type '%s'".formatted(kind, type),
-                other ? "write the row as " + (node ? "a relationship" : "a node") : fix);
+        String place = row.place().toString();
+        if (other) {
+            String actual = node ? "a relationship" : "a node";
+            violations.add(
+                    place, "'%s' is %s type".formatted(type, actual), "write the row as " + actual);
+        } else {
+            var unknown =
+                    new Violation(
+                            place,
+                            "unknown %s type '%s'".formatted(kind, type),
+                            SpellingSuggester.fix(type, names(node)));
+            violations.add(node ? unknown : unknown.advising(addRelationship(type)));
+        }
     }
 
-    /**
-     * @param isMisspelt whether the fix ends with the question for a similar name
-     */
-    private static String withCommand(String fix, boolean isMisspelt, String command) {
-        return fix
-                + (fix.isEmpty() ? "to" : isMisspelt ? " To" : "; to")
-                + " add it, use "
-                + command;
+    /** Keys do not show the types of the ends, unless the row names its pair. */
+    private static SchemaAdvice addRelationship(String type) {
+        String[] pair = type.split(":", 4);
+        return pair.length == 3
+                ? SchemaAdvice.addRelationship(pair[1], pair[0], pair[2])
+                : SchemaAdvice.addRelationship(type, "FROM", "TO");
     }
 
     private static String listed(List<EdgeType> pairs) {
@@ -472,17 +465,11 @@ public final class RowValidator {
                 value = JsonTree.parse(text).map(JsonTree::root).orElse(text);
             }
         }
-        if (!rowMapper.schema().isOpen()) {
-            List<String> names = type.properties().stream().map(Property::name).toList();
-            fix =
-                    withCommand(
-                            fix,
-                            SpellingSuggester.word(column, names).isPresent(),
-                            SchemaAdvice.addProperty(
-                                    type.name(), column, SchemaAdvice.typeOf(value)));
-        }
-
-        return violation.reworded(violation.problem(), fix);
+        Violation fixed = violation.reworded(violation.problem(), fix);
+        return rowMapper.schema().isOpen()
+                ? fixed
+                : fixed.advising(
+                        SchemaAdvice.addProperty(type.name(), column, SchemaAdvice.typeOf(value)));
     }
 
     private void add(

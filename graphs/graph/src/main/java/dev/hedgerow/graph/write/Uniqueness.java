@@ -9,10 +9,13 @@ import dev.hedgerow.graph.storage.RowMapper;
 import dev.hedgerow.graph.storage.TypeChange;
 import dev.hedgerow.graph.storage.Violations;
 import dev.hedgerow.graph.write.ChangeSet.StagedEntity;
-import dev.hedgerow.kernel.SchemaAdvice;
 import dev.hedgerow.kernel.Violation;
 import dev.hedgerow.schema.Constraint;
+import dev.hedgerow.schema.EntityType;
 import dev.hedgerow.schema.OpenRow;
+import dev.hedgerow.schema.Property;
+import dev.hedgerow.schema.Relaxation;
+import dev.hedgerow.schema.Schemas;
 import dev.hedgerow.store.Key;
 import dev.hedgerow.store.Reader.Entry;
 import dev.hedgerow.store.Transaction;
@@ -126,16 +129,35 @@ public final class Uniqueness {
 
     private void report(Violations violations, Claim claim, Ref holder) {
         Ref ref = claim.entry().ref();
-        Violation alike =
-                alike(
-                        claim.entry().place(),
-                        rowMapper.key(ref),
-                        rowMapper.key(holder),
-                        rowMapper.describe(holder.type(), claim.values()));
         violations.addAlike(
-                rowMapper.of(ref).firstProperty(claim.values()).map(alike::of).orElse(alike),
+                duplicate(rowMapper, claim.entry().place(), ref, holder, claim.values()),
                 ref,
                 holder);
+    }
+
+    /** Reports a write of the unique values that another entity has, and how to lift the rule. */
+    public static Violation duplicate(
+            RowMapper rows, String place, Ref ref, Ref holder, Tuple values) {
+        Violation alike =
+                alike(place, rows.key(ref), rows.key(holder), rows.describe(ref.type(), values));
+        Constraint.Columns columns = rows.of(ref).columns(values).orElse(null);
+        if (columns == null) {
+            return alike;
+        }
+        if (columns.rule().isPresent()) {
+            return alike.reworded(
+                    alike.problem(),
+                    alike.fix()
+                            + ": DROP CONSTRAINT "
+                            + Schemas.quoted(columns.rule().get().name()));
+        }
+        EntityType type = rows.of(ref).type();
+        String[] names =
+                type.shape().properties(columns).stream()
+                        .map(Property::name)
+                        .toArray(String[]::new);
+        return (names.length == 0 ? alike : alike.of(names[0]))
+                .advising(Relaxation.Rule.UNIQUE.advice(type, names));
     }
 
     /** Reports two nodes or relationships with the same unique values. */
@@ -153,8 +175,8 @@ public final class Uniqueness {
                                 isOpenNode ? openNode(other) : other,
                                 values),
                 isOpenNode
-                        ? "a node already exists with label and values like these: use MERGE, change one of them, or remove the rule with DROP CONSTRAINT"
-                        : SchemaAdvice.relax("change one of them, or remove @unique"));
+                        ? "a node already exists with label and values like these: use MERGE, change one of them, or remove the rule"
+                        : "change one of them, or remove @unique");
     }
 
     /** The stored type {@code Node} is no label, and the values name the label. */

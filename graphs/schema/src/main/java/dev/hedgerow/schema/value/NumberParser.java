@@ -1,6 +1,5 @@
 package dev.hedgerow.schema.value;
 
-import dev.hedgerow.kernel.SchemaAdvice;
 import dev.hedgerow.schema.ValueType;
 import java.math.BigDecimal;
 import java.math.BigInteger;
@@ -27,7 +26,7 @@ final class NumberParser {
     private NumberParser() {}
 
     /** The exact number of a raw value; null if it is not a number or is too large. */
-    private static @Nullable BigDecimal exact(Object raw) {
+    static @Nullable BigDecimal exact(Object raw) {
         BigDecimal number =
                 switch (raw) {
                     case Byte n -> BigDecimal.valueOf(n);
@@ -94,14 +93,14 @@ final class NumberParser {
         if (short_.scale() > type.scale()) {
             return new ParseResult.Bad(
                     "has more than %d digits after the point".formatted(type.scale()),
-                    SchemaAdvice.relax("round it, or allow more digits"));
+                    "round it, or allow more digits");
         }
         int before = short_.precision() - short_.scale();
         if (short_.signum() != 0 && before > type.precision() - type.scale()) {
             return new ParseResult.Bad(
                     "has more than %d digits before the point"
                             .formatted(type.precision() - type.scale()),
-                    SchemaAdvice.relax("allow more digits"));
+                    "allow more digits");
         }
         return new ParseResult.Good(number.setScale(type.scale(), RoundingMode.UNNECESSARY));
     }

@@ -2,14 +2,13 @@ package dev.hedgerow.schema.value;
 
 import dev.hedgerow.files.RawVector;
 import dev.hedgerow.kernel.RegularExpression;
-import dev.hedgerow.kernel.SchemaAdvice;
 import dev.hedgerow.kernel.Violation;
 import dev.hedgerow.schema.Constraint.Check;
 import dev.hedgerow.schema.Constraint.Range;
 import dev.hedgerow.schema.EntityType;
 import dev.hedgerow.schema.KeyCodec;
 import dev.hedgerow.schema.Property;
-import dev.hedgerow.schema.ValueType;
+import dev.hedgerow.schema.Relaxation.Rule;
 import dev.hedgerow.schema.Values;
 import dev.hedgerow.store.Tuple;
 import dev.hedgerow.store.TupleWriter;
@@ -29,6 +28,7 @@ public final class PropertyValidator {
      */
     private static final int SURELY_SHORT = KeyCodec.BYTES_MAX / 4;
 
+    private final EntityType type;
     private final Property property;
     private final ValueParser reader;
     private final List<Range> ranges;
@@ -43,6 +43,7 @@ public final class PropertyValidator {
 
     public PropertyValidator(EntityType type, Property property) {
         this.property = property;
+        this.type = type;
         this.reader = ValueParser.of(property);
         this.ranges =
                 type.constraints().stream()
@@ -64,16 +65,12 @@ public final class PropertyValidator {
         return property;
     }
 
-    /** What to do about a required property without a value. */
-    public String fixOfMissing() {
+    /** The violation for a required property without a value. */
+    public Violation missing(String place, String problem) {
         return isKey
-                ? ""
-                : SchemaAdvice.relax(
-                        "set a value, or make it optional as %s?"
-                                .formatted(
-                                        property.type() instanceof ValueType.Enumeration
-                                                ? "enum(…)"
-                                                : property.type()));
+                ? new Violation(place, problem)
+                : new Violation(place, problem, "set a value, or make it optional")
+                        .advising(Rule.REQUIRED.advice(type, property.name()));
     }
 
     /** The typed value, which can be null. After a violation, the result has no meaning. */
@@ -83,8 +80,8 @@ public final class PropertyValidator {
             case Values.Refused(Violation violation) ->
                     violations.accept(
                             raw == null && !isKey
-                                    ? violation.reworded(violation.problem(), fixOfMissing())
-                                    : violation);
+                                    ? missing(place, violation.problem())
+                                    : WiderType.advised(type, property, raw, violation));
             case Values.Typed(@Nullable Object value) -> {
                 if (value != null) {
                     obey(value, place, violations);
@@ -182,10 +179,11 @@ public final class PropertyValidator {
             if (!inside) {
                 violations.accept(
                         new Violation(
-                                place,
-                                "%s: %s is not in the range %s"
-                                        .formatted(property.name(), value, range.bounds()),
-                                SchemaAdvice.relax("correct it, or change @range")));
+                                        place,
+                                        "%s: %s is not in the range %s"
+                                                .formatted(property.name(), value, range.bounds()),
+                                        "correct it, or change @range")
+                                .advising(Rule.RANGE.advice(type, property.name())));
             }
         }
         for (RegularExpression rule : rules) {
@@ -194,10 +192,14 @@ public final class PropertyValidator {
             if (!problem.isEmpty()) {
                 violations.accept(
                         new Violation(
-                                place,
-                                "%s: %s %s"
-                                        .formatted(property.name(), ValuePreview.of(text), problem),
-                                SchemaAdvice.relax("correct it, or change @check")));
+                                        place,
+                                        "%s: %s %s"
+                                                .formatted(
+                                                        property.name(),
+                                                        ValuePreview.of(text),
+                                                        problem),
+                                        "correct it, or change @check")
+                                .advising(Rule.CHECK.advice(type, property.name())));
             }
         }
     }

@@ -1,7 +1,6 @@
 package dev.hedgerow.schema.value;
 
 import dev.hedgerow.files.JsonTree;
-import dev.hedgerow.kernel.SchemaAdvice;
 import dev.hedgerow.kernel.SpellingSuggester;
 import dev.hedgerow.schema.Blob;
 import dev.hedgerow.schema.Json;
@@ -53,7 +52,7 @@ public final class TextParser {
             String fix =
                     SpellingSuggester.word(text, type.values()).isPresent()
                             ? SpellingSuggester.fix(text, type.values())
-                            : SchemaAdvice.relax("use one of them, or add the word");
+                            : "use one of them, or add the word";
             return new ParseResult.Bad("is not one of " + shown(type), fix);
         }
         return new ParseResult.Bad("is not one of " + shown(type));

@@ -96,11 +96,11 @@ class RowCheckTest {
                         "f:1: Person has no property `titel` (available: email, name, age, status,"
                                 + " scores, nick)",
                         "f:1: Person has no property `nam` (did you mean `name`?)",
-                        "f:1: email: 'ab' does not match \"^[^@]+@[^@]+$\" (correct it, or change @check with 'hedgerow schema apply')",
-                        "f:1: `name` is missing; every Person needs a value (String) (set a value, or make it optional as String? with 'hedgerow schema apply')",
-                        "f:1: age: 151 is not in the range 0..150 (correct it, or change @range with 'hedgerow schema apply')",
-                        "f:1: status is null (set a value, or make it optional as enum(…)? with 'hedgerow schema apply')",
-                        "f:1: scores: 2.0 is not in the range ..1 (correct it, or change @range with 'hedgerow schema apply')");
+                        "f:1: email: 'ab' does not match \"^[^@]+@[^@]+$\" (correct it, or change @check)",
+                        "f:1: `name` is missing; every Person needs a value (String) (set a value, or make it optional)",
+                        "f:1: age: 151 is not in the range 0..150 (correct it, or change @range)",
+                        "f:1: status is null (set a value, or make it optional)",
+                        "f:1: scores: 2.0 is not in the range ..1 (correct it, or change @range)");
     }
 
     @Test

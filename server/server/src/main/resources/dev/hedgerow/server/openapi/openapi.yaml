@@ -3019,7 +3019,7 @@ components:
         captions: {type: object, additionalProperties: {type: string}}
       additionalProperties: false
     ChangeSchema:
-      description: "A request to change a schema. It has exactly one of `schema`, `addProperty` and `addRelationship`."
+      description: "A request to change a schema. It has exactly one of `schema`, `addProperty`, `addRelationship` and `relax`."
       type: object
       properties:
         schema: {type: string, description: "The text of a .pg file"}
@@ -3029,6 +3029,7 @@ components:
         allowDataLoss: {type: boolean, description: "Erases what the change drops from all history and all files, by a second operation that the output names. Requires the right to administer."}
         addProperty: {$ref: "#/components/schemas/NewProperty"}
         addRelationship: {$ref: "#/components/schemas/NewRelationship"}
+        relax: {$ref: "#/components/schemas/RelaxedRule"}
       additionalProperties: false
     ChangeSource:
       description: "A request to control a source."
@@ -4791,6 +4792,15 @@ components:
       properties:
         comment: {type: integer, description: "The comment's number in the timeline; 1 for the title and description"}
       additionalProperties: false
+    RelaxedRule:
+      description: "A rule of the current schema of a typed graph to loosen."
+      type: object
+      required: [owner, rule, arguments]
+      properties:
+        owner: {type: string, description: "The node type or relationship type that has it"}
+        rule: {type: string, enum: [required, unique, range, check, card, type]}
+        arguments: {type: array, items: {type: string}, description: "Its properties; for `card`, `out` or `in`; for `type`, a property and its wider type"}
+      additionalProperties: false
     Release:
       description: "The commit that readers of a branch see."
       type: object
@@ -5222,6 +5232,14 @@ components:
         nodes: {type: array, items: {$ref: "#/components/schemas/NodeType"}}
         edges: {type: array, items: {$ref: "#/components/schemas/EdgeType"}}
         counts: {type: object, additionalProperties: {type: integer}, description: "The number of nodes or relationships by type"}
+    SchemaAdvice:
+      description: "The `hedgerow schema` command that would allow a rejected write. Validators know only the schema, so the command appears in a message when a caller {@linkplain #addressed names the graph}."
+      type: object
+      required: [command, arguments]
+      properties:
+        command: {type: string, description: "`add-property`, `add-relationship` or `relax`"}
+        graph: {type: string, description: "Its first argument, such as `shop@next`"}
+        arguments: {type: array, items: {type: string}, description: "The others"}
     SchemaChange:
       description: "One change of the schema."
       type: object
@@ -5753,6 +5771,7 @@ components:
         problem: {type: string, description: "What is wrong and what was expected, one sentence without a full stop"}
         fix: {type: string, description: "What to do, or empty when the problem says it"}
         property: {type: string, description: "The name of the property, if the problem is that of one value in a row"}
+        advice: {$ref: "#/components/schemas/SchemaAdvice", description: "The schema command that would allow the input"}
     Volume:
       description: "A volume: storage for the files of graphs. One instance at a time can attach it."
       type: object

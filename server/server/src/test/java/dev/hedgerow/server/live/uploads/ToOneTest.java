@@ -228,7 +228,7 @@ final class ToOneTest {
             assertRejected(second, "DROP CONSTRAINT import_");
             graph.rows(second.body().replaceAll("(?s).*(DROP CONSTRAINT \\w+).*", "$1"));
         } else {
-            assertRejected(second, "remove @card from HasRegion with 'hedgerow schema apply'");
+            assertRejected(second, "HasRegion card out`");
             apply(graph, schema(graph).replace(" @card(0..1)", ""));
         }
         graph.rows("MATCH ()-[r:HasRegion]->() DELETE r");

@@ -202,10 +202,10 @@ final class UnchangedCellsTest {
         changeSchema(graph, "v: F64?", "v: F64");
 
         assertThat(graph.load(Map.of(), FILE, towns("51.5143|NA")).body())
-                .contains("optional as F64? with 'hedgerow schema apply'");
+                .contains("to allow it, use `hedgerow schema relax");
         for (String cypher : List.of("MATCH (t:Town) SET t.v = null", "CREATE (:Town {id: 9})")) {
             assertThat(server.post(graph.path("/query"), Map.of("cypher", cypher)).body())
-                    .contains("optional as F64? with 'hedgerow schema apply'");
+                    .contains("to allow it, use `hedgerow schema relax");
         }
     }
 }

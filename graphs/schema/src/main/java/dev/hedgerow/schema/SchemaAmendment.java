@@ -8,31 +8,21 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.stream.Stream;
 
-/** One addition to a typed schema. Repeating it changes nothing. */
-public sealed interface SchemaAddition {
+/** One addition to a typed schema, or a looser rule. Repeating it changes nothing. */
+public sealed interface SchemaAmendment
+        permits SchemaAmendment.OfProperty, SchemaAmendment.OfRelationship, Relaxation {
     /**
-     * The text of the schema with the addition.
+     * The text of the schema with the edit.
      *
      * @throws HedgerowException SCHEMA_INVALID for an unknown type or a conflicting declaration
      */
     String applyTo(Schema schema);
 
     /** An optional property of a node type or relationship type. */
-    record OfProperty(String owner, String name, String type) implements SchemaAddition {
+    record OfProperty(String owner, String name, String type) implements SchemaAmendment {
         @Override
         public String applyTo(Schema schema) {
-            List<? extends EntityType> owners =
-                    schema.node(owner).isPresent()
-                            ? schema.node(owner).stream().toList()
-                            : schema.edges(owner).stream()
-                                    .flatMap(edge -> schema.pairs(edge).stream().limit(1))
-                                    .toList();
-            if (owners.isEmpty()) {
-                throw unknown(
-                        "type",
-                        owner,
-                        Stream.concat(schema.nodes().stream(), schema.edges().stream()));
-            }
+            List<? extends EntityType> owners = owners(schema, owner);
             ValueType wanted = Schemas.property(name, type).type();
             var lines = new HashMap<Integer, String>();
             for (EntityType each : owners) {
@@ -51,12 +41,12 @@ public sealed interface SchemaAddition {
     }
 
     /** A relationship type without properties, between two node types. */
-    record OfRelationship(String name, String from, String to) implements SchemaAddition {
+    record OfRelationship(String name, String from, String to) implements SchemaAmendment {
         @Override
         public String applyTo(Schema schema) {
             for (String end : List.of(from, to)) {
                 if (schema.node(end).isEmpty()) {
-                    throw unknown("node type", end, schema.nodes().stream());
+                    throw unknown("node type", end, schema.nodes().stream().map(EntityType::name));
                 }
             }
             boolean exists =
@@ -71,9 +61,27 @@ public sealed interface SchemaAddition {
         }
     }
 
-    private static HedgerowException unknown(
-            String kind, String name, Stream<? extends EntityType> known) {
-        String fix = SpellingSuggester.fix(name, known.map(EntityType::name).toList());
+    /** The node type with a name, or the first pair of each such declaration of relationships. */
+    static List<? extends EntityType> owners(Schema schema, String name) {
+        List<? extends EntityType> owners =
+                schema.node(name).isPresent()
+                        ? schema.node(name).stream().toList()
+                        : schema.edges(name).stream()
+                                .flatMap(edge -> schema.pairs(edge).stream().limit(1))
+                                .toList();
+        if (owners.isEmpty()) {
+            throw unknown(
+                    "type",
+                    name,
+                    Stream.concat(schema.nodes().stream(), schema.edges().stream())
+                            .map(EntityType::name));
+        }
+        return owners;
+    }
+
+    /** SCHEMA_INVALID for a name that is not among the known ones. */
+    static HedgerowException unknown(String kind, String name, Stream<String> known) {
+        String fix = SpellingSuggester.fix(name, known.toList());
         return HedgerowException.of(
                 Failure.SCHEMA_INVALID,
                 "Unknown %s '%.100s'%s".formatted(kind, name, fix.isEmpty() ? "" : "; " + fix));
