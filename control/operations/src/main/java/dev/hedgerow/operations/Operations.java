@@ -344,12 +344,14 @@ public final class Operations {
         }
     }
 
-    /** Reads what {@link #putInput} has stored. */
-    public <T> T input(OperationId id, Class<T> type) {
+    /** Reads what {@link #putInput} has stored; empty if it has stored nothing. */
+    public <T> Optional<T> input(OperationId id, Class<T> type) {
         return read(reader -> {
             var json = new ByteArrayOutputStream();
             reader.stream(Keys.input(id)).forEach(part -> json.writeBytes(part.value()));
-            return Json.read("input of " + id, json.toByteArray(), type);
+            return json.size() == 0
+                    ? Optional.<T>empty()
+                    : Optional.of(Json.read("input of " + id, json.toByteArray(), type));
         });
     }
 

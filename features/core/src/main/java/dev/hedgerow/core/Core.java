@@ -46,6 +46,7 @@ import dev.hedgerow.graph.MergeRequest;
 import dev.hedgerow.kernel.Environment;
 import dev.hedgerow.kernel.GraphId;
 import dev.hedgerow.kernel.Ids;
+import dev.hedgerow.kernel.OperationId;
 import dev.hedgerow.operations.Operations;
 import dev.hedgerow.operations.Target;
 import dev.hedgerow.query.Queries;
@@ -120,6 +121,7 @@ public final class Core {
         operationResource = new OperationResource(engine, authorizer, once);
         catalog = new GraphResource(engine, authorizer, once, operationResource);
         schemas = new SchemaResource(engine, authorizer, once, operationResource);
+        engine.applySchema().authorizeWith(this::policyOfSchemaChange);
         branches = new BranchResource(engine, authorizer, once, quotas);
         actions.add(BranchExpiry.KIND, branches.expiry(), this::expiry);
         commits = new CommitResource(engine, authorizer, once);
@@ -332,5 +334,15 @@ public final class Core {
             MergeRequest.Progress progress) {
         return engine().merge(
                         policy, principal.origin(), principal.account(), graph, request, progress);
+    }
+
+    /** A change without a caller is the server's own, or that of a program. */
+    private CommitPolicy policyOfSchemaChange(OperationId change) {
+        return engine.operations()
+                .input(change, Principal.class)
+                .map(caller ->
+                        CommitPolicy.of(
+                                tx -> accessTokens.requireNotRevoked(tx.snapshot(), caller)))
+                .orElse(CommitPolicy.TRUSTED);
     }
 }

@@ -180,7 +180,7 @@ final class FleetMigration implements OperationType<Request> {
     }
 
     private Children start(Request request, Survey survey, Steps steps) {
-        ApplyInput input = core.operations().input(steps.id(), ApplyInput.class);
+        ApplyInput input = core.operations().input(steps.id(), ApplyInput.class).orElseThrow();
         var start = new Start(request, input, steps.origin().actor(), steps.id());
         var asked =
                 FanOut.ask(

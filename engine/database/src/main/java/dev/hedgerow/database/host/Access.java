@@ -5,6 +5,7 @@ import dev.hedgerow.cypher.SchemaRule.Command;
 import dev.hedgerow.graph.Graph;
 import dev.hedgerow.kernel.GraphId;
 import dev.hedgerow.kernel.HedgerowException;
+import dev.hedgerow.kernel.OperationId;
 import dev.hedgerow.operations.Origin;
 import dev.hedgerow.store.Reader;
 import dev.hedgerow.store.Transaction;
@@ -25,6 +26,12 @@ public interface Access {
     default Origin schemaOrigin(Graph graph) {
         return origin();
     }
+
+    /**
+     * Stores with a schema change what {@link ApplySchema#authorizeWith} needs to know of its
+     * caller.
+     */
+    default void recordCaller(Transaction tx, OperationId change) {}
 
     /** Whose share of memory and CPU the caller uses. */
     String account();

@@ -2,6 +2,7 @@ package dev.hedgerow.database.host;
 
 import static dev.hedgerow.graph.CommitPolicy.TRUSTED;
 
+import dev.hedgerow.graph.CommitPolicy;
 import dev.hedgerow.graph.Graph;
 import dev.hedgerow.graph.Graphs;
 import dev.hedgerow.graph.SchemaMigrationResult;
@@ -24,6 +25,7 @@ import dev.hedgerow.store.Transaction;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -40,6 +42,7 @@ public final class ApplySchema implements OperationType<ApplySchema.Request> {
     private final UnfinishedChange unfinished;
     private final Erase erase;
     private final Failpoints<ApplyStep> failpoints;
+    private volatile Function<OperationId, CommitPolicy> policies = _ -> TRUSTED;
 
     public ApplySchema(
             Graphs graphs, Operations operations, Erase erase, Failpoints<ApplyStep> failpoints) {
@@ -89,6 +92,18 @@ public final class ApplySchema implements OperationType<ApplySchema.Request> {
             List<String> steps,
             long rowsIndexed,
             @Nullable String erasure) {}
+
+    /**
+     * Sets the policy for the commits of this operation and of {@link ChangeRule}. A host with
+     * credentials calls it before operations run, so that a revocation stops a change that waits.
+     */
+    public void authorizeWith(Function<OperationId, CommitPolicy> ofOperation) {
+        policies = ofOperation;
+    }
+
+    CommitPolicy policy(Steps steps) {
+        return policies.apply(steps.id());
+    }
 
     @Override
     public String kind() {
@@ -208,7 +223,7 @@ public final class ApplySchema implements OperationType<ApplySchema.Request> {
                                 "migrate",
                                 () -> {
                                     graph.completeSchema(
-                                            TRUSTED,
+                                            policy(steps),
                                             branch,
                                             changed.version(),
                                             steps.origin().actor(),
@@ -270,7 +285,7 @@ public final class ApplySchema implements OperationType<ApplySchema.Request> {
                             request.allowDataLoss()
                                     ? dropHard(tx, graph, request, steps)
                                     : graph.changeSchema(
-                                            TRUSTED,
+                                            policy(steps),
                                             tx,
                                             request.branch(),
                                             requested,
@@ -296,7 +311,7 @@ public final class ApplySchema implements OperationType<ApplySchema.Request> {
         // a merge in between would make it another plan
         int version = request.ifVersion() == 0 ? plan.version() : request.ifVersion();
         return graph.changeSchema(
-                TRUSTED,
+                policy(steps),
                 tx,
                 request.branch(),
                 requested,

@@ -1,6 +1,5 @@
 package dev.hedgerow.database.host;
 
-import dev.hedgerow.graph.CommitPolicy;
 import dev.hedgerow.graph.Graph;
 import dev.hedgerow.graph.Graphs;
 import dev.hedgerow.graph.SchemaMigrationResult;
@@ -20,6 +19,7 @@ import dev.hedgerow.operations.Steps;
 import dev.hedgerow.operations.Target;
 import dev.hedgerow.schema.LabelRule;
 import dev.hedgerow.schema.Schema;
+import dev.hedgerow.store.Store;
 import dev.hedgerow.store.Transaction;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -33,12 +33,14 @@ import java.util.Optional;
 public final class ChangeRule implements OperationType<ChangeRule.Request> {
     private static final Duration WAIT_MAX = Duration.ofMinutes(30);
 
+    private final Store store;
     private final Graphs graphs;
     private final Operations operations;
 
     private final ApplySchema migration;
 
-    public ChangeRule(Graphs graphs, Operations operations, ApplySchema migration) {
+    public ChangeRule(Store store, Graphs graphs, Operations operations, ApplySchema migration) {
+        this.store = store;
         this.graphs = graphs;
         this.operations = operations;
 
@@ -95,12 +97,15 @@ public final class ChangeRule implements OperationType<ChangeRule.Request> {
             Access access, Graph graph, ViewAddress at, List<RuleEdit> edits) {
         String branch = authorize(access, graph, at, edits, true);
         CommitTimestamp before = graph.head(branch);
+        var request =
+                new Request(graph.id().value(), branch, graph.branch(branch).created(), edits);
+        Origin origin = access.schemaOrigin(graph);
         OperationId id =
-                operations.enqueue(
-                        this,
-                        new Request(
-                                graph.id().value(), branch, graph.branch(branch).created(), edits),
-                        access.schemaOrigin(graph));
+                store.transact(tx -> {
+                    OperationId queued = operations.enqueue(tx, this, request, origin);
+                    access.recordCaller(tx, queued);
+                    return queued;
+                });
         ApplySchema.AppliedSchema applied = applied(id, operations.await(id, WAIT_MAX));
         return applied.steps().isEmpty()
                 ? Optional.empty()
@@ -196,7 +201,7 @@ public final class ChangeRule implements OperationType<ChangeRule.Request> {
                                     tx, graph, request.branch(), request.created());
                             Schema current = graph.schema(request.branch());
                             return graph.changeSchema(
-                                    CommitPolicy.TRUSTED,
+                                    migration.policy(steps),
                                     tx,
                                     request.branch(),
                                     RuleEdit.apply(request.edits(), current).orElse(current),

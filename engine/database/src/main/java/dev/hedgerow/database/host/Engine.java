@@ -104,7 +104,7 @@ public final class Engine {
         fillIndexes = new FillIndexes(graphs, operations);
         graphs.onIncompleteIndex(fillIndexes);
         applySchema = new ApplySchema(graphs, operations, erase, Failpoints.none());
-        changeRule = new ChangeRule(graphs, operations, applySchema);
+        changeRule = new ChangeRule(store, graphs, operations, applySchema);
         operations.onFailure(changeRule::cleanUpAfter);
         watchdog = new Watchdog(environment);
         projections = new Projections(queries, settings.workingBytes() / 2, environment);

@@ -69,7 +69,9 @@ public final class ApplyResource {
                         engine.graphs(),
                         (request, steps) -> {
                             ApplyInput input =
-                                    engine.operations().input(steps.id(), ApplyInput.class);
+                                    engine.operations()
+                                            .input(steps.id(), ApplyInput.class)
+                                            .orElseThrow();
                             return new Deployment(
                                     engine,
                                     authorizer,

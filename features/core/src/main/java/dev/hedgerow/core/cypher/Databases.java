@@ -27,6 +27,7 @@ import dev.hedgerow.graph.ViewAddress;
 import dev.hedgerow.kernel.Failure;
 import dev.hedgerow.kernel.GraphId;
 import dev.hedgerow.kernel.HedgerowException;
+import dev.hedgerow.kernel.OperationId;
 import dev.hedgerow.operations.Origin;
 import dev.hedgerow.query.RunningQueries;
 import dev.hedgerow.schema.Schemas;
@@ -383,6 +384,11 @@ public final class Databases {
         @Override
         public void confirmCommit(Transaction tx, Graph graph, String branch) {
             authorizer.guard(principal, graph, branch).proposing(proposes).check(tx);
+        }
+
+        @Override
+        public void recordCaller(Transaction tx, OperationId change) {
+            engine.operations().putInput(tx, change, principal);
         }
 
         @Override

@@ -351,10 +351,13 @@ public final class OperationResource {
     private OperationId repeat(
             Transaction tx, Principal principal, Operation failed, Origin origin) {
         OperationId again = operations.retry(tx, failed.id(), origin);
+        // It gets the rights of whoever retries it.
         if (failed.kind().equals(ApplyToGraphs.KIND)) {
-            // It gets the rights of whoever retries it.
-            var change = operations.input(failed.id(), ApplyInput.class).change();
+
+            var change = operations.input(failed.id(), ApplyInput.class).orElseThrow().change();
             operations.putInput(tx, again, new ApplyInput(principal, change));
+        } else if (List.of(applySchema.kind(), changeRule.kind()).contains(failed.kind())) {
+            operations.putInput(tx, again, principal);
         }
         return again;
     }
@@ -430,7 +433,7 @@ public final class OperationResource {
             authorizer.checkTenant(principal, Privilege.CREATE, action);
         } else if (operation.kind().equals(ApplyToGraphs.KIND)
                 && !Authorizer.allowsInTenant(
-                        operations.input(operation.id(), ApplyInput.class).caller(),
+                        operations.input(operation.id(), ApplyInput.class).orElseThrow().caller(),
                         Privilege.ADMINISTER)) {
             authorizer.checkTenant(principal, Privilege.SCHEMA, action);
         } else if (ofAllBranches.contains(operation.kind())

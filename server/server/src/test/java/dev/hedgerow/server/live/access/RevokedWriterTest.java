@@ -3,9 +3,12 @@ package dev.hedgerow.server.live.access;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.hedgerow.core.access.Authorizer;
+import dev.hedgerow.database.host.ApplySchema;
+import dev.hedgerow.database.host.ChangeRule;
 import dev.hedgerow.graph.Graph;
 import dev.hedgerow.graph.Graphs;
 import dev.hedgerow.kernel.CommitTimestamp;
+import dev.hedgerow.kernel.GraphId;
 import dev.hedgerow.server.live.LiveServer;
 import dev.hedgerow.server.live.LiveServer.Answer;
 import dev.hedgerow.server.live.Requests;
@@ -13,6 +16,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Function;
@@ -47,6 +51,64 @@ final class RevokedWriterTest {
             writes.imports();
             writes.others();
         }
+    }
+
+    /** The token is revoked when a worker starts the operation. */
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void queuedSchemaChangeFailsAfterARevocationAndItsRetrySucceeds(boolean byCypher)
+            throws Exception {
+        try (var server = new LiveServer(folder)) {
+            String id =
+                    server.post(
+                                    "/v1/graphs",
+                                    Map.of(
+                                            "name",
+                                            "g",
+                                            "schema",
+                                            "open node U { k: Any? @unique }"))
+                            .text("id");
+            Answer token =
+                    server.post("/v1/tokens", Map.of("name", "thief", "right", "administer"));
+            Graphs graphs = server.runtime().core().graphs();
+            CommitTimestamp before = graphs.open(new GraphId(id)).head("main");
+            var once = new AtomicBoolean();
+            graphs.onUse(_ -> {
+                if (isIn(ChangeRule.class, "run") || isIn(ApplySchema.class, "run")) {
+                    if (!once.getAndSet(true)) {
+                        server.delete("/v1/tokens/" + token.text("id"));
+                    }
+                }
+            });
+
+            var _ =
+                    byCypher
+                            ? server.ask(
+                                    token.text("token"),
+                                    "POST",
+                                    G + "/query",
+                                    Map.of("cypher", "CREATE INDEX FOR (u:U) ON (u.n)"))
+                            : server.ask(
+                                    token.text("token"),
+                                    "POST",
+                                    G + "/schema/apply",
+                                    Map.of("schema", "open node U { n: Any? @unique }"));
+
+            String operation =
+                    server.get("/v1/operations?graph=g").json().at("/operations/0/id").asString();
+            assertThat(server.ended(operation).toString()).contains("failed", "was revoked");
+            assertThat(graphs.open(new GraphId(id)).head("main")).isEqualTo(before);
+            String again = server.post("/v1/operations/" + operation + "/retry", null).text("id");
+            assertThat(server.ended(again).get("state").asString()).isEqualTo("succeeded");
+        }
+    }
+
+    private static boolean isIn(Class<?> type, String method) {
+        return StackWalker.getInstance()
+                .walk(frames ->
+                        frames.anyMatch(each ->
+                                each.getClassName().equals(type.getName())
+                                        && each.getMethodName().equals(method)));
     }
 
     /**
