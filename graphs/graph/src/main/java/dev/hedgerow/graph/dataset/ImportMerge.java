@@ -66,11 +66,13 @@ final class ImportMerge implements AutoCloseable {
     private static final byte[] NEW = {};
     private static final byte[] STORED = {1};
 
+    final ImportWrites writes;
+
     private final ImportRequest request;
     private final BranchOverlay branch;
     private final RowMapper rows;
     private final Baseline baseline;
-    private final ImportWrites writes;
+
     private final FileRows files;
     private final PlannedRows out;
     private final SourceLocations locations;
@@ -164,14 +166,6 @@ final class ImportMerge implements AutoCloseable {
 
     Counts counts() {
         return writes.counts.counts().minus(withdrawn.counts());
-    }
-
-    long keptEdits() {
-        return writes.keptEdits;
-    }
-
-    long overwrittenEdits() {
-        return writes.overwrittenEdits;
     }
 
     private void join(
@@ -322,22 +316,23 @@ final class ImportMerge implements AutoCloseable {
         if (request.overwrites()) {
             return isReplaced || !row.isInGraph() ? theirs : row.onto(row.ours());
         }
+        Set<Object> kept = writes.keptParts(row, table(row));
         return conflicts.merge(
                 row.ref(),
-                row.widened(row.decidedBase(theirs, writes.keptParts(row, table(row))), theirs),
-                row.widened(row.ours(), theirs),
+                row.widened(row.decidedBase(theirs, kept), theirs),
+                row.widened(writes.yielded(row, kept), theirs),
                 theirs);
     }
 
     /**
-     * Writes the result for a row that the files no longer have. An edit that stays is remembered,
-     * unless the row's number was its key: another row can get that.
+     * Writes the result for a row that the files no longer have. An edited or shared row is
+     * remembered, unless its number was its key: another row can get that.
      *
      * @param isDecided whether somebody has resolved its removal
      */
     private void remove(MergedRow row, @Nullable Map<Integer, Object> result, boolean isDecided) {
         ImportRequest.Table table = table(row);
-        if ((isDecided || row.isEdited())
+        if ((isDecided || row.isEdited() || (!isReference(row) && writes.others.have(row)))
                 && Objects.equals(result, row.ours())
                 && table != null
                 && table.identity() != Identity.POSITION) {
@@ -373,28 +368,19 @@ final class ImportMerge implements AutoCloseable {
             return;
         }
         Optional<MergedRow> foreign =
-                rows.edges(branch, node)
-                        .map(this::read)
-                        .filter(each ->
-                                !(isReference(each)
-                                                ? writes.mayReplace(each)
-                                                : writes.mayDelete(each))
-                                        || !Objects.equals(each.base(), each.ours()))
-                        .findFirst();
-        boolean isDisputed = foreign.isPresent() || row.isEdited();
+                rows.edges(branch, node).map(this::read).filter(this::isForeign).findFirst();
+        boolean isDisputed = foreign.isPresent() || writes.others.isEdited(row);
         Map<Integer, Object> result =
-                isDisputed && outlivesRemoval(row)
-                        ? row.ours()
-                        : foreign.isEmpty()
-                                ? conflicts.merge(node, row.base(), row.ours(), null)
-                                : conflicts.choose(
-                                        node,
-                                        row.base(),
-                                        row.ours(),
-                                        null,
-                                        "it was removed from the files, and its relationship %s was added or changed in the graph"
-                                                .formatted(caption(foreign.get())),
-                                        mention(foreign.get()));
+                foreign.isEmpty() || outlivesRemoval(row)
+                        ? withoutRow(row, isDisputed)
+                        : conflicts.choose(
+                                node,
+                                row.base(),
+                                row.ours(),
+                                null,
+                                "it was removed from the files, and its relationship %s was added or changed in the graph"
+                                        .formatted(caption(foreign.get())),
+                                mention(foreign.get()));
         remove(row, result, isDisputed);
         if (result == null) {
             rows.edges(branch, node).forEach(edge -> orphans.add(LoadedRow.key(edge), NEW));
@@ -404,6 +390,23 @@ final class ImportMerge implements AutoCloseable {
         if (isDisputed) {
             remember(node, result == null ? NodeOutcome.DISCARDED : NodeOutcome.KEPT);
         }
+    }
+
+    /** Whether a relationship keeps a sync from deleting its node. */
+    private boolean isForeign(MergedRow row) {
+        boolean isOwn = isReference(row) ? writes.mayReplace(row) : writes.mayDelete(row);
+        return isOwn
+                ? writes.others.isEdited(row)
+                : row.imported != null || !writes.others.haveLeft(row);
+    }
+
+    private @Nullable Map<Integer, Object> withoutRow(MergedRow row, boolean isDisputed) {
+        if (!isDisputed || !row.isInGraph()) {
+            return null;
+        }
+        return outlivesRemoval(row)
+                ? row.ours()
+                : conflicts.removed(row.ref(), row.base(), row.ours());
     }
 
     private List<Ref> ends(MergedRow row) {
@@ -442,11 +445,8 @@ final class ImportMerge implements AutoCloseable {
         }
         boolean stays =
                 isReplaced ? !writes.mayReplace(row) : isReference(row) || !writes.mayDelete(row);
-        boolean isDisputed = !stays && row.isEdited();
-        Map<Integer, Object> result =
-                stays || (isDisputed && outlivesRemoval(row))
-                        ? row.ours()
-                        : conflicts.merge(row.ref(), row.base(), row.ours(), null);
+        boolean isDisputed = !stays && writes.others.isEdited(row);
+        Map<Integer, Object> result = stays ? row.ours() : withoutRow(row, isDisputed);
         writes.keptEdits += !stays && result != null ? 1 : 0;
         remove(row, result, isDisputed);
     }

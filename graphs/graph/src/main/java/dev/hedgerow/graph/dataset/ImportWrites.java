@@ -2,7 +2,6 @@ package dev.hedgerow.graph.dataset;
 
 import dev.hedgerow.graph.Change;
 import dev.hedgerow.graph.Counts;
-import dev.hedgerow.graph.Dataset;
 import dev.hedgerow.graph.ImportRequest;
 import dev.hedgerow.graph.baseline.Baseline;
 import dev.hedgerow.graph.baseline.Datasets;
@@ -15,6 +14,7 @@ import dev.hedgerow.graph.storage.TypeRowCodec;
 import dev.hedgerow.graph.storage.Violations;
 import dev.hedgerow.kernel.Ids;
 import dev.hedgerow.schema.OpenRow;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -29,10 +29,11 @@ final class ImportWrites {
     final Counts.Tally counts = new Counts.Tally();
     long keptEdits;
     long overwrittenEdits;
+    final OtherDatasets others;
 
     private final boolean overwrites;
     private final Baseline baseline;
-    private final List<Baseline> others;
+
     private final Violations violations;
     private final SourceLocations locations;
     private final PlannedRows out;
@@ -50,12 +51,7 @@ final class ImportWrites {
         overwrites = request.overwrites();
         String name = request.files().after().name();
         baseline = datasets.baseline(name);
-        others =
-                datasets.list().stream()
-                        .map(Dataset::name)
-                        .filter(each -> !each.equals(name))
-                        .map(datasets::baseline)
-                        .toList();
+        others = new OtherDatasets(datasets, name);
         incarnation = OpenRow.newIncarnation(new Ids(datasets.context.environment()));
     }
 
@@ -67,9 +63,7 @@ final class ImportWrites {
      * A reference is a value of its row, so it changes regardless of who created the relationship.
      */
     boolean mayReplace(MergedRow row) {
-        return row.isInGraph()
-                && !row.isAbsent()
-                && others.stream().noneMatch(each -> each.mayHave(row.ref()));
+        return row.isInGraph() && !row.isAbsent() && !others.have(row);
     }
 
     /**
@@ -80,14 +74,33 @@ final class ImportWrites {
         if (table == null || table.droppedProperties().isEmpty()) {
             return Set.of();
         }
-        TypeRowCodec type = row.type.rows();
-        Set<Object> kept = RowParts.differing(row.parts(row.base()), row.parts(row.ours()));
-        others.stream()
-                .flatMap(other -> other.find(row.ref()).stream())
-                .filter(each -> !each.decisions().isAbsent())
-                .forEach(each -> kept.addAll(row.parts(type.decode(each.values())).keySet()));
+        Map<?, Object> base = row.parts(row.base());
+        Set<Object> kept = RowParts.differing(base, row.parts(row.ours()));
+        base.keySet().stream()
+                .filter(part -> !others.values(row, part).isEmpty())
+                .forEach(kept::add);
         kept.removeIf(part -> !row.isDropped(part, table));
         return kept;
+    }
+
+    /**
+     * The branch's row, in which the unedited ones of the {@link #keptParts} yield to another
+     * dataset's values.
+     */
+    @Nullable Map<Integer, Object> yielded(MergedRow row, Set<Object> kept) {
+        Map<Integer, Object> ours = row.ours();
+        if (ours == null || kept.isEmpty()) {
+            return ours;
+        }
+        var parts = new LinkedHashMap<Object, Object>(row.parts(ours));
+        for (Object part : kept) {
+            List<Object> values = others.values(row, part);
+            Object own = row.parts(row.base()).get(part);
+            if (own != null && !values.isEmpty() && !values.contains(own)) {
+                parts.replace(part, own, values.getFirst());
+            }
+        }
+        return RowParts.row(row.type.rows(), parts, ours);
     }
 
     /** Writes the result for a row of the files, and its new baseline. */
@@ -121,7 +134,7 @@ final class ImportWrites {
         write(row, result);
         if (row.imported != null) {
             baseline.remove(row.ref(), out);
-            handOver(row);
+            others.handOver(row, out);
         }
     }
 
@@ -133,26 +146,14 @@ final class ImportWrites {
     void retain(MergedRow row, boolean isDecided) {
         Baseline.Imported old = Objects.requireNonNull(row.imported);
         baseline.put(old.with(old.decisions().removed(isDecided)), out);
-        handOver(row);
-    }
-
-    /** The last dataset that has a row deletes it, whichever has created it. */
-    private void handOver(MergedRow row) {
-        for (Baseline other :
-                row.isOwned() && row.isInGraph() && !row.isAbsent()
-                        ? others
-                        : List.<Baseline>of()) {
-            other.find(row.ref())
-                    .filter(each -> !each.isOwned() && !each.decisions().isAbsent())
-                    .ifPresent(each -> other.put(each.owned(), out));
-        }
+        others.handOver(row, out);
     }
 
     void write(MergedRow row, @Nullable Map<Integer, Object> result) {
         if (Objects.equals(result, row.ours())) {
             return;
         }
-        overwrittenEdits += row.losesEditTo(result) ? 1 : 0;
+        overwrittenEdits += row.losesEditTo(result) && others.isEdited(row) ? 1 : 0;
         TypeRowCodec type = row.type.rows();
         Map<Integer, Object> shown = Objects.requireNonNull(result == null ? row.ours() : result);
         counts.add(
@@ -162,13 +163,7 @@ final class ImportWrites {
                         : row.isInGraph() ? Change.Kind.UPDATED : Change.Kind.INSERTED);
         if (result == null) {
             out.set(row.key, null, row.location());
-            // Another dataset must not take this for a user's deletion when the row returns to it.
-            others.stream()
-                    .filter(other ->
-                            other.find(row.ref())
-                                    .filter(each -> each.decisions().isAbsent())
-                                    .isPresent())
-                    .forEach(other -> other.remove(row.ref(), out));
+            others.forget(row, out);
             return;
         }
         Map<Integer, Object> values =

@@ -395,8 +395,8 @@ public final class Importer {
                     written(0);
                 });
                 counts = merge.counts();
-                keptEdits = merge.keptEdits();
-                overwrittenEdits = merge.overwrittenEdits();
+                keptEdits = merge.writes.keptEdits;
+                overwrittenEdits = merge.writes.overwrittenEdits;
             }
             requireValid(rows);
             MergeOutcome.Conflicts open = conflicts.open();

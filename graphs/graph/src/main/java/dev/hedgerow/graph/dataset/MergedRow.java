@@ -307,11 +307,13 @@ final class MergedRow {
     }
 
     boolean isDropped(Object part, ImportRequest.Table table) {
-        return table.droppedProperties()
-                .contains(
-                        part instanceof Integer number
-                                ? type.type().shape().property(number).name()
-                                : part.toString());
+        return table.droppedProperties().contains(nameOf(part));
+    }
+
+    String nameOf(Object part) {
+        return part instanceof Integer number
+                ? type.type().shape().property(number).name()
+                : part.toString();
     }
 
     /** Whether a result undoes something that users have done to the row. */

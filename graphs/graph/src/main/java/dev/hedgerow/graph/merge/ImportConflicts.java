@@ -73,16 +73,24 @@ public final class ImportConflicts {
         if (Objects.equals(base, ours)) {
             return theirs;
         }
-        return ours != null && theirs != null
-                ? merge.merge(new RowVersions(ref, base, ours, theirs))
-                : choose(
-                        ref,
-                        base,
-                        ours,
-                        theirs,
-                        ours == null
-                                ? "it was deleted in the graph and changed in the files"
-                                : "it was changed in the graph and removed from the files");
+        if (ours == null) {
+            return choose(
+                    ref,
+                    base,
+                    null,
+                    theirs,
+                    "it was deleted in the graph and changed in the files");
+        }
+        return theirs == null
+                ? removed(ref, base, ours)
+                : merge.merge(new RowVersions(ref, base, ours, theirs));
+    }
+
+    /** The version that wins if the files have removed an edited row. */
+    public @Nullable Map<Integer, Object> removed(
+            Ref ref, @Nullable Map<Integer, Object> base, @Nullable Map<Integer, Object> ours) {
+        return choose(
+                ref, base, ours, null, "it was changed in the graph and removed from the files");
     }
 
     /**

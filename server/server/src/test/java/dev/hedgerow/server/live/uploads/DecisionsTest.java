@@ -5,13 +5,16 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.hedgerow.harness.SystemTier;
 import dev.hedgerow.server.live.LiveServer;
+import dev.hedgerow.server.live.LiveServer.Answer;
 import dev.hedgerow.server.live.uploads.ImportedGraph.Kind;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -22,6 +25,7 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.MethodSource;
 import tools.jackson.databind.JsonNode;
@@ -213,6 +217,138 @@ final class DecisionsTest {
             assertThat(first(graph)).as("%s", order).isEqualTo("[[Ann,[A]]]");
             sync(graph, Map.of("sync", true, "dataset", order.getLast()), "2,Bob,A");
             assertThat(first(graph)).as("%s", order).isEqualTo("[]");
+        }
+    }
+
+    /** Edits of a shared value, of values that one dataset can lack, and of a reference. */
+    private static final String SHARED_EDITS =
+            """
+            MATCH (a:Person {id: 3}), (b:Person {id: 4}), (c:Person {id: 5}), (d:Person {id: 6})-[r]->(), (t:Town {town_id: 'OWN'})
+            SET a.name = 'OWN', b.age = 99, c.age = null DELETE r CREATE (d)-[:HasTown]->(t)\
+            """;
+
+    /** Row 9 always stays. A change gives row 2 another name, and empties that of row 7. */
+    private static String shared(String header, boolean isChanged, int firstId) {
+        return IntStream.rangeClosed(firstId, 9)
+                .mapToObj(id ->
+                        header.replace("town_id", "A")
+                                .replace("id", "" + id)
+                                .replace("age", "30")
+                                .replace("size", "170")
+                                .replace(
+                                        "name",
+                                        isChanged && id == 2
+                                                ? "New"
+                                                : isChanged && id == 7 ? "" : "Ann"))
+                .collect(Collectors.joining("\n", header + "\n", "\n"));
+    }
+
+    private static Answer supply(
+            ImportedGraph graph, Map<String, ?> options, String dataset, String people) {
+        var all = new HashMap<String, Object>(options);
+        all.put("dataset", dataset);
+        return graph.load(all, FILE, people, "towns.csv", TOWNS);
+    }
+
+    /**
+     * Dataset a has all columns but size, and has changed two rows. Users have edited rows 3 to 6,
+     * and deleted row 8.
+     */
+    private ImportedGraph sharedGraph(Kind kind, UnaryOperator<String> headers, String order) {
+        var graph = new ImportedGraph(server, server.token(), "g" + serial++, "main");
+        String first = order.substring(0, 1);
+        String[] files = {FILE, shared(headers.apply(first), false, 1), "towns.csv", TOWNS};
+        if (kind.isOpen()) {
+            ok(server.post("/v1/graphs", Map.of("name", graph.name())));
+        }
+        ok(
+                kind.isOpen()
+                        ? graph.load(Map.of("dataset", first), files)
+                        : graph.run(
+                                Map.of("dataset", first),
+                                Map.of("graph", graph.name(), "create", true),
+                                files));
+        String second = order.substring(1);
+        Map<String, ?> reference =
+                Map.of(
+                        "files",
+                        Map.of(
+                                FILE,
+                                Map.of(
+                                        "columns",
+                                        Map.of("town_id", Map.of("refersTo", "towns.csv")))));
+        ok(
+                supply(
+                        graph,
+                        second.equals("a") ? reference : Map.of(),
+                        second,
+                        shared(headers.apply(second), false, 1)));
+        ok(supply(graph, SYNC, "a", shared(headers.apply("a"), true, 1)));
+        graph.rows(SHARED_EDITS);
+        graph.rows("MATCH (p:Person {id: 8}) DETACH DELETE p");
+        return graph;
+    }
+
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = ';',
+            value = {
+                "TYPED;id,name,age,town_id",
+                "OPEN;id,name,age,town_id",
+                "TYPED;id,name,size",
+                "OPEN;id,name,size"
+            })
+    void sharedRowsEndAlikeInEveryOrder(Kind kind, String headerOfB) {
+        UnaryOperator<String> headers =
+                dataset -> dataset.equals("a") ? "id,name,age,town_id" : headerOfB;
+        String all =
+                "MATCH (p:Person) RETURN p.id, p.name, p.age, [(p)-->(t) | t.town_id] ORDER BY p.id";
+        for (String imports : List.of("ab", "ba")) {
+            ImportedGraph start = sharedGraph(kind, headers, imports);
+            String before = start.query(all);
+            for (String order : List.of("ab", "ba")) {
+                ImportedGraph graph = start.fork(order);
+                String first = order.substring(0, 1);
+                String last = order.substring(1);
+                String name = "imported by %s, given up by %s".formatted(imports, order);
+                ok(supply(graph, SYNC, first, shared(headers.apply(first), false, 9)));
+                assertThat(graph.query(all)).as(name).isEqualTo(before);
+
+                String rest = shared(headers.apply(last), false, 9);
+                assertThat(supply(graph, SYNC, last, rest).json().get("conflicts"))
+                        .as(name)
+                        .hasSize(4);
+                ok(supply(graph, OURS, last, rest));
+                assertThat(graph.query(all))
+                        .as(name)
+                        .isEqualTo(
+                                "[[3,OWN,30,[A]],[4,Ann,99,[A]],[5,Ann,null,[A]],[6,Ann,30,[OWN]],[9,Ann,30,[A]]]");
+
+                // Nobody takes the deletions for a user's when the rows return.
+                ok(supply(graph, SYNC, "a", shared(headers.apply("a"), true, 1)));
+                assertThat(graph.query(all)).as(name).isEqualTo(before);
+            }
+        }
+    }
+
+    @ParameterizedTest
+    @EnumSource(names = {"TYPED", "OPEN"})
+    void columnThatBothDatasetsDropKeepsOnlyEditsInEveryOrder(Kind kind) {
+        String header = "id,name,age,town_id";
+        var dropped = Map.of("sync", true, "answers", Map.of(FILE + ".name", "dropped"));
+        for (String imports : List.of("ab", "ba")) {
+            ImportedGraph start = sharedGraph(kind, _ -> header, imports);
+            for (String order : List.of("ab", "ba")) {
+                ImportedGraph graph = start.fork(order);
+                for (String dataset : List.of(order.substring(0, 1), order.substring(1))) {
+                    ok(supply(graph, dropped, dataset, shared("id,age,town_id", false, 1)));
+                }
+                assertThat(
+                                graph.query(
+                                        "MATCH (p:Person) WHERE p.name IS NOT NULL RETURN p.id, p.name"))
+                        .as("%s, %s", imports, order)
+                        .isEqualTo("[[3,OWN]]");
+            }
         }
     }
 
