@@ -433,6 +433,7 @@ final class DatasetMapper implements TargetGraph {
         boolean statesKey = options.filter(TableOptions::statesKey).isPresent();
         boolean isPositional = proposal.positionalTypes().contains(type.name());
         requireKey(table, type, isPositional, statesKey);
+        requireKeyInOthers(table, old.name());
         rules.put(
                 old.name(),
                 rule(
@@ -576,6 +577,34 @@ final class DatasetMapper implements TargetGraph {
                                             .formatted(key.getFirst())
                                     : "choose the identifying column with --key FILE=COLUMN; if it has another name, also map it with FILE:%s=COLUMN"
                                             .formatted(key.getFirst())));
+        }
+    }
+
+    /** A typed graph has one key for all datasets, so a new one must not lock any of them out. */
+    private void requireKeyInOthers(ProposedTable table, String name) {
+        if (isOpen
+                || current.flatMap(schema -> type(schema, table.type())).stream()
+                        .allMatch(old ->
+                                old.key().stream()
+                                        .map(Property::name)
+                                        .toList()
+                                        .equals(table.key()))) {
+            return;
+        }
+        String key = String.join(", ", table.key());
+        for (Dataset other : datasets.subList(1, datasets.size())) {
+            if (other.tables().stream()
+                    .anyMatch(each ->
+                            each.name().equals(name)
+                                    && !each.properties().isEmpty()
+                                    && !each.properties().values().containsAll(table.key()))) {
+                refusals.add(
+                        new Violation(
+                                table.name(),
+                                "the new key `%s` of %s must be in all its datasets, but the files of dataset '%s' lack it"
+                                        .formatted(key, table.type(), other.name()),
+                                "first import them with that key's columns added, or remove that dataset with 'hedgerow graph dataset delete', which keeps its rows"));
+            }
         }
     }
 

@@ -59,6 +59,7 @@ final class BadCells {
 
     /** Names the first cell, and the options that accept them. */
     Optional<Violation> violation(InputFile file) {
+        String name = file.header().inFile(column.column().name());
         // The option replaces the stored null words, so it must repeat them.
         String nulls =
                 Stream.concat(file.nulls().stream().sorted(), cells.stream())
@@ -73,7 +74,7 @@ final class BadCells {
                                         place,
                                         "%s must be %s, got '%s'%s"
                                                 .formatted(
-                                                        column.column().name(),
+                                                        name,
                                                         column.property().type(),
                                                         first,
                                                         rows == 1
@@ -84,9 +85,7 @@ final class BadCells {
                                                 .formatted(
                                                         nulls,
                                                         ShellWords.quoted(
-                                                                file.name()
-                                                                        + "."
-                                                                        + column.column().name())))
+                                                                file.name() + "." + name)))
                                 .of(property()));
     }
 }

@@ -8,6 +8,8 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Function;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -43,6 +45,20 @@ public record ColumnAliases(Map<String, String> renamed, List<String> empty) {
         return renamed.containsKey(column) || !column.contains("+")
                 ? renamed.getOrDefault(column, column)
                 : String.join("+", names(List.of(column.split("\\+", -1))));
+    }
+
+    /** What the file calls a column, or several that commas separate. */
+    String inFile(String columns) {
+        if (renamed.isEmpty()) {
+            return columns;
+        }
+        var names = new HashMap<String, String>();
+        renamed.forEach((name, column) -> names.put(column, name));
+        return names.getOrDefault(
+                columns,
+                Stream.of(columns.split(", ", -1))
+                        .map(each -> names.getOrDefault(each, each))
+                        .collect(Collectors.joining(", ")));
     }
 
     private List<String> names(Collection<String> columns) {

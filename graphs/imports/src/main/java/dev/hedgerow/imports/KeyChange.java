@@ -1,8 +1,10 @@
 package dev.hedgerow.imports;
 
 import dev.hedgerow.imports.column.ColumnProfile;
+import dev.hedgerow.imports.column.WordNames;
 import dev.hedgerow.kernel.Failure;
 import dev.hedgerow.kernel.HedgerowException;
+import dev.hedgerow.kernel.ShellWords;
 import dev.hedgerow.schema.Annotation;
 import dev.hedgerow.schema.EdgeType;
 import dev.hedgerow.schema.EntityType;
@@ -58,25 +60,41 @@ final class KeyChange {
                 layout.properties().entrySet().stream()
                         .filter(each -> each.getValue().name().equals(name))
                         .findFirst()
-                        .orElseThrow(() ->
-                                invalid(
-                                        (layout.endOf(name).isPresent()
-                                                        ? "the column '%s' is stored only as relationships. Choose columns that are properties"
-                                                        : "its rows have no property for the column '%s' yet. Import that column first, without --key")
-                                                .formatted(name)));
+                        .orElseThrow(() -> noProperty(name));
         if (layout.table().hasNulls(found.getValue())) {
             throw invalid(
                     "the column '%s' has empty cells. Choose columns that every row has, or remove these rows from the file for this import"
-                            .formatted(name));
+                            .formatted(layout.table().inFile(name)));
         }
         return found.getKey();
+    }
+
+    private HedgerowException noProperty(String name) {
+        String column = layout.table().inFile(name);
+        String mapping =
+                "%s:%s=%s"
+                        .formatted(
+                                layout.table().files().getFirst().name(),
+                                WordNames.property(column),
+                                column);
+        return invalid(
+                layout.endOf(name).isPresent()
+                        ? "the column '%s' is stored only as relationships. Make it a property too by importing %s without --key, and then pass --key"
+                                .formatted(column, ShellWords.quoted(mapping))
+                        : "its rows have no property for the column '%s' yet. Import that column first, without --key"
+                                .formatted(column));
     }
 
     private HedgerowException invalid(String reason) {
         return HedgerowException.of(
                 Failure.INVALID_REQUEST,
                 "Cannot change the key of %s to %s: %s"
-                        .formatted(type.name(), layout.table().choice().key(), reason));
+                        .formatted(
+                                type.name(),
+                                layout.table().choice().key().stream()
+                                        .map(layout.table()::inFile)
+                                        .toList(),
+                                reason));
     }
 
     private Schema applyTo(Schema schema) {

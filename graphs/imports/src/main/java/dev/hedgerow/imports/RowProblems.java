@@ -46,7 +46,8 @@ final class RowProblems {
     /** The entry for a problem that has occurred. */
     Entry of(RowProblem.Kind kind, TableLayout layout, String column, String type) {
         return entries.computeIfAbsent(
-                new Subject(kind, layout.table().name(), column, type), _ -> new Entry());
+                new Subject(kind, layout.table().name(), layout.table().inFile(column), type),
+                _ -> new Entry());
     }
 
     /** Counts a line of a file. */
@@ -81,7 +82,8 @@ final class RowProblems {
                 new Subject(
                         kind,
                         table.name(),
-                        twin.map(each -> each.column() + ",").orElse("") + column.name(),
+                        twin.map(each -> each.column() + ",").orElse("")
+                                + table.inFile(column.name()),
                         type),
                 entry);
     }
@@ -129,7 +131,7 @@ final class RowProblems {
                     new Subject(
                             RowProblem.Kind.TRIMMED_KEY,
                             layout.table().name(),
-                            column.name(),
+                            layout.table().inFile(column.name()),
                             layout.type().name()),
                     entry);
         }
@@ -155,7 +157,7 @@ final class RowProblems {
                         new Subject(
                                 RowProblem.Kind.NOT_FINITE,
                                 layout.table().name(),
-                                column.name(),
+                                layout.table().inFile(column.name()),
                                 layout.type().name()),
                         entry);
             }

@@ -271,8 +271,13 @@ final class SchemaExtension {
             changed.add(wide);
         }
         Map<String, String> names = ColumnNames.properties(layout.get().table());
+        List<ColumnProfile> leftOut = layout.get().leftOut();
         int number = type.shape().next().property();
-        for (ColumnProfile column : layout.get().leftOut()) {
+        for (ColumnProfile column : layout.get().table().columns()) {
+            boolean isMapped =
+                    !layout.get().isEdge()
+                            && layout.get().table().isMapped(column.name())
+                            && !layout.get().properties().containsValue(column);
             boolean refers =
                     !layout.get()
                             .table()
@@ -280,7 +285,8 @@ final class SchemaExtension {
                             .references()
                             .getOrDefault(column.name(), InputFile.TableColumn.NONE)
                             .equals(InputFile.TableColumn.NONE);
-            if (column.format().isPresent() && !refers) {
+            if (column.format().isPresent()
+                    && (isMapped || (!refers && leftOut.contains(column)))) {
                 String name = names.getOrDefault(column.name(), column.name());
                 changed.add(property(name, column, number++));
             }

@@ -52,8 +52,13 @@ final class SchemaText {
                                                 ? ColumnNames.VALUES
                                                 : ColumnNames.file(file(draft))));
         text.append("\nnode %s%s {%n".formatted(Schemas.quoted(draft.type), file));
-        // the relationship has the value of a reference, unless the key needs it
-        properties(draft, name -> draft.isWholeReference(name) && !draft.key.contains(name));
+        // the relationship has the value of a reference, unless the key or the user needs it
+        properties(
+                draft,
+                name ->
+                        draft.isWholeReference(name)
+                                && !draft.key.contains(name)
+                                && !draft.profile.isMapped(name));
         text.append("}\n");
     }
 

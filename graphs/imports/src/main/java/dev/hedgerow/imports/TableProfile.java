@@ -275,6 +275,24 @@ final class TableProfile {
         }
     }
 
+    /**
+     * Whether a user has named a property for a column, so that it has one even if it is a
+     * reference.
+     */
+    boolean isMapped(String column) {
+        // Mapping a renamed column to its first name only answers the rename.
+        return files.stream()
+                .anyMatch(file ->
+                        file.targets().containsValue(column)
+                                && !(column.equals(file.targets().get(column))
+                                        && file.header().renamed().containsValue(column)));
+    }
+
+    /** What the first file calls a column, for messages. */
+    String inFile(String column) {
+        return files.isEmpty() ? column : files.getFirst().header().inFile(column);
+    }
+
     /** The names of the files, for people. */
     String name() {
         return String.join(", ", files.stream().map(InputFile::name).toList());

@@ -8,6 +8,7 @@ import dev.hedgerow.server.live.LiveServer;
 import dev.hedgerow.server.live.uploads.ImportedGraph.Kind;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Function;
@@ -193,6 +194,95 @@ final class KeyChangeTest {
 
         assertThat(graph.query("MATCH (t:Town) RETURN t.tag, t.size ORDER BY t.tag"))
                 .isEqualTo("[[a,10],[c,30]]");
+    }
+
+    @ParameterizedTest
+    @EnumSource(names = {"TYPED", "OPEN"})
+    void referenceBecomesPartOfTheKeyAsItsRefusalSays(Kind kind) {
+        String file = "shops.csv";
+        String shops = "shop_id,town_id,name\nS1,1,x\nS2,3,x\n";
+        ImportedGraph graph = create(kind, "towns.csv", TOWNS, file, shops);
+        graph.rows(
+                "MATCH (s:Shop {shop_id: 'S1'})-[r]->(), (t:Town {id: 2}) DELETE r CREATE (s)-[:HasTown]->(t)");
+        Map<String, Object> key = key(file, "town_id", "name");
+        assertThat(graph.load(key, "towns.csv", TOWNS, file, shops).body())
+                .contains("shops.csv:town_id=town_id");
+
+        ok(
+                graph.load(
+                        Map.of(
+                                "files",
+                                Map.of(
+                                        file,
+                                        Map.of(
+                                                "columns",
+                                                Map.of("town_id", Map.of("name", "town_id"))))),
+                        file,
+                        shops));
+        ok(graph.load(key, "towns.csv", TOWNS, file, shops));
+        ok(graph.load(SYNC, "towns.csv", TOWNS, file, shops.replace("S", "T") + "T3,3,y\n"));
+
+        assertThat(
+                        graph.query(
+                                "MATCH (s:Shop)-->(t) RETURN s.shop_id, s.town_id, t.id ORDER BY s.shop_id"))
+                .isEqualTo("[[T1,1,2],[T2,3,3],[T3,3,3]]");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"true", "false"})
+    void newKeyLocksNoOtherDatasetOut(boolean addsColumn) {
+        String file = "towns.csv";
+        Map<String, Object> other = Map.of("dataset", "areas");
+        var key = new HashMap<>(key(file, "tag"));
+        key.put("dataset", "default");
+        ImportedGraph graph = create(Kind.TYPED, file, TOWNS);
+        ok(graph.load(other, file, "id,area\n1,5\n"));
+        String head = graph.head();
+        assertThat(graph.load(key, file, TOWNS).body())
+                .contains("dataset 'areas'", "columns added", "dataset delete");
+        assertThat(graph.head()).isEqualTo(head);
+
+        ok(
+                addsColumn
+                        ? graph.load(other, file, "id,area,tag\n1,5,a\n")
+                        : server.ask(
+                                server.token(), "DELETE", graph.path("/datasets/areas"), null));
+        ok(graph.load(key, file, TOWNS));
+
+        assertThat(keys(graph)).contains("[tag]");
+        if (addsColumn) {
+            ok(graph.load(other, file, "id,area,tag\n1,6,a\n"));
+        }
+        assertThat(graph.query("MATCH (t:Town {tag: 'a'}) RETURN t.area"))
+                .isEqualTo(addsColumn ? "[[6]]" : "[[5]]");
+    }
+
+    @ParameterizedTest
+    @EnumSource(names = {"TYPED", "OPEN"})
+    void errorsNameRenamedColumnsAsTheFileDoes(Kind kind) {
+        String file = "towns.csv";
+        ImportedGraph graph = create(kind, file, TOWNS);
+        String renamed = TOWNS.replace("id,tag,size", "nr,label,people");
+        ok(
+                graph.load(
+                        Map.of(
+                                "answers",
+                                Map.of(
+                                        "towns.csv.id",
+                                        "renamed:nr",
+                                        "towns.csv.tag",
+                                        "renamed:label",
+                                        "towns.csv.size",
+                                        "renamed:people")),
+                        file,
+                        renamed));
+
+        assertThat(graph.load(SYNC, file, renamed + "4,d,46?\n").body())
+                .contains("people must be I64", "--string towns.csv.people");
+        assertThat(graph.load(SYNC, file, renamed + "3,d,40\n").body())
+                .contains("the nr of another row");
+        assertThat(graph.load(key(file, "label"), file, renamed + "4,,40\n").body())
+                .contains("[label]", "'label' has empty cells");
     }
 
     @Test
