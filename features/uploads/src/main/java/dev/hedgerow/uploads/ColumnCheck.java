@@ -1,256 +1,156 @@
 package dev.hedgerow.uploads;
 
 import dev.hedgerow.api.Import.ImportAnswer;
-import dev.hedgerow.graph.Dataset;
 import dev.hedgerow.imports.ColumnAliases;
 import dev.hedgerow.imports.InputFile;
-import dev.hedgerow.imports.ReferenceColumn;
-import dev.hedgerow.imports.TargetGraph;
-import dev.hedgerow.schema.EdgeType;
-import dev.hedgerow.schema.EntityType;
 import dev.hedgerow.schema.Property;
-import dev.hedgerow.schema.Schema;
 import dev.hedgerow.uploads.StoredAnswer.Kind;
+import dev.hedgerow.uploads.ValueComparison.Pair;
 import dev.hedgerow.uploads.ValueComparison.Source;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.HashMap;
-import java.util.HashSet;
-import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.TreeMap;
-import java.util.TreeSet;
-import java.util.function.Predicate;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * Compares the columns of one file with the mapping of its table. A <i>column</i> is a name in the
- * mapping, and a <i>name</i> is in the file's header.
+ * Compares the header of one file with the columns of its table, and updates the table's answers.
  */
 final class ColumnCheck {
     static final int RENAMES_MAX = 8;
 
     private final InputFile file;
-    private final Dataset.Table table;
-    private final EntityType type;
+    private final KnownTable table;
     private final ImportQuestions questions;
-    private final List<StoredAnswer> answers;
+    private final ValueComparison comparison;
+    private final Set<String> header;
 
-    /** The columns that are imported, or left out on request. */
-    private final Set<String> known = new LinkedHashSet<>();
+    /** By column, its name in the header. */
+    private final Map<String, String> nameOf;
 
-    private final Set<String> leftOut = new HashSet<>();
-
-    /** The columns of the key and the endpoints, which a file must have. */
-    private final Set<String> identifying = new HashSet<>();
-
-    private final Map<String, ReferenceColumn> references = new HashMap<>();
-    private final Map<String, String> nameOf = new HashMap<>();
     private final List<String> dropped = new ArrayList<>();
 
-    /**
-     * The columns by which references find these rows. Without their values, they would find none.
-     */
-    private final Set<String> referenced = new HashSet<>();
+    /** The names that belong to no column. */
+    private List<String> added = List.of();
 
-    /** The missing columns that this request has answered for. */
-    final Set<String> answered = new HashSet<>();
+    /** By column and added name, the share of equal values. */
+    private Map<String, Map<String, Double>> shares = Map.of();
 
     /**
      * @param file with its dialect
-     * @param answers those of the table, which this check updates
      */
     ColumnCheck(
             InputFile file,
-            Dataset.Table table,
-            Schema schema,
+            KnownTable table,
             ImportQuestions questions,
-            List<StoredAnswer> answers) {
+            ValueComparison comparison) {
         this.file = file;
         this.table = table;
         this.questions = questions;
-        this.answers = answers;
-        type = DatasetMapper.type(schema, table.name()).orElseThrow();
-        table.properties()
-                .keySet()
-                .forEach(column ->
-                        property(column)
-                                .ifPresent(property -> {
-                                    known.add(column);
-                                    if (type.key().contains(property)
-                                            && (file.choice().key().isEmpty()
-                                                    || file.choice().key().contains(column))) {
-                                        identifying.add(column);
-                                    }
-                                }));
-        table.references().values().stream()
-                .flatMap(edge -> schema.edge(edge).stream())
-                .flatMap(edge -> ReferenceColumn.ofReference(edge).stream())
-                .forEach(each -> references.put(each.column(), each));
-        if (type instanceof EdgeType edge) {
-            ReferenceColumn.ofEnds(edge).forEach(each -> references.put(each.column(), each));
-            identifying.addAll(references.keySet());
-        }
-        schema.edges().stream()
-                .flatMap(edge ->
-                        Stream.concat(
-                                ReferenceColumn.ofReference(edge).stream(),
-                                ReferenceColumn.ofEnds(edge).stream()))
-                .filter(each -> each.target().name().equals(type.name()))
-                .forEach(each ->
-                        table.properties()
-                                .forEach((column, property) -> {
-                                    if (property.equals(each.property())) {
-                                        referenced.add(column);
-                                    }
-                                }));
-        leftOut.addAll(TableOptions.of(table).orElseThrow().leftOut());
-        leftOut.addAll(file.leftOut());
-        known.addAll(new TreeSet<>(references.keySet()));
-        known.addAll(TableOptions.of(table).orElseThrow().leftOut());
-    }
-
-    private Optional<Property> property(String column) {
-        return Optional.ofNullable(table.properties().get(column)).flatMap(type::property);
-    }
-
-    /** The columns that the file has, after {@link #run}. */
-    Set<String> present() {
-        return nameOf.keySet();
-    }
-
-    /**
-     * Applies the answers, and asks about the other missing columns.
-     *
-     * @param isFirst whether no other file of the table has had this header, and so the same
-     *     questions
-     */
-    ColumnAliases run(boolean syncs, TargetGraph graph, Predicate<Set<String>> isFirst) {
-        Set<String> header =
+        this.comparison = comparison;
+        header =
                 file.names(names ->
-                        known.stream()
+                        table.columns.stream()
                                 .allMatch(column ->
-                                        leftOut.contains(column)
-                                                || !Collections.disjoint(names, namesOf(column))));
+                                        isLeftOut(column)
+                                                || !Collections.disjoint(
+                                                        names, table.namesOf(column))));
+        nameOf = table.namesIn(header);
+    }
+
+    private boolean isLeftOut(String column) {
+        return file.leftOut().contains(column) || table.options.leftOut().contains(column);
+    }
+
+    /** Whether a file must have the column, because it belongs to the key or an endpoint. */
+    private boolean isIdentifying(String column) {
+        List<String> chosen = file.choice().key();
+        return table.isEnd(column)
+                || (table.isKey(column) && (chosen.isEmpty() || chosen.contains(column)));
+    }
+
+    /** Applies the answers, and asks about the other missing columns. */
+    ColumnAliases run(boolean syncs) {
         if (header.isEmpty()) {
             return ColumnAliases.UNCHANGED;
         }
-        known.forEach(column -> findStored(column, header));
-        known.forEach(column -> findNew(column, header));
-        header.forEach(name -> separate(name, header));
-        answers.replaceAll(each ->
+        table.columns.forEach(this::findNewName);
+        header.forEach(this::separate);
+        table.present.addAll(nameOf.keySet());
+        table.answers.replaceAll(each ->
                 nameOf.containsKey(each.column())
                         ? each.with(each.name().equals(nameOf.get(each.column())))
                         : each);
-        List<String> added =
+        added =
                 header.stream()
-                        .filter(name ->
-                                !nameOf.containsValue(name)
-                                        && !leftOut.contains(name)
-                                        && !table.properties().containsKey(name)
-                                        && !table.references().containsKey(name))
+                        .filter(name -> !nameOf.containsValue(name) && !isLeftOut(name))
+                        .filter(name -> !table.mapping.properties().containsKey(name))
+                        .filter(name -> !table.mapping.references().containsKey(name))
                         .toList();
-        Set<Property> supplied =
-                nameOf.keySet().stream()
-                        .flatMap(column -> property(column).stream())
-                        .collect(Collectors.toSet());
-        List<String> missing =
-                known.stream()
-                        .filter(column ->
-                                !nameOf.containsKey(column)
-                                        && property(column).filter(supplied::contains).isEmpty())
-                        .filter(column -> !applyAbsence(column, syncs && added.isEmpty()))
-                        .filter(column ->
-                                !added.isEmpty()
-                                        || (syncs
-                                                && !leftOut.contains(column)
-                                                && !identifying.contains(column)))
-                        .toList();
+        Set<String> supplied = table.properties(nameOf.keySet());
+        var missing = new ArrayList<String>();
+        var former = new ArrayList<String>();
+        for (String column : table.columns) {
+            if (nameOf.containsKey(column)
+                    || supplied.contains(table.mapping.properties().get(column))) {
+                continue;
+            }
+            if (applyAbsence(column, syncs)) {
+                if (!added.isEmpty() && !table.answered.contains(column) && !isLeftOut(column)) {
+                    former.add(column);
+                }
+            } else if (!added.isEmpty()
+                    || (syncs && !isLeftOut(column) && !isIdentifying(column))) {
+                missing.add(column);
+            }
+        }
+        // A new name that a missing column claims is no return of a former one.
+        if (table.comparedHeaders.add(header) && !askAboutMissing(missing, syncs)) {
+            askAboutFormer(former);
+        }
+        table.dropped.addAll(dropped);
         var renamed = new HashMap<String, String>();
         nameOf.forEach((column, name) -> renamed.put(name, column));
         renamed.entrySet().removeIf(each -> each.getKey().equals(each.getValue()));
-        List<String> kept = added.isEmpty() ? List.of() : kept();
-        if (!(missing.isEmpty() && kept.isEmpty()) && isFirst.test(header)) {
-            ask(missing, kept, added, syncs, graph);
-        }
         return new ColumnAliases(renamed, dropped);
     }
 
-    /** The columns that earlier answers have kept. They can return under another name. */
-    private List<String> kept() {
-        return answers.stream()
-                .filter(each -> each.kind() == Kind.KEPT && each.active())
-                .map(StoredAnswer::column)
-                .filter(column ->
-                        known.contains(column)
-                                && !answered.contains(column)
-                                && !leftOut.contains(column))
-                .toList();
-    }
-
     /** An old name that is back beside the new one becomes another column, such as people_2. */
-    private void separate(String name, Set<String> header) {
-        if (nameOf.containsKey(name) && !nameOf.containsValue(name) && !leftOut.contains(name)) {
+    private void separate(String name) {
+        if (nameOf.containsKey(name) && !nameOf.containsValue(name) && !isLeftOut(name)) {
             int number = 2;
-            while (known.contains(name + "_" + number) || header.contains(name + "_" + number)) {
+            while (table.columns.contains(name + "_" + number)
+                    || header.contains(name + "_" + number)) {
                 number++;
             }
             rename(name + "_" + number, name);
         }
     }
 
-    /** All names that a column has had, the latest first. */
-    private List<String> namesOf(String column) {
-        var names = new ArrayList<>(List.of(column));
-        answers.stream()
-                .filter(each -> each.isRename() && each.column().equals(column))
-                .filter(each -> each.active() || !known.contains(each.name()))
-                .forEach(each -> names.add(each.active() ? 0 : names.size(), each.name()));
-        return names;
-    }
-
-    private void findStored(String column, Set<String> header) {
-        namesOf(column).stream()
-                .filter(header::contains)
-                .filter(name ->
-                        answers.stream()
-                                .noneMatch(each ->
-                                        each.active()
-                                                && each.name().equals(name)
-                                                && !each.column().isEmpty()
-                                                && !each.column().equals(column)))
-                .findFirst()
-                .ifPresent(name -> nameOf.put(column, name));
+    private void findNewName(String column) {
+        given(column)
+                .map(StoredAnswer::name)
+                .filter(name -> !name.isEmpty() && header.contains(name))
+                .or(() -> nameOf.containsKey(column) ? Optional.empty() : impliedName(column))
+                .filter(name -> !name.equals(nameOf.get(column)))
+                .ifPresent(name -> rename(column, name));
     }
 
     /** A missing column is also renamed by an option for its property, or by another spelling. */
-    private void findNew(String column, Set<String> header) {
-        String property = property(column).map(Property::name).orElse(column);
-        Optional<String> implied =
-                nameOf.containsKey(column)
-                        ? Optional.empty()
-                        : Optional.ofNullable(file.targets().get(property))
-                                .or(() ->
-                                        header.stream()
-                                                .filter(name ->
-                                                        letters(name).equals(letters(property))
-                                                                && !file.targets()
-                                                                        .containsValue(name))
-                                                .findFirst())
-                                .filter(name -> !nameOf.containsValue(name));
-        given(column)
-                .filter(StoredAnswer::isRename)
-                .map(StoredAnswer::name)
-                .filter(header::contains)
-                .or(() -> implied.filter(header::contains))
-                .filter(name -> !name.equals(nameOf.get(column)))
-                .ifPresent(name -> rename(column, name));
+    private Optional<String> impliedName(String column) {
+        String property = table.property(column).map(Property::name).orElse(column);
+        return Optional.ofNullable(file.targets().get(property))
+                .or(() ->
+                        header.stream()
+                                .filter(name -> letters(name).equals(letters(property)))
+                                .filter(name -> !file.targets().containsValue(name))
+                                .findFirst())
+                .filter(name -> header.contains(name) && !nameOf.containsValue(name));
     }
 
     private static String letters(String name) {
@@ -258,119 +158,119 @@ final class ColumnCheck {
     }
 
     private Optional<StoredAnswer> given(String column) {
-        return questions.forColumn(file.name(), column, namesOf(column));
+        return questions.forColumn(file.name(), column, table.namesOf(column));
     }
 
     private void rename(String column, String name) {
         nameOf.values().remove(name);
         nameOf.put(column, name);
-        answers.removeIf(each -> !each.column().isEmpty() && each.name().equals(name));
+        table.answers.removeIf(each -> !each.column().isEmpty() && each.name().equals(name));
         if (!name.equals(column)) {
-            answers.add(new StoredAnswer(Kind.RENAMED, column, name, true));
+            table.answers.add(new StoredAnswer(Kind.RENAMED, column, name, true));
         }
     }
 
-    /**
-     * Returns whether a missing column is dropped or kept.
-     *
-     * @param repeats whether an answer from before its return applies. It must neither clear the
-     *     values in a partial update, nor hide a rename
-     */
-    private boolean applyAbsence(String column, boolean repeats) {
-        Optional<StoredAnswer> stored = StoredAnswer.takeAbsence(answers, column);
-        Optional<StoredAnswer> given =
+    /** Returns whether a missing column is dropped or kept. */
+    private boolean applyAbsence(String column, boolean syncs) {
+        boolean isGone = was(Kind.GONE, column) || (was(Kind.DROPPED, column) && !added.isEmpty());
+        Optional<Kind> given =
                 given(column)
-                        .filter(each ->
-                                !each.isRename()
-                                        && !identifying.contains(column)
-                                        && (each.kind() == Kind.KEPT
-                                                || !referenced.contains(column)));
-        given.ifPresent(_ -> answered.add(column));
-        Optional<StoredAnswer> answer =
-                given.or(() -> stored.map(each -> each.with(each.active() || repeats)));
-        answer.ifPresent(answers::add);
-        answer.filter(each -> each.active() && each.kind() == Kind.DROPPED)
-                .ifPresent(_ -> dropped.add(column));
-        return answer.filter(StoredAnswer::active).isPresent();
+                        .map(StoredAnswer::kind)
+                        .filter(kind -> kind != Kind.RENAMED && !isIdentifying(column))
+                        .filter(kind -> kind == Kind.KEPT || !table.isReferenced(column))
+                        .map(kind -> kind == Kind.DROPPED && isGone ? Kind.GONE : kind);
+        given.ifPresent(_ -> table.answered.add(column));
+        // An answer from before its return must neither clear the values in a partial update, nor
+        // hide a rename.
+        Optional<Kind> answer = table.absence(column, given, syncs && added.isEmpty());
+        answer.filter(kind -> kind != Kind.KEPT).ifPresent(_ -> dropped.add(column));
+        return answer.isPresent();
     }
 
-    private void ask(
-            List<String> missing,
-            List<String> kept,
-            List<String> added,
-            boolean syncs,
-            TargetGraph graph) {
-        // The values of the other columns are compared by key.
-        boolean lacksKey = missing.stream().anyMatch(identifying::contains);
-        List<String> asked =
-                Stream.concat(missing.stream(), kept.stream())
-                        .filter(column -> !lacksKey || identifying.contains(column))
-                        .toList();
-        var comparison = new ValueComparison(file);
-        asked.forEach(
-                column -> added.forEach(name -> comparison.add(source(column, lacksKey), name)));
-        comparison.run(graph);
+    private boolean was(Kind kind, String column) {
+        return table.options.answers().contains(new StoredAnswer(kind, column, "", true));
+    }
+
+    /** Returns whether it has asked. */
+    private boolean askAboutMissing(List<String> missing, boolean syncs) {
+        // The values of the other columns are compared by key, so the key comes first.
+        boolean lacksKey = missing.stream().anyMatch(this::isIdentifying);
+        long values = nameOf.keySet().stream().filter(column -> !isIdentifying(column)).count();
         // A file that lacks most columns is a partial update, unless the values show a rename.
-        boolean isPartial =
-                !syncs
-                        && !lacksKey
-                        && missing.size() > added.size() + nameOf.size() - identifying.size();
-        for (String column : asked) {
-            Source source = source(column, lacksKey);
-            Map<String, Double> shares =
-                    added.stream()
-                            .collect(
-                                    Collectors.toMap(
-                                            name -> name, name -> comparison.share(source, name)));
-            if (!(isPartial || kept.contains(column))
-                    || Collections.max(shares.values()) >= ValueComparison.LIKELY) {
-                ask(
-                        column,
-                        added.stream()
-                                .sorted(
-                                        Comparator.comparingDouble(
-                                                name -> -shares.getOrDefault(name, 0.0)))
-                                .limit(RENAMES_MAX)
-                                .toList(),
-                        shares);
+        boolean isPartial = !syncs && !lacksKey && missing.size() > added.size() + values;
+        List<String> asked =
+                missing.stream().filter(column -> !lacksKey || isIdentifying(column)).toList();
+        compare(asked, lacksKey ? Map.of() : nameOf);
+        asked =
+                asked.stream()
+                        .filter(column -> !isPartial || bestShare(column) >= ValueComparison.LIKELY)
+                        .toList();
+        asked.forEach(this::ask);
+        return !asked.isEmpty();
+    }
+
+    /**
+     * Asks whether a kept or dropped column has returned under a new name. Only edits are left of a
+     * dropped column's values, so a single equal one or a similar name suffices. Until the user has
+     * confirmed the drop, so does any edit.
+     */
+    private void askAboutFormer(List<String> former) {
+        compare(former, nameOf);
+        boolean isUnconfirmed = former.stream().anyMatch(column -> was(Kind.DROPPED, column));
+        Set<String> edited =
+                isUnconfirmed ? comparison.usedProperties(table.mapping.name()) : Set.of();
+        for (String column : former) {
+            String last = letters(table.namesOf(column).getFirst());
+            boolean isSimilar =
+                    last.length() > 3
+                            && added.stream().anyMatch(name -> letters(name).contains(last));
+            boolean isCleared = dropped.contains(column) && !table.references.containsKey(column);
+            if (bestShare(column) >= ValueComparison.LIKELY
+                    || (isCleared && (isSimilar || bestShare(column) > 0))
+                    || (was(Kind.DROPPED, column) && edited.contains(table.propertyName(column)))) {
+                ask(column);
             }
         }
     }
 
-    private Source source(String column, boolean lacksKey) {
-        ReferenceColumn reference = references.get(column);
-        if (reference != null) {
-            return new Source(reference.target().name(), Map.of(), reference.property());
-        }
-        var key = new TreeMap<String, String>();
-        identifying.stream()
-                .filter(each -> !lacksKey && nameOf.containsKey(each))
-                .forEach(each ->
-                        key.put(
-                                table.properties().getOrDefault(each, each),
-                                nameOf.getOrDefault(each, each)));
-        return new Source(type.name(), key, table.properties().getOrDefault(column, column));
+    private void compare(List<String> columns, Map<String, String> keyNames) {
+        Stream<Pair> pairs =
+                columns.stream()
+                        .flatMap(column -> {
+                            Source source = table.source(column, keyNames);
+                            return added.stream().map(name -> new Pair(column, name, name, source));
+                        });
+        shares = comparison.shares(List.of(file), _ -> pairs);
+    }
+
+    private double share(String column, String name) {
+        return shares.getOrDefault(column, Map.of()).getOrDefault(name, 0.0);
+    }
+
+    private double bestShare(String column) {
+        return added.stream().mapToDouble(name -> share(column, name)).max().orElse(0);
     }
 
     /** The likely renames come first, and the unlikely ones last. */
-    private void ask(String column, List<String> candidates, Map<String, Double> shares) {
-        String last = namesOf(column).getFirst();
+    private void ask(String column) {
+        String last = table.namesOf(column).getFirst();
         String subject = file.name() + "." + last;
         var offered = new ArrayList<ImportAnswer>();
-        if (!identifying.contains(column) && !referenced.contains(column)) {
-            offered.add(
-                    ImportQuestions.answer(
-                            subject,
-                            "dropped",
-                            "Dropped: clear its imported values, and keep manual edits"));
-        }
-        if (!identifying.contains(column)) {
+        if (!isIdentifying(column)) {
+            if (!table.isReferenced(column)) {
+                String text =
+                        dropped.contains(column)
+                                ? "Dropped for good: keep manual edits, and ask again only about a likely match"
+                                : "Dropped: clear its imported values, and keep manual edits";
+                offered.add(ImportQuestions.answer(subject, "dropped", text));
+            }
             offered.add(
                     ImportQuestions.answer(subject, "kept", "Kept: leave its values as they are"));
         }
         int likely = 0;
-        for (String name : candidates) {
-            double share = shares.getOrDefault(name, 0.0);
+        Comparator<String> bestFirst = Comparator.comparingDouble(name -> -share(column, name));
+        for (String name : added.stream().sorted(bestFirst).limit(RENAMES_MAX).toList()) {
+            double share = share(column, name);
             offered.add(
                     share >= ValueComparison.LIKELY ? likely++ : offered.size(),
                     ImportQuestions.renamed(
@@ -379,7 +279,7 @@ final class ColumnCheck {
         questions.ask(
                 subject,
                 "%s lacks the %scolumn '%s'. What has become of it?"
-                        .formatted(file.name(), identifying.contains(column) ? "key " : "", last),
+                        .formatted(file.name(), isIdentifying(column) ? "key " : "", last),
                 offered);
     }
 }

@@ -1,5 +1,7 @@
 package dev.hedgerow.uploads;
 
+import static dev.hedgerow.uploads.KnownTable.similarity;
+
 import dev.hedgerow.api.Import;
 import dev.hedgerow.api.Import.ImportChoices;
 import dev.hedgerow.core.route.Call;
@@ -13,6 +15,8 @@ import dev.hedgerow.graph.ImportRequest.Identity;
 import dev.hedgerow.graph.ImportRequest.Kind;
 import dev.hedgerow.imports.GraphRows;
 import dev.hedgerow.imports.ImportOptions;
+import dev.hedgerow.imports.ImportOptions.MissingNodes;
+import dev.hedgerow.imports.ImportOptions.RepeatedKeys;
 import dev.hedgerow.imports.InputFile;
 import dev.hedgerow.imports.Proposal;
 import dev.hedgerow.imports.ProposedTable;
@@ -35,6 +39,7 @@ import dev.hedgerow.schema.Schemas;
 import dev.hedgerow.uploads.ImportFolder.Converted;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
@@ -45,7 +50,6 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.BiConsumer;
 import java.util.function.BiPredicate;
-import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -102,20 +106,17 @@ final class DatasetMapper implements TargetGraph {
         by = choices.by().orElse(Map.of());
         missing = choices.missing();
         String name = checkedName(choices.dataset().orElse(DEFAULT));
-        List<Dataset> all = graph.map(GraphView::datasets).orElse(List.of());
+        datasets = new ArrayList<>(graph.map(GraphView::datasets).orElse(List.of()));
         before =
-                all.stream()
+                datasets.stream()
                         .filter(each -> each.name().equals(name))
                         .findFirst()
                         .orElse(new Dataset(name, List.of()));
-        datasets =
-                Stream.concat(
-                                Stream.of(before),
-                                all.stream().filter(each -> !each.name().equals(name)))
-                        .toList();
-        put(new Dataset.Table(true, Dataset.GRAPH_FILES, List.of(), List.of(), "", ""));
+        datasets.remove(before);
+        datasets.addFirst(before);
+        put(table(true, Dataset.GRAPH_FILES));
         before.tables().forEach(this::put);
-        release = new StructureCheck(choices, before, this);
+        release = new StructureCheck(choices, before, graph);
     }
 
     /** Fails with a question if the files belong to a dataset that the request does not name. */
@@ -187,25 +188,16 @@ final class DatasetMapper implements TargetGraph {
 
     /** The table that had a file of this name, or else of the same name with another date. */
     Optional<Dataset.Table> tableOf(String file) {
-        String type = InputFile.typeName(file);
-        return Stream.<Predicate<String>>of(
-                        file::equals, other -> InputFile.typeName(other).equals(type))
-                .flatMap(matches ->
-                        before.tables().stream()
-                                .filter(table ->
-                                        !table.name().equals(Dataset.GRAPH_FILES)
-                                                && table.files().stream().anyMatch(matches)))
-                .findFirst();
+        return before.tables().stream()
+                .filter(table -> !table.name().equals(Dataset.GRAPH_FILES))
+                .filter(table -> similarity(table.files(), file) > 0)
+                .max(Comparator.comparingInt(table -> similarity(table.files(), file)));
     }
 
     /** The separator of an earlier edge list of this name. */
     Optional<Character> separatorOf(String file) {
         return Optional.of(table(true, Dataset.GRAPH_FILES))
-                .filter(table ->
-                        !table.options().isEmpty()
-                                && table.files().stream()
-                                        .map(InputFile::typeName)
-                                        .anyMatch(InputFile.typeName(file)::equals))
+                .filter(table -> !table.options().isEmpty() && similarity(table.files(), file) > 0)
                 .map(table -> table.options().charAt(0));
     }
 
@@ -228,31 +220,14 @@ final class DatasetMapper implements TargetGraph {
         inputs =
                 files.stream()
                         .map(file ->
-                                schema.map(all ->
-                                                release.remembered(
-                                                        file,
-                                                        all,
-                                                        choices.nulls().isPresent(),
-                                                        column ->
-                                                                isIncluded.test(
-                                                                        file.path(), column)))
-                                        .orElse(file))
+                                release.remembered(file, choices.nulls().isPresent(), isIncluded))
                         .map(file -> isOpen ? keyed(file) : file)
                         .toList();
         release.questions.requireAnswered();
-        files.forEach(file ->
-                missing = missing.or(() -> release.optionsOf(file).flatMap(TableOptions::missing)));
-        var options =
-                new ImportOptions(
-                        choices.repeated()
-                                .map(Enum::name)
-                                .map(ImportOptions.RepeatedKeys::valueOf)
-                                .orElse(ImportOptions.RepeatedKeys.LAST),
-                        missing.map(Enum::name)
-                                .map(ImportOptions.MissingNodes::valueOf)
-                                .orElse(ImportOptions.MissingNodes.CREATE),
-                        syncs,
-                        graph.map(_ -> this));
+        missing = missing.or(release::missingNodes);
+        var repeated = RepeatedKeys.valueOf(choices.repeated().map(Enum::name).orElse("LAST"));
+        var missingNodes = MissingNodes.valueOf(missing.map(Enum::name).orElse("CREATE"));
+        var options = new ImportOptions(repeated, missingNodes, syncs, graph.map(_ -> this));
         return schema.isPresent()
                 ? Proposal.of(inputs, release.relaxed(schema.get()), options, folder)
                 : Proposal.of(inputs, options, folder);
@@ -373,11 +348,7 @@ final class DatasetMapper implements TargetGraph {
             prepareSync(proposal);
         }
         release.markDropped(rules);
-        after.replaceAll((_, table) ->
-                TableOptions.of(table)
-                        .map(each ->
-                                table.withOptions(each.with(release.answers(table.name())).json()))
-                        .orElse(table));
+        after.replaceAll((_, table) -> release.withAnswers(table));
         if (graph.isPresent()) {
             refusals.addAll(proposal.badCells());
             // Earlier files have decided the keys and types, and nobody reads the notes of a daily
@@ -455,18 +426,24 @@ final class DatasetMapper implements TargetGraph {
                         properties,
                         references(table, old, proposal.schema()),
                         parseRules(type).next(proposal, type)));
-        for (InputFile file : files) {
-            if (old.files().isEmpty() && !table.declared() && file.choice().type().isEmpty()) {
-                tableOf(file.name())
-                        .ifPresent(known ->
-                                refusals.add(
-                                        new Violation(
-                                                file.name(),
-                                                "its columns differ from those of the other files of %s, so it would become the type %s"
-                                                        .formatted(known.name(), table.type()),
-                                                "give the files the same columns, or import them one after the other")));
-            }
+        if (old.files().isEmpty() && !table.declared()) {
+            files.forEach(file -> requireNewName(file, table.type()));
         }
+    }
+
+    private void requireNewName(InputFile file, String newType) {
+        Optional<Dataset.Table> known = tableOf(file.name());
+        if (known.isPresent() && file.choice().type().isEmpty()) {
+            refuse(
+                    file.name(),
+                    "its columns differ from those of the other files of %s, so it would become the type %s"
+                            .formatted(known.get().name(), newType),
+                    "give the files the same columns, or import them one after the other");
+        }
+    }
+
+    private void refuse(String table, String problem, String fix) {
+        refusals.add(new Violation(table, problem, fix));
     }
 
     /**
@@ -505,13 +482,12 @@ final class DatasetMapper implements TargetGraph {
                     && schema.edge(edge).isPresent()
                     && table.references().stream()
                             .noneMatch(each -> each.column().equals(column.name()))) {
-                refusals.add(
-                        new Violation(
-                                table.name(),
-                                "an earlier import used the column '%s' for the relationship type %s, whose description no longer names that column"
-                                        .formatted(column.name(), edge),
-                                "restore its @description(\"column %s\"), or drop the relationship type"
-                                        .formatted(column.name())));
+                refuse(
+                        table.name(),
+                        "an earlier import used the column '%s' for the relationship type %s, whose description no longer names that column"
+                                .formatted(column.name(), edge),
+                        "restore its @description(\"column %s\"), or drop the relationship type"
+                                .formatted(column.name()));
             }
         }
         if (old.isOfNodes()) {
@@ -529,11 +505,10 @@ final class DatasetMapper implements TargetGraph {
         proposal.problems().stream()
                 .filter(problem -> problem.kind() == RowProblem.Kind.BAD_ROW)
                 .forEach(problem ->
-                        refusals.add(
-                                new Violation(
-                                        problem.table(),
-                                        "a sync would delete the rows that cannot be read",
-                                        "correct them, or leave --sync out")));
+                        refuse(
+                                problem.table(),
+                                "a sync would delete the rows that cannot be read",
+                                "correct them, or leave --sync out"));
         List<String> sent = inputs.stream().map(InputFile::name).toList();
         for (Dataset.Table table : before.tables()) {
             // A file such as GraphML has no table for a type whose last row is gone.
@@ -556,27 +531,22 @@ final class DatasetMapper implements TargetGraph {
                 isOpen && (by.containsKey(label) || (!isStated && type instanceof NodeType))
                         ? knownKey(label).map(List::of).orElse(table.key())
                         : table.key();
-        if (!key.equals(table.key())
-                || !(isPositional
-                        || table.columns().stream()
-                                .map(ProposedTable.Column::property)
-                                .toList()
-                                .containsAll(key))) {
-            refusals.add(
-                    new Violation(
-                            table.name(),
-                            "the graph identifies %s by `%s`, but %s"
-                                    .formatted(
-                                            label,
-                                            String.join(", ", key),
-                                            key.equals(table.key())
-                                                    ? "this file lacks a column for that key"
-                                                    : "this file would be imported with a different key"),
-                            key.equals(table.key())
-                                    ? "add the column, or map an existing one with FILE:%s=COLUMN"
-                                            .formatted(key.getFirst())
-                                    : "choose the identifying column with --key FILE=COLUMN; if it has another name, also map it with FILE:%s=COLUMN"
-                                            .formatted(key.getFirst())));
+        List<String> supplied =
+                table.columns().stream().map(ProposedTable.Column::property).toList();
+        String known =
+                "the graph identifies %s by `%s`, but ".formatted(label, String.join(", ", key));
+        if (!key.equals(table.key())) {
+            refuse(
+                    table.name(),
+                    known + "this file would be imported with a different key",
+                    "choose the identifying column with --key FILE=COLUMN; if it has another name, also map it with FILE:%s=COLUMN"
+                            .formatted(key.getFirst()));
+        } else if (!isPositional && !supplied.containsAll(key)) {
+            refuse(
+                    table.name(),
+                    known + "this file lacks a column for that key",
+                    "add the column, or map an existing one with FILE:%s=COLUMN"
+                            .formatted(key.getFirst()));
         }
     }
 
@@ -623,16 +593,7 @@ final class DatasetMapper implements TargetGraph {
      * Stores the types of an open graph's tables. A file's nulls must not make branches disagree.
      */
     private void declare(Schema proposed) {
-        Schema schema =
-                SchemaEdit.of(
-                        proposed,
-                        (type, properties) ->
-                                properties.stream()
-                                        .map(each ->
-                                                type.key().contains(each)
-                                                        ? each
-                                                        : SchemaEdit.nullable(each))
-                                        .toList());
+        Schema schema = SchemaEdit.optional(proposed, (_, _) -> true);
         var types = new LinkedHashSet<EntityType>(schema.edges());
         schema.edges().forEach(edge -> types.addAll(List.of(edge.from(), edge.to())));
         schema.nodes().stream().filter(node -> rules.containsKey(node.name())).forEach(types::add);
@@ -745,14 +706,10 @@ final class DatasetMapper implements TargetGraph {
                 storeKey(true, label, key);
             }
         });
+        Dataset.Table old = table(true, Dataset.GRAPH_FILES);
         put(
-                new Dataset.Table(
-                        true,
-                        Dataset.GRAPH_FILES,
-                        List.of(),
-                        files(table(true, Dataset.GRAPH_FILES), names),
-                        "",
-                        separator.map(String::valueOf).orElse("")));
+                old.withFiles(files(old, names))
+                        .withOptions(separator.map(String::valueOf).orElse("")));
         rules.put(
                 Dataset.GRAPH_FILES,
                 new ImportRequest.Table(Kind.ROWS, List.of(), Identity.RELIABLE));

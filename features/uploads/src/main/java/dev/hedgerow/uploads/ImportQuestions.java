@@ -7,6 +7,7 @@ import dev.hedgerow.core.route.Call;
 import dev.hedgerow.imports.InputFile;
 import dev.hedgerow.kernel.Failure;
 import dev.hedgerow.kernel.HedgerowException;
+import dev.hedgerow.kernel.ShellWords;
 import dev.hedgerow.uploads.StoredAnswer.Kind;
 import java.util.Collection;
 import java.util.LinkedHashMap;
@@ -19,7 +20,7 @@ import java.util.function.Predicate;
 
 /** The answers that a request for a proposal gives, and the questions that remain open. */
 final class ImportQuestions {
-    private static final String RENAMED = "renamed:";
+
     private static final int QUESTIONS_MAX = 200;
 
     private final String graph;
@@ -50,18 +51,13 @@ final class ImportQuestions {
      */
     Optional<StoredAnswer> forColumn(String file, String column, Collection<String> names) {
         return find(
-                column,
-                subject ->
-                        names.stream()
-                                .anyMatch(name ->
-                                        subject.endsWith("." + name)
-                                                && InputFile.typeName(
-                                                                subject.substring(
-                                                                        0,
-                                                                        subject.length()
-                                                                                - name.length()
-                                                                                - 1))
-                                                        .equals(InputFile.typeName(file))));
+                column, subject -> names.stream().anyMatch(name -> isColumn(subject, file, name)));
+    }
+
+    private static boolean isColumn(String subject, String file, String name) {
+        int dot = subject.length() - name.length() - 1;
+        return subject.endsWith("." + name)
+                && InputFile.typeName(subject.substring(0, dot)).equals(InputFile.typeName(file));
     }
 
     private Optional<StoredAnswer> find(String column, Predicate<String> isSubject) {
@@ -69,18 +65,11 @@ final class ImportQuestions {
                 .filter(isSubject)
                 .findFirst()
                 .map(given::get)
-                .map(answer ->
-                        answer.startsWith(RENAMED)
-                                ? new StoredAnswer(
-                                        Kind.RENAMED,
-                                        column,
-                                        answer.substring(RENAMED.length()),
-                                        true)
-                                : new StoredAnswer(
-                                        Kind.valueOf(answer.toUpperCase(Locale.ROOT)),
-                                        column,
-                                        "",
-                                        true));
+                .map(answer -> {
+                    String[] parts = answer.split(":", 2);
+                    Kind kind = Kind.valueOf(parts[0].toUpperCase(Locale.ROOT));
+                    return new StoredAnswer(kind, column, parts.length > 1 ? parts[1] : "", true);
+                });
     }
 
     /**
@@ -90,10 +79,7 @@ final class ImportQuestions {
         String word = subject + "=" + value;
         return new ImportAnswer(
                 text,
-                "--answer "
-                        + (word.matches("[\\w.,:=-]+")
-                                ? word
-                                : "'" + word.replace("'", "'\\''") + "'"),
+                "--answer " + (word.matches("[\\w.,:=-]+") ? word : ShellWords.quoted(word)),
                 Map.of(subject, value),
                 Optional.empty());
     }
@@ -104,7 +90,7 @@ final class ImportQuestions {
     static ImportAnswer renamed(String subject, String name, String text, double share) {
         return answer(
                 subject,
-                RENAMED + name,
+                "renamed:" + name,
                 share == 0
                         ? text
                         : "%s (%.0f%% of the sampled values match)".formatted(text, 100 * share));

@@ -418,18 +418,6 @@ final class ImportResource {
                 captions.apply(proposal).all());
     }
 
-    private static InputFile input(
-            Path path, ImportFolder folder, ImportChoices body, InputFile.Progress progress) {
-        Map<String, FileChoice> choices = body.files().orElse(Map.of());
-        String name = folder.nameOf(path);
-        InputFile file = input(path, choiceFor(name, choices), body, progress);
-        return folder.archiveOf(name)
-                .map(choices::get)
-                .filter(_ -> file.dialect().equals(InputFile.Dialect.DEFAULT))
-                .map(shared -> file.withShared(dialect(Optional.of(shared))))
-                .orElse(file);
-    }
-
     /** A proposal shows a file under the name that it has on the disk, so that one is valid too. */
     private static Optional<FileChoice> choiceFor(String name, Map<String, FileChoice> choices) {
         return Optional.ofNullable(
@@ -452,10 +440,9 @@ final class ImportResource {
     }
 
     private static InputFile input(
-            Path path,
-            Optional<FileChoice> choice,
-            ImportChoices all,
-            InputFile.Progress progress) {
+            Path path, ImportFolder folder, ImportChoices all, InputFile.Progress progress) {
+        Map<String, FileChoice> choices = all.files().orElse(Map.of());
+        Optional<FileChoice> choice = choiceFor(folder.nameOf(path), choices);
         Map<String, String> targets = new HashMap<>();
         Set<String> leftOut = new HashSet<>();
         Map<String, String> types = new HashMap<>();
@@ -482,16 +469,22 @@ final class ImportResource {
                         choice.flatMap(FileChoice::key).orElse(List.of()),
                         types,
                         edges);
-        return new InputFile(
-                path,
-                targets,
-                leftOut,
-                ValueMap.setOf(all.nulls().orElse(List.of())),
-                all.decimalMark().map(mark -> mark == Import.DecimalMark.COMMA ? ',' : '.'),
-                table.withReferences(references)
-                        .withEnds(choice.flatMap(FileChoice::ends).orElse(List.of())),
-                dialect(choice),
-                progress);
+        var file =
+                new InputFile(
+                        path,
+                        targets,
+                        leftOut,
+                        ValueMap.setOf(all.nulls().orElse(List.of())),
+                        all.decimalMark().map(mark -> mark == Import.DecimalMark.COMMA ? ',' : '.'),
+                        table.withReferences(references)
+                                .withEnds(choice.flatMap(FileChoice::ends).orElse(List.of())),
+                        dialect(choice),
+                        progress);
+        return folder.archiveOf(folder.nameOf(path))
+                .map(choices::get)
+                .filter(_ -> file.dialect().equals(InputFile.Dialect.DEFAULT))
+                .map(shared -> file.withShared(dialect(Optional.of(shared))))
+                .orElse(file);
     }
 
     private static InputFile.Dialect dialect(Optional<FileChoice> choice) {

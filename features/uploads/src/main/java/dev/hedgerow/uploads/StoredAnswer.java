@@ -1,8 +1,5 @@
 package dev.hedgerow.uploads;
 
-import java.util.List;
-import java.util.Optional;
-
 /**
  * What a user has said about a column or the files of a table. It is stored in {@link
  * TableOptions}.
@@ -16,6 +13,8 @@ record StoredAnswer(Kind kind, String column, String name, boolean active) {
     enum Kind {
         RENAMED,
         DROPPED,
+        /** Dropped, and confirmed when a later release had a new column. */
+        GONE,
         KEPT
     }
 
@@ -23,17 +22,11 @@ record StoredAnswer(Kind kind, String column, String name, boolean active) {
         return kind == Kind.RENAMED;
     }
 
-    StoredAnswer with(boolean isActive) {
-        return new StoredAnswer(kind, column, name, isActive);
+    boolean isFileRename() {
+        return isRename() && column.isEmpty();
     }
 
-    /** Removes the answer that a column or the files were dropped or kept, and returns it. */
-    static Optional<StoredAnswer> takeAbsence(List<StoredAnswer> answers, String column) {
-        Optional<StoredAnswer> found =
-                answers.stream()
-                        .filter(each -> !each.isRename() && each.column.equals(column))
-                        .findFirst();
-        found.ifPresent(answers::remove);
-        return found;
+    StoredAnswer with(boolean isActive) {
+        return new StoredAnswer(kind, column, name, isActive);
     }
 }

@@ -2,33 +2,28 @@ package dev.hedgerow.uploads;
 
 import static dev.hedgerow.uploads.ImportQuestions.answer;
 import static dev.hedgerow.uploads.ImportQuestions.renamed;
+import static dev.hedgerow.uploads.KnownTable.similarity;
 
+import dev.hedgerow.api.Import;
 import dev.hedgerow.api.Import.ImportAnswer;
 import dev.hedgerow.api.Import.ImportChoices;
 import dev.hedgerow.graph.Dataset;
+import dev.hedgerow.graph.GraphView;
 import dev.hedgerow.graph.ImportRequest;
-import dev.hedgerow.imports.ColumnAliases;
 import dev.hedgerow.imports.InputFile;
 import dev.hedgerow.imports.SchemaEdit;
-import dev.hedgerow.imports.TargetGraph;
 import dev.hedgerow.kernel.HedgerowException;
 import dev.hedgerow.kernel.ValueMap;
 import dev.hedgerow.schema.EntityType;
-import dev.hedgerow.schema.Property;
 import dev.hedgerow.schema.Schema;
 import dev.hedgerow.uploads.StoredAnswer.Kind;
-import dev.hedgerow.uploads.ValueComparison.Source;
+import dev.hedgerow.uploads.ValueComparison.Pair;
 import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.Collection;
-import java.util.Collections;
-import java.util.Comparator;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
@@ -36,6 +31,7 @@ import java.util.function.BiPredicate;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * Compares the files of a release with the mapping of their dataset, and asks about what is missing
@@ -50,80 +46,41 @@ final class StructureCheck {
     private final Dataset dataset;
     private final boolean syncs;
     private final boolean namesDataset;
-    private final TargetGraph graph;
+    private final Optional<ValueComparison> comparison;
 
-    /** By table, the answers to store. */
-    private final Map<String, List<StoredAnswer>> answers = new HashMap<>();
+    /** By name. */
+    private final Map<String, KnownTable> known = new LinkedHashMap<>();
 
-    private final Map<Path, Dataset.Table> tables = new HashMap<>();
+    private final Map<Path, KnownTable> tableOfFile = new LinkedHashMap<>();
 
-    /** The tables that are read from files of rows, with their types. */
-    private final Map<Dataset.Table, EntityType> known = new LinkedHashMap<>();
-
-    private final Set<String> droppedTables = new HashSet<>();
-
-    /** By table, its dropped columns. */
-    private final Map<String, Set<String>> droppedColumns = new HashMap<>();
-
-    /** By table, the columns that any of its files has. */
-    private final Map<String, Set<String>> presentColumns = new HashMap<>();
-
-    /** Each table and property for whose missing column this request has an answer. */
-    private final Set<List<String>> answered = new HashSet<>();
-
-    /** Each table and header that was compared with the baseline. */
-    private final Set<List<Object>> compared = new HashSet<>();
-
-    StructureCheck(ImportChoices choices, Dataset dataset, TargetGraph graph) {
+    /**
+     * @param graph empty for a new graph
+     */
+    StructureCheck(ImportChoices choices, Dataset dataset, Optional<GraphView> graph) {
         questions = new ImportQuestions(choices);
         this.dataset = dataset;
-        this.graph = graph;
+        comparison = graph.map(view -> new ValueComparison(view, dataset.name()));
         syncs = choices.sync().orElse(false);
         namesDataset = choices.dataset().isPresent();
-        dataset.tables()
-                .forEach(table ->
-                        TableOptions.of(table)
-                                .ifPresent(options ->
-                                        answers.put(
-                                                table.name(), new ArrayList<>(options.answers()))));
     }
 
-    /** In a fixed order, so that an equal release leaves the mapping as it is. */
-    List<StoredAnswer> answers(String table) {
-        Set<String> present = presentColumns.getOrDefault(table, Set.of());
-        // While one file has a column, the answer for another must not clear it in a partial
-        // update.
-        return answers.getOrDefault(table, List.of()).stream()
-                .map(each ->
-                        !each.isRename() && present.contains(each.column())
-                                ? each.with(false)
-                                : each)
-                .sorted(Comparator.comparing(StoredAnswer::toString))
-                .toList();
+    private Optional<KnownTable> known(String table) {
+        return Optional.ofNullable(known.get(table));
     }
 
-    private List<String> formerFiles(Dataset.Table table) {
-        return answers.getOrDefault(table.name(), List.of()).stream()
-                .filter(each -> each.isRename() && each.column().isEmpty())
-                .map(StoredAnswer::name)
-                .toList();
+    /** The table with the answers of this import. */
+    Dataset.Table withAnswers(Dataset.Table table) {
+        return known(table.name())
+                .flatMap(own -> TableOptions.of(table).map(each -> each.with(own.answersToStore())))
+                .map(options -> table.withOptions(options.json()))
+                .orElse(table);
     }
 
     /** The table without the files that were renamed. */
     Dataset.Table current(Dataset.Table table) {
-        List<String> former = formerFiles(table);
+        List<String> former = known(table.name()).map(KnownTable::formerFiles).orElse(List.of());
         return table.withFiles(
                 table.files().stream().filter(file -> !former.contains(file)).toList());
-    }
-
-    /**
-     * 2 if one of the names is that of the file, 1 if it differs only in a date, and otherwise 0.
-     */
-    private static int similarity(Collection<String> names, String file) {
-        String type = InputFile.typeName(file);
-        return names.contains(file)
-                ? 2
-                : names.stream().map(InputFile::typeName).anyMatch(type::equals) ? 1 : 0;
     }
 
     /** Asks unless the default dataset knows each file as well as the named ones do. */
@@ -172,183 +129,130 @@ final class StructureCheck {
             Schema schema,
             Function<String, Optional<Dataset.Table>> byName) {
         for (Dataset.Table table : dataset.tables()) {
-            if (answers.containsKey(table.name())) {
-                DatasetMapper.type(schema, table.name()).ifPresent(type -> known.put(table, type));
-            }
+            Optional<EntityType> type = DatasetMapper.type(schema, table.name());
+            TableOptions.of(table)
+                    .flatMap(options ->
+                            type.map(each -> new KnownTable(table, each, options, schema)))
+                    .ifPresent(each -> known.put(table.name(), each));
         }
-        var unknown = new TreeMap<String, Map<Dataset.Table, Double>>();
-        for (InputFile file : known.isEmpty() ? List.<InputFile>of() : files) {
+        if (known.isEmpty()) {
+            return;
+        }
+        for (InputFile file : files) {
             tableOf(file, byName.apply(file.name()))
-                    .ifPresentOrElse(
-                            table -> tables.put(file.path(), table),
-                            () -> unknown.put(file.name(), compare(file)));
+                    .ifPresent(table -> tableOfFile.put(file.path(), table));
         }
-        for (Dataset.Table table : known.keySet()) {
-            var candidates = new TreeMap<String, Double>();
-            unknown.forEach(
-                    (file, shares) -> candidates.put(file, shares.getOrDefault(table, 0.0)));
-            check(
-                    table,
-                    files.stream().filter(file -> table.equals(tables.get(file.path()))).toList(),
-                    candidates);
+        List<InputFile> unknown =
+                files.stream().filter(file -> !tableOfFile.containsKey(file.path())).toList();
+        Map<String, Map<String, Double>> shares =
+                comparison.orElseThrow().shares(unknown, this::pairs);
+        for (KnownTable table : known.values()) {
+            var candidates = new TreeMap<>(shares.getOrDefault(table.mapping.name(), Map.of()));
+            unknown.forEach(file -> candidates.putIfAbsent(file.name(), 0.0));
+            List<String> own =
+                    files.stream()
+                            .filter(file -> table.equals(tableOfFile.get(file.path())))
+                            .map(InputFile::name)
+                            .toList();
+            check(table, own, candidates);
         }
         questions.requireAnswered();
     }
 
-    private Optional<Dataset.Table> tableOf(InputFile file, Optional<Dataset.Table> byName) {
+    private Optional<KnownTable> tableOf(InputFile file, Optional<Dataset.Table> byName) {
         Optional<String> chosen = file.choice().type();
-        List<BiPredicate<Dataset.Table, EntityType>> rules =
-                List.of(
-                        (table, _) -> isRenamedTo(table, file),
-                        (table, type) ->
-                                byName.equals(Optional.of(table))
-                                        && chosen.orElse(type.declaredName())
-                                                .equals(type.declaredName()),
-                        (_, type) -> chosen.equals(Optional.of(type.name())),
-                        (table, _) ->
-                                chosen.isEmpty() && similarity(formerFiles(table), file.name()) > 0,
-                        (_, type) ->
-                                chosen.isEmpty() && type.name().equalsIgnoreCase(file.typeName()));
-        return rules.stream()
-                .flatMap(rule ->
-                        known.entrySet().stream()
-                                .filter(each -> rule.test(each.getKey(), each.getValue())))
-                .map(Map.Entry::getKey)
+        return Stream.<Predicate<KnownTable>>of(
+                        table -> isRenamedTo(table, file.name()),
+                        table ->
+                                byName.equals(Optional.of(table.mapping))
+                                        && chosen.stream()
+                                                .allMatch(table.type.declaredName()::equals),
+                        table -> chosen.equals(Optional.of(table.type.name())),
+                        table ->
+                                chosen.isEmpty()
+                                        && similarity(table.formerFiles(), file.name()) > 0,
+                        table ->
+                                chosen.isEmpty()
+                                        && table.type.name().equalsIgnoreCase(file.typeName()))
+                .flatMap(rule -> known.values().stream().filter(rule))
                 .findFirst();
     }
 
-    /** A file that cannot be read has no columns. The conversion reports why. */
-    private static Set<String> headerOf(InputFile file) {
+    private Stream<Pair> pairs(InputFile file) {
         try {
-            return file.columns();
+            Set<String> header = file.columns();
+            return known.values().stream().flatMap(table -> table.pairs(file.name(), header));
         } catch (HedgerowException _) {
-            return Set.of();
+            // The conversion reports why the file cannot be read.
+            return Stream.empty();
         }
     }
 
-    private boolean isRenamedTo(Dataset.Table table, InputFile file) {
+    private boolean isRenamedTo(KnownTable table, String file) {
         return questions
-                .forFile(table.files())
-                .filter(each -> ("," + each.name() + ",").contains("," + file.name() + ","))
+                .forFile(table.mapping.files())
+                .filter(each -> ("," + each.name() + ",").contains("," + file + ","))
                 .isPresent();
     }
 
-    /** For each table of which a new file has most columns, the share of equal values. */
-    private Map<Dataset.Table, Double> compare(InputFile file) {
-        Set<String> header = headerOf(file);
-        var pairs = new LinkedHashMap<Dataset.Table, Map<String, Source>>();
-        known.forEach((table, type) -> pairs.put(table, sources(table, type, header)));
-        pairs.values().removeIf(Map::isEmpty);
-        if (pairs.isEmpty()) {
-            return Map.of();
-        }
-        var comparison = new ValueComparison(file);
-        for (Map<String, Source> sources : pairs.values()) {
-            sources.forEach((column, source) -> comparison.add(source, column));
-        }
-        comparison.run(graph);
-        var shares = new HashMap<Dataset.Table, Double>();
-        pairs.forEach((table, sources) ->
-                sources.forEach((column, source) ->
-                        shares.merge(
-                                table,
-                                comparison.share(source, column) / sources.size(),
-                                Double::sum)));
-        return shares;
-    }
-
-    private Map<String, Source> sources(Dataset.Table table, EntityType type, Set<String> header) {
-        var common = new TreeMap<>(table.properties());
-        for (StoredAnswer each : answers(table.name())) {
-            if (each.isRename()
-                    && common.containsKey(each.column())
-                    && header.contains(each.name())) {
-                common.put(each.name(), common.remove(each.column()));
-            }
-        }
-        common.keySet().retainAll(header);
-        if (2 * common.size() <= table.properties().size()) {
-            return Map.of();
-        }
-        var key = new TreeMap<String, String>();
-        common.forEach((column, property) -> key.put(property, column));
-        key.keySet().retainAll(type.key().stream().map(Property::name).toList());
-        common.values().removeIf(key::containsKey);
-        var sources = new HashMap<String, Source>();
-        common.forEach((column, name) -> sources.put(column, new Source(type.name(), key, name)));
-        return sources;
-    }
-
     /**
+     * @param own the names of the table's files in this release
      * @param candidates by new file, the share of its values that the table has
      */
-    private void check(Dataset.Table table, List<InputFile> own, Map<String, Double> candidates) {
-        List<StoredAnswer> stored = Objects.requireNonNull(answers.get(table.name()));
-        List<String> names = own.stream().map(InputFile::name).toList();
-        List<String> absent = table.files().stream().filter(file -> !names.contains(file)).toList();
-        List<String> former = formerFiles(table);
+    private void check(KnownTable table, List<String> own, Map<String, Double> candidates) {
+        List<String> earlier = table.mapping.files();
+        List<String> absent = earlier.stream().filter(file -> !own.contains(file)).toList();
         if (own.stream()
-                .anyMatch(
-                        file -> isRenamedTo(table, file) || similarity(former, file.name()) > 0)) {
-            stored.removeIf(each ->
-                    each.isRename()
-                            && each.column().isEmpty()
-                            && similarity(names, each.name()) > 0);
+                .anyMatch(file ->
+                        isRenamedTo(table, file) || similarity(table.formerFiles(), file) > 0)) {
+            table.answers.removeIf(each -> each.isFileRename() && similarity(own, each.name()) > 0);
             absent.stream()
-                    .filter(file -> similarity(names, file) == 0)
-                    .forEach(file -> stored.add(new StoredAnswer(Kind.RENAMED, "", file, true)));
+                    .filter(file -> similarity(own, file) == 0)
+                    .forEach(file ->
+                            table.answers.add(new StoredAnswer(Kind.RENAMED, "", file, true)));
         }
-        Optional<StoredAnswer> old = StoredAnswer.takeAbsence(stored, "");
-        Optional<StoredAnswer> given =
-                questions.forFile(table.files()).filter(each -> !each.isRename());
-        Optional<StoredAnswer> answer = old;
         if (!own.isEmpty()) {
             // After a file's return, an old answer must not delete its rows.
-            answer = old.filter(each -> each.kind() == Kind.KEPT).map(each -> each.with(false));
-        } else if (syncs) {
-            answer =
-                    given.or(() ->
-                            old.map(each -> each.with(each.active() || candidates.isEmpty())));
+            table.answers.removeIf(each -> each.column().isEmpty() && each.kind() == Kind.DROPPED);
+            table.answers.replaceAll(
+                    each -> each.column().isEmpty() && !each.isRename() ? each.with(false) : each);
         }
-        answer.ifPresent(stored::add);
-        boolean isMissing = syncs && own.isEmpty() && !table.files().isEmpty();
-        if (isMissing && answer.filter(each -> each.kind() == Kind.DROPPED).isPresent()) {
-            droppedTables.add(table.name());
-        }
-        boolean isOpen = isMissing && answer.filter(StoredAnswer::active).isEmpty();
-        List<String> likely =
-                candidates.keySet().stream()
-                        .filter(name ->
-                                candidates.getOrDefault(name, 0.0) >= ValueComparison.LIKELY)
-                        .toList();
-        if (given.isEmpty() && !table.files().isEmpty() && (isOpen || !likely.isEmpty())) {
-            String file = (absent.isEmpty() ? table.files() : absent).getFirst();
+        Optional<Kind> given =
+                questions
+                        .forFile(earlier)
+                        .map(StoredAnswer::kind)
+                        .filter(kind -> kind != Kind.RENAMED);
+        boolean isMissing = syncs && own.isEmpty() && !earlier.isEmpty();
+        Optional<Kind> answer =
+                isMissing ? table.absence("", given, candidates.isEmpty()) : Optional.empty();
+        table.isDropped = answer.equals(Optional.of(Kind.DROPPED));
+        boolean isOpen = isMissing && answer.isEmpty();
+        var likely = new TreeMap<>(candidates);
+        likely.values().removeIf(share -> share < ValueComparison.LIKELY);
+        if (given.isEmpty() && !earlier.isEmpty() && (isOpen || !likely.isEmpty())) {
+            String file = (absent.isEmpty() ? earlier : absent).getFirst();
             String text =
                     isMissing
                             ? "The sync lacks %s, the file of %s. What has become of it?"
                             : "New files have rows of %s, the file of %s. Was it renamed or split?";
             questions.ask(
                     file,
-                    text.formatted(file, table.label()),
-                    offers(file, isMissing, likely, candidates));
+                    text.formatted(file, table.mapping.label()),
+                    offers(file, isMissing, likely, candidates.keySet()));
         }
     }
 
     private static List<ImportAnswer> offers(
-            String file, boolean isMissing, List<String> likely, Map<String, Double> candidates) {
+            String file, boolean isMissing, Map<String, Double> likely, Set<String> candidates) {
         var offered = new ArrayList<ImportAnswer>();
         if (likely.size() > 1) {
-            offered.add(
-                    renamed(
-                            file,
-                            String.join(",", likely),
-                            "Split into " + String.join(", ", likely),
-                            0));
+            String text = "Split into " + String.join(", ", likely.keySet());
+            offered.add(renamed(file, String.join(",", likely.keySet()), text, 0));
         }
-        for (String name : likely) {
+        likely.forEach((name, share) -> {
             String text = isMissing ? "Renamed to " + name : name + " has rows of this table";
-            offered.add(renamed(file, name, text, candidates.getOrDefault(name, 0.0)));
-        }
+            offered.add(renamed(file, name, text, share));
+        });
         if (!isMissing) {
             offered.add(answer(file, "kept", "No: import the new files as other tables"));
             return offered;
@@ -356,8 +260,8 @@ final class StructureCheck {
         offered.add(answer(file, "kept", "Kept: leave its rows as they are"));
         offered.add(
                 answer(file, "dropped", "Dropped: delete its imported rows, and keep edited ones"));
-        candidates.keySet().stream()
-                .filter(name -> !likely.contains(name))
+        candidates.stream()
+                .filter(name -> !likely.containsKey(name))
                 .limit(ColumnCheck.RENAMES_MAX)
                 .forEach(name -> offered.add(renamed(file, name, "Renamed to " + name, 0)));
         return offered;
@@ -367,71 +271,45 @@ final class StructureCheck {
      * A sync deletes the rows of a table's files that it lacks. A named dataset expects new names.
      */
     void confirmReplacement(Dataset.Table old, List<String> names) {
-        List<String> absent =
-                old.files().stream()
-                        .filter(Predicate.not(ValueMap.setOf(names)::contains))
-                        .toList();
+        var absent = new ArrayList<>(old.files());
+        absent.removeAll(ValueMap.setOf(names));
         boolean hasNewName =
-                !ValueMap.setOf(old.files()).containsAll(names) || !answers.containsKey(old.name());
-        if (syncs
-                && !absent.isEmpty()
-                && !(namesDataset && hasNewName)
-                && questions
-                        .forFile(absent)
-                        .filter(each -> each.kind() == Kind.DROPPED)
-                        .isEmpty()) {
-            String file = absent.getFirst();
-            questions.ask(
-                    file,
-                    "The sync lacks %s%s, and would delete the rows that were imported from there. Add the missing files, or confirm this."
-                            .formatted(
-                                    file,
-                                    absent.size() > 1
-                                            ? " and %d more".formatted(absent.size() - 1)
-                                            : ""),
-                    List.of(
-                            hasNewName
-                                    ? ImportQuestions.dataset(
-                                            dataset.name(),
-                                            "Replaced: these are all current files of the table")
-                                    : answer(
-                                            file,
-                                            "dropped",
-                                            "Dropped: these are all current files of the table")));
+                !ValueMap.setOf(old.files()).containsAll(names) || TableOptions.of(old).isEmpty();
+        boolean isConfirmed =
+                questions.forFile(absent).filter(each -> each.kind() == Kind.DROPPED).isPresent();
+        if (!syncs || absent.isEmpty() || (namesDataset && hasNewName) || isConfirmed) {
+            return;
         }
+        String file = absent.getFirst();
+        String more = absent.size() > 1 ? " and %d more".formatted(absent.size() - 1) : "";
+        String text = ": these are all current files of the table";
+        questions.ask(
+                file,
+                "The sync lacks %s%s, and would delete the rows that were imported from there. Add the missing files, or confirm this."
+                        .formatted(file, more),
+                List.of(
+                        hasNewName
+                                ? ImportQuestions.dataset(dataset.name(), "Replaced" + text)
+                                : answer(file, "dropped", "Dropped" + text)));
     }
 
     /** A file of a known table with its stored options, and the columns of the mapping. */
     InputFile remembered(
-            InputFile file, Schema schema, boolean statesNulls, Predicate<String> isIncluded) {
-        Dataset.Table table = tables.get(file.path());
+            InputFile file, boolean statesNulls, BiPredicate<Path, String> isIncluded) {
+        KnownTable table = tableOfFile.get(file.path());
         if (table == null) {
             return file;
         }
-        TableOptions options = TableOptions.of(table).orElseThrow();
-        EntityType type = DatasetMapper.type(schema, table.name()).orElseThrow();
-        InputFile read = options.withDialect(file);
-        if (similarity(table.files(), file.name()) == 0 && file.choice().type().isEmpty()) {
-            read = read.with(read.choice().withType(type.name()), read.dialect());
-        }
-        var check =
-                new ColumnCheck(
-                        read,
-                        table,
-                        schema,
-                        questions,
-                        Objects.requireNonNull(answers.get(table.name())));
-        ColumnAliases header =
-                check.run(syncs, graph, names -> compared.add(List.of(table.name(), names)));
-        presentColumns.computeIfAbsent(table.name(), _ -> new HashSet<>()).addAll(check.present());
-        check.answered.forEach(column ->
-                answered.add(List.of(table.name(), table.properties().getOrDefault(column, ""))));
-        droppedColumns.computeIfAbsent(table.name(), _ -> new HashSet<>()).addAll(header.empty());
-        return options.applyTo(header.on(read), table, schema, type, statesNulls, isIncluded);
+        InputFile read = table.options.withDialect(file);
+        var check = new ColumnCheck(read, table, questions, comparison.orElseThrow());
+        return table.withOptions(check.run(syncs).on(read), statesNulls, isIncluded);
     }
 
-    Optional<TableOptions> optionsOf(InputFile file) {
-        return Optional.ofNullable(tables.get(file.path())).flatMap(TableOptions::of);
+    /** What the tables of the files do about missing nodes. */
+    Optional<Import.MissingNode> missingNodes() {
+        return tableOfFile.values().stream()
+                .flatMap(table -> table.options.missing().stream())
+                .findFirst();
     }
 
     /**
@@ -439,64 +317,24 @@ final class StructureCheck {
      * Only a given answer does that: a stored one must not undo a later declaration.
      */
     Schema relaxed(Schema schema) {
-        return answered.isEmpty()
-                ? schema
-                : SchemaEdit.of(
-                        schema,
-                        (type, properties) ->
-                                properties.stream()
-                                        .map(each ->
-                                                each.isRequired()
-                                                                && !type.key().contains(each)
-                                                                && answered.contains(
-                                                                        List.of(
-                                                                                Dataset.nameOf(
-                                                                                        type),
-                                                                                each.name()))
-                                                        ? SchemaEdit.nullable(each)
-                                                        : each)
-                                        .toList());
+        var missing = new HashMap<String, Set<String>>();
+        known.forEach((name, table) -> missing.put(name, table.properties(table.answered)));
+        if (missing.values().stream().allMatch(Set::isEmpty)) {
+            return schema;
+        }
+        return SchemaEdit.optional(
+                schema,
+                (type, each) ->
+                        each.isRequired()
+                                && missing.getOrDefault(Dataset.nameOf(type), Set.of())
+                                        .contains(each.name()));
     }
 
     boolean isDropped(String table) {
-        return droppedTables.contains(table);
+        return known(table).filter(each -> each.isDropped).isPresent();
     }
 
-    /** Tells the merge what was dropped, so that it keeps manual edits without a conflict. */
     void markDropped(Map<String, ImportRequest.Table> rules) {
-        for (Dataset.Table table : dataset.tables()) {
-            Set<String> columns = droppedColumns.getOrDefault(table.name(), Set.of());
-            rules.computeIfPresent(
-                    table.name(),
-                    (_, rule) ->
-                            columns.isEmpty()
-                                    ? rule
-                                    : new ImportRequest.Table(
-                                            rule.kind(),
-                                            rule.key(),
-                                            rule.identity(),
-                                            false,
-                                            columns.stream()
-                                                    .map(table.properties()::get)
-                                                    .filter(Objects::nonNull)
-                                                    .collect(Collectors.toSet())));
-            if (isDropped(table.name())) {
-                rules.put(
-                        table.name(),
-                        ImportRequest.Table.dropped(ImportRequest.Kind.ROWS, table.key()));
-            }
-            table.references()
-                    .forEach((column, edge) -> {
-                        if (isDropped(table.name())
-                                || columns.contains(column)
-                                || !Collections.disjoint(
-                                        columns, List.of(column.split("\\+", -1)))) {
-                            rules.put(
-                                    edge,
-                                    ImportRequest.Table.dropped(
-                                            ImportRequest.Kind.REFERENCE, List.of()));
-                        }
-                    });
-        }
+        known.values().forEach(table -> table.markDropped(rules));
     }
 }

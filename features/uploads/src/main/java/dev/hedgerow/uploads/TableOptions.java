@@ -4,20 +4,12 @@ import dev.hedgerow.api.Import;
 import dev.hedgerow.graph.Dataset;
 import dev.hedgerow.imports.InputFile;
 import dev.hedgerow.imports.ProposedTable;
-import dev.hedgerow.kernel.ValueMap;
-import dev.hedgerow.schema.EntityType;
-import dev.hedgerow.schema.Property;
-import dev.hedgerow.schema.Schema;
 import java.nio.charset.Charset;
 import java.util.ArrayList;
-import java.util.HashMap;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.Set;
 import java.util.TreeSet;
-import java.util.function.Predicate;
 import tools.jackson.databind.json.JsonMapper;
 
 /**
@@ -50,7 +42,7 @@ record TableOptions(
     }
 
     /**
-     * @param files those of the table, after {@link #applyTo}
+     * @param files those of the table, with the stored options
      */
     static TableOptions of(
             ProposedTable table,
@@ -88,7 +80,7 @@ record TableOptions(
                 missing,
                 List.copyOf(leftOut),
                 chosen,
-                List.of());
+                earlier.map(TableOptions::answers).orElse(List.of()));
     }
 
     TableOptions with(List<StoredAnswer> others) {
@@ -112,68 +104,6 @@ record TableOptions(
 
     String json() {
         return JsonMapper.shared().writeValueAsString(this);
-    }
-
-    /**
-     * Fills in what the caller has not chosen. A column whose property or relationship type was
-     * dropped is left out.
-     *
-     * @param file after {@link #withDialect}
-     * @param statesNulls whether the caller has named the null words, perhaps none
-     * @param isIncluded whether the caller has asked for a column
-     */
-    InputFile applyTo(
-            InputFile file,
-            Dataset.Table table,
-            Schema schema,
-            EntityType type,
-            boolean statesNulls,
-            Predicate<String> isIncluded) {
-
-        InputFile.TableChoice choice = file.choice();
-        Predicate<String> isOpen =
-                column ->
-                        !file.targets().containsValue(column)
-                                && !file.leftOut().contains(column)
-                                && !choice.references().containsKey(column);
-        var ignored = new HashSet<>(file.leftOut());
-        leftOut.stream().filter(isOpen).forEach(ignored::add);
-        var targets = new HashMap<>(file.targets());
-        Set<String> present = file.columns();
-        table.references()
-                .forEach((column, edge) -> {
-                    if (isOpen.test(column)
-                            && schema.edge(edge).isEmpty()
-                            && !table.properties().containsKey(column)) {
-                        ignored.add(column);
-                    }
-                });
-        table.properties()
-                .forEach((column, name) -> {
-                    if (isOpen.test(column) && !ignored.contains(column)) {
-                        Optional<Property> property = type.property(name);
-                        if (property.isEmpty() && !table.references().containsKey(column)) {
-                            ignored.add(column);
-                        } else if (property.isPresent()
-                                && present.contains(column)
-                                && !present.contains(property.get().name())) {
-                            targets.putIfAbsent(property.get().name(), column);
-                        }
-                    }
-                });
-        ignored.removeIf(isIncluded);
-        return new InputFile(
-                file.path(),
-                targets,
-                ignored,
-                statesNulls ? file.nulls() : ValueMap.setOf(nulls),
-                file.decimalMark().or(() -> decimalMark),
-                chosen.contains("type") && choice.type().isEmpty()
-                        ? choice.withType(type.name())
-                        : choice,
-                file.dialect(),
-                file.header(),
-                file.progress());
     }
 
     InputFile withDialect(InputFile file) {

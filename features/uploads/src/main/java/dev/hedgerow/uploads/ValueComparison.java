@@ -1,103 +1,113 @@
 package dev.hedgerow.uploads;
 
-import dev.hedgerow.files.Row;
+import static java.util.stream.Collectors.averagingDouble;
+import static java.util.stream.Collectors.groupingBy;
+
+import dev.hedgerow.graph.GraphView;
 import dev.hedgerow.imports.InputFile;
-import dev.hedgerow.imports.TargetGraph;
 import java.math.BigDecimal;
 import java.util.Collection;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
+import java.util.function.Function;
+import java.util.function.ToDoubleFunction;
 import java.util.regex.Pattern;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Compares the first rows of a file with the baseline, to propose renames. It keeps only hashes of
- * the sampled values, and reads the baseline once for all pairs of column and property. A hash
- * collision can only change the order of the proposed answers.
+ * Compares the first rows of files with the baseline of a dataset, to propose renames. It keeps
+ * only hashes of the sampled values. A hash collision can only raise a question or reorder its
+ * answers.
  */
-final class ValueComparison {
+record ValueComparison(GraphView graph, String dataset) {
     /** From this share of equal values, a rename is likely. */
     static final double LIKELY = 0.5;
 
     private static final int ROWS = 100;
-    private static final int PAIRS_MAX = 1_000;
+    private static final int PAIRS_MAX = 3_000;
     private static final Pattern NUMBER = Pattern.compile("-?\\d{1,15}\\.\\d{1,30}");
 
     /** Booleans and UUIDs. The case of other text tells similar columns apart. */
     private static final Pattern CASELESS = Pattern.compile("(?i)true|false|[0-9a-f-]{36}");
 
     /**
-     * A property of a node type.
+     * A property of a table, as {@link GraphView#eachTableRow} names them.
      *
-     * @param key by property, the column that finds the row; empty to find a value in any row
+     * @param key by property, the column that finds the row; empty for any row
      */
-    record Source(String type, Map<String, String> key, String property) {}
+    record Source(String table, Map<String, String> key, String property) {}
 
-    private final List<Map<String, @Nullable Object>> rows;
+    /**
+     * Evidence for a rename: a column of a file may have the values of a source.
+     *
+     * @param subject the table or column of the mapping
+     * @param candidate the new file or name
+     */
+    record Pair(String subject, String candidate, String column, Source source) {}
 
-    /** For the hash of each sampled value, whether the baseline has it. */
-    private final Map<Source, Map<Long, Boolean>> found = new HashMap<>();
-
-    private int pairs;
-
-    ValueComparison(InputFile file) {
-        rows = file.first(ROWS);
-    }
-
-    /** Adds a pair before {@link #run}. */
-    void add(Source source, String column) {
-        if (pairs++ < PAIRS_MAX) {
-            hashes(source, column)
-                    .forEach(hash ->
-                            found.computeIfAbsent(source, _ -> new HashMap<>()).put(hash, false));
+    /** By subject and candidate, the share of equal values. It scans the baseline once. */
+    Map<String, Map<String, Double>> shares(
+            List<InputFile> files, Function<InputFile, Stream<Pair>> pairsOf) {
+        var sampled = new HashMap<Pair, List<Long>>();
+        for (InputFile file : files) {
+            List<Pair> pairs = pairsOf.apply(file).limit(PAIRS_MAX - sampled.size()).toList();
+            List<Map<String, @Nullable Object>> rows =
+                    pairs.isEmpty() ? List.of() : file.first(ROWS);
+            pairs.forEach(pair -> sampled.put(pair, hashes(rows, pair)));
         }
-    }
-
-    void run(TargetGraph graph) {
-        Map<String, List<Source>> byType =
-                found.keySet().stream().collect(Collectors.groupingBy(Source::type));
-        if (byType.isEmpty()) {
-            return;
-        }
-        graph.read(
-                byType.keySet(),
-                (row, _) -> {
-                    if (row instanceof Row.NodeRow node) {
-                        for (Source source : byType.getOrDefault(node.type(), List.of())) {
-                            Objects.requireNonNull(found.get(source))
-                                    .replace(
-                                            hash(
-                                                    node.values(),
-                                                    source.key().keySet(),
-                                                    source.property()),
-                                            true);
-                        }
+        var found = new HashMap<Source, Map<Long, Boolean>>();
+        sampled.forEach((pair, hashes) ->
+                hashes.forEach(hash ->
+                        found.computeIfAbsent(pair.source(), _ -> new HashMap<>())
+                                .put(hash, false)));
+        Map<String, List<Source>> byTable =
+                found.keySet().stream().collect(groupingBy(Source::table));
+        graph.eachTableRow(
+                dataset,
+                byTable.keySet(),
+                (table, row) -> {
+                    for (Source source : byTable.getOrDefault(table, List.of())) {
+                        Objects.requireNonNull(found.get(source))
+                                .replace(hash(row, source.key().keySet(), source.property()), true);
                     }
                 });
+        ToDoubleFunction<Pair> share =
+                pair -> {
+                    List<Long> hashes = sampled.getOrDefault(pair, List.of());
+                    long equal =
+                            hashes.stream()
+                                    .filter(found.getOrDefault(pair.source(), Map.of())::get)
+                                    .count();
+                    return (double) equal / Math.max(1, hashes.size());
+                };
+        return sampled.keySet().stream()
+                .collect(
+                        groupingBy(
+                                Pair::subject,
+                                groupingBy(Pair::candidate, averagingDouble(share))));
     }
 
-    /** The share of a column's sampled values that the source has. */
-    double share(Source source, String column) {
-        Map<Long, Boolean> known = found.getOrDefault(source, Map.of());
-        return hashes(source, column)
-                .mapToInt(hash -> known.getOrDefault(hash, false) ? 1 : 0)
-                .average()
-                .orElse(0);
-    }
-
-    private Stream<Long> hashes(Source source, String column) {
+    private static List<Long> hashes(List<Map<String, @Nullable Object>> rows, Pair pair) {
         return rows.stream()
-                .filter(row -> row.get(column) != null)
-                .map(row -> hash(row, source.key().values(), column));
+                .filter(row -> row.get(pair.column()) != null)
+                .map(row -> hash(row, pair.source().key().values(), pair.column()))
+                .toList();
     }
 
-    private static long hash(
-            Map<String, @Nullable Object> row, Collection<String> key, String name) {
+    /** The properties for which any row of a table has a value or a decision. */
+    Set<String> usedProperties(String table) {
+        var used = new HashSet<String>();
+        graph.eachTableRow(dataset, Set.of(table), (_, row) -> used.addAll(row.keySet()));
+        return used;
+    }
+
+    private static long hash(Map<String, ?> row, Collection<String> key, String name) {
         int ofKey = 0;
         for (String each : key) {
             ofKey = 1_000_003 * ofKey + text(row.get(each)).hashCode();
@@ -107,7 +117,10 @@ final class ValueComparison {
 
     /** One spelling for a cell and the value that it has become, such as 1.50 and 1.5. */
     private static String text(@Nullable Object value) {
-        String text = String.valueOf(value).strip();
+        String text =
+                value instanceof Double number && Double.isFinite(number)
+                        ? BigDecimal.valueOf(number).toPlainString()
+                        : String.valueOf(value).strip();
         return NUMBER.matcher(text).matches()
                 ? new BigDecimal(text).stripTrailingZeros().toPlainString()
                 : CASELESS.matcher(text).matches() ? text.toLowerCase(Locale.ROOT) : text;

@@ -16,6 +16,12 @@ public record Dataset(String name, List<Table> tables) {
     /** The name of the table that stands for all graph files of a dataset. */
     public static final String GRAPH_FILES = "";
 
+    /** Prefixes the properties of a relationship's source in {@code GraphView.eachTableRow}. */
+    public static final String FROM = "from:";
+
+    /** Likewise for its target. */
+    public static final String TO = "to:";
+
     public Dataset {
         tables = List.copyOf(tables);
     }

@@ -450,6 +450,19 @@ public final class GraphView implements AutoCloseable {
         }
     }
 
+    /**
+     * Passes the values of each row of some {@linkplain Dataset#nameOf tables}, for a comparison
+     * with files: what the dataset last read, or else what the graph has. A property of which only
+     * a decision is left is an empty string. A relationship also has the values of its ends, under
+     * {@link Dataset#FROM} or {@link Dataset#TO} and their names.
+     */
+    public void eachTableRow(
+            String dataset, Set<String> tables, BiConsumer<String, Map<String, Object>> action) {
+        try (var datasets = new Datasets(context, branchOverlay, rowMapper)) {
+            datasets.eachRow(dataset, tables, action);
+        }
+    }
+
     private static int page(int limit) {
         return Math.clamp(limit, 1, dev.hedgerow.store.Reader.PAGE);
     }

@@ -13,6 +13,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.BiFunction;
+import java.util.function.BiPredicate;
 
 /** Changes the properties of a schema's types. */
 public final class SchemaEdit {
@@ -55,6 +56,19 @@ public final class SchemaEdit {
                 schema.interfaces(),
                 List.copyOf(nodes.values()),
                 edges);
+    }
+
+    /** The schema in which the chosen properties can be null, unless they belong to a key. */
+    public static Schema optional(Schema schema, BiPredicate<EntityType, Property> isChosen) {
+        return of(
+                schema,
+                (type, properties) ->
+                        properties.stream()
+                                .map(each ->
+                                        isChosen.test(type, each) && !type.key().contains(each)
+                                                ? nullable(each)
+                                                : each)
+                                .toList());
     }
 
     /**

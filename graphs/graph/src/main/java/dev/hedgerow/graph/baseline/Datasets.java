@@ -18,6 +18,7 @@ import dev.hedgerow.graph.storage.RowMapper;
 import dev.hedgerow.graph.storage.TypeRowCodec;
 import dev.hedgerow.schema.NodeType;
 import dev.hedgerow.schema.OpenRow;
+import dev.hedgerow.schema.Property;
 import dev.hedgerow.schema.Schema;
 import dev.hedgerow.store.Reader.Entry;
 import dev.hedgerow.store.Tuple;
@@ -29,6 +30,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.BiConsumer;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /** The datasets in one state of a branch. Not thread-safe. */
@@ -38,6 +40,7 @@ public final class Datasets implements AutoCloseable {
     public final RowMapper rows;
     public final ImportMappings mappings;
     private final Map<String, Baseline> baselines = new HashMap<>();
+    private final Map<Integer, Map<String, String>> propertyNames = new HashMap<>();
 
     /**
      * @param rows has the schema to which baselines are converted
@@ -174,6 +177,80 @@ public final class Datasets implements AutoCloseable {
                         imported != null && imported.isOwned() && imported.table().equals(label));
             }
         }
+    }
+
+    /** See {@code GraphView.eachTableRow}. */
+    public void eachRow(
+            String dataset, Set<String> tables, BiConsumer<String, Map<String, Object>> out) {
+        for (TypeRowCodec type : rows.all()) {
+            String name = Dataset.nameOf(type.type());
+            boolean isOfNodes = type.type() instanceof NodeType;
+            // Only the names of relationship tables have colons.
+            if (type.isOpen()
+                    ? tables.stream().allMatch(each -> each.contains(":") == isOfNodes)
+                    : !tables.contains(name)) {
+                continue;
+            }
+            Baseline.Pairs action =
+                    (key, imported, stored) -> {
+                        List<String> own =
+                                List.of(
+                                        !type.isOpen() || imported == null
+                                                ? name
+                                                : imported.table());
+                        if (type.isOpen() && isOfNodes) {
+                            byte[] row = imported != null ? imported.values() : stored;
+                            own = OpenRow.of(type.decode(Objects.requireNonNull(row))).labels();
+                        }
+                        for (String table : own.stream().filter(tables::contains).toList()) {
+                            out.accept(table, values(LoadedRow.ref(key), imported, stored));
+                        }
+                    };
+            baseline(dataset).join(type.type(), action);
+        }
+    }
+
+    private Map<String, Object> values(
+            Ref ref, Baseline.@Nullable Imported imported, byte @Nullable [] stored) {
+        var values = new HashMap<String, Object>();
+        if (stored != null) {
+            putValues(ref, stored, "", values);
+        }
+        if (imported != null) {
+            putValues(ref, imported.values(), "", values);
+            imported.decisions()
+                    .parts()
+                    .forEach(part -> values.putIfAbsent(names(ref).getOrDefault(part, part), ""));
+        }
+        if (ref instanceof Ref.EdgeRef edge) {
+            putEnd(rows.endOf(edge.type(), edge.from(), true), Dataset.FROM, values);
+            putEnd(rows.endOf(edge.type(), edge.to(), false), Dataset.TO, values);
+        }
+        return values;
+    }
+
+    private void putEnd(Ref end, String prefix, Map<String, Object> out) {
+        state.get(space -> space.row(end))
+                .ifPresent(row -> putValues(end, row.value(), prefix, out));
+    }
+
+    private void putValues(Ref ref, byte[] row, String prefix, Map<String, Object> out) {
+        Map<?, Object> parts = RowParts.of(rows.of(ref), rows.values(ref, row));
+        parts.forEach((part, value) ->
+                out.put(prefix + names(ref).getOrDefault(part.toString(), part.toString()), value));
+    }
+
+    /** The parts of a typed row are the numbers of its properties. */
+    private Map<String, String> names(Ref ref) {
+        return propertyNames.computeIfAbsent(
+                ref.type(),
+                _ ->
+                        rows.of(ref).type().properties().stream()
+                                .filter(_ -> !rows.schema().isOpen())
+                                .collect(
+                                        Collectors.toMap(
+                                                each -> String.valueOf(each.number()),
+                                                Property::name)));
     }
 
     @Override

@@ -49,6 +49,11 @@ public record RowDecisions(boolean isAbsent, boolean outlivesRemoval, List<Strin
         return !overruled.isEmpty() && overruled.contains(entry(part, value));
     }
 
+    /** The parts with overruled values, as strings. */
+    Stream<String> parts() {
+        return overruled.stream().map(each -> each.substring(0, each.lastIndexOf('=')));
+    }
+
     /** Adds a value for {@link #overrules}. */
     public RowDecisions with(Object part, @Nullable Object value) {
         return new RowDecisions(

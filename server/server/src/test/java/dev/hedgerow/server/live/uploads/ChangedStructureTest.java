@@ -446,6 +446,97 @@ final class ChangedStructureTest {
         assertThat(graph.query(PEOPLE)).isEqualTo("[[336],[247],[128]]");
     }
 
+    @ParameterizedTest
+    @EnumSource(names = {"TYPED", "OPEN"})
+    void relationshipValuesAreComparedByTheirEnds(Kind kind) {
+        ImportedGraph graph =
+                create(
+                        kind,
+                        "users.csv",
+                        "user_id U1 U2",
+                        "films.csv",
+                        "film_id F1 F2",
+                        "ratings.csv",
+                        "user_id,film_id,stars U1,F1,5 U2,F1,4 U1,F2,3");
+        // The views have the same values in other rows.
+        String renamed = "user_id,film_id,views,score U1,F1,4,5 U2,F1,3,4 U1,F2,5,2";
+        answer(
+                graph,
+                Map.of(),
+                List.of("ratings.csv.stars=renamed:score*"),
+                "ratings.csv",
+                renamed);
+        answer(graph, Map.of(), List.of("ratings.csv=renamed:votes.csv*"), "votes.csv", renamed);
+        assertThat(graph.query("MATCH ()-[r]->() RETURN r.stars ORDER BY r.stars"))
+                .isEqualTo("[[2],[4],[5]]");
+    }
+
+    @ParameterizedTest
+    @EnumSource
+    void droppedColumnWithEditsCanReturnUnderAnotherName(Kind kind) {
+        for (String edit : List.of("247", "null")) {
+            ImportedGraph graph = create(kind, TOWNS, "id,people 1,330 2,24");
+            graph.rows("MATCH (t:Town {id: 2}) SET t.people = " + edit);
+            ok(graph.load(answering("towns.csv.people", "dropped"), files(TOWNS, "id 1 2")));
+
+            answer(
+                    graph,
+                    SYNC,
+                    List.of("towns.csv.people=renamed:size"),
+                    TOWNS,
+                    "id,size 1,336 2,24");
+
+            assertThat(graph.query(PEOPLE)).isEqualTo("[[336],[%s]]".formatted(edit));
+        }
+    }
+
+    @ParameterizedTest
+    @EnumSource(names = {"TYPED", "OPEN"})
+    void droppedColumnIsOfferedOnceAndThenOnlyForLikelyMatches(Kind kind) {
+        ImportedGraph graph = create(kind, TOWNS, "id,people,rank 1,330,1 2,24,2");
+        ok(
+                graph.load(
+                        answering("towns.csv.rank", "dropped"),
+                        files(TOWNS, "id,people 1,330 2,24")));
+        ok(graph.load(answering("towns.csv.people", "dropped"), files(TOWNS, "id 1 2")));
+        sync(graph, TOWNS, "id,a 1,x 2,y");
+
+        graph.rows("MATCH (t:Town {id: 2}) SET t.people = 247");
+        String release = "id,a,b 1,x,7 2,y,8";
+        answer(graph, SYNC, List.of("towns.csv.people=dropped"), TOWNS, release);
+        String head = graph.head();
+        sync(graph, TOWNS, release);
+        ok(graph.load(answering("towns.csv.people", "dropped"), files(TOWNS, release)));
+        assertThat(graph.head()).isEqualTo(head);
+        sync(graph, TOWNS, "id,a,b,c 1,x,7,5 2,y,8,6");
+
+        assertThat(graph.load(SYNC, files(TOWNS, "id,a,b,c,size 1,x,7,5,1 2,y,8,6,247")).body())
+                .contains("people=renamed:size");
+        assertThat(graph.load(SYNC, files(TOWNS, "id,a,b,c,new_rank 1,x,7,5,2")).body())
+                .contains("rank=renamed:new_rank");
+    }
+
+    @ParameterizedTest
+    @EnumSource(names = {"TYPED", "OPEN"})
+    void droppedReferenceCanReturnUnderAnotherName(Kind kind) {
+        ImportedGraph graph =
+                create(kind, "regions.csv", REGIONS, TOWNS, "id,region_code 11,W 12,W 13,S");
+        graph.rows("MATCH (:Town {id: 12})-[r]->() DELETE r");
+        ok(
+                graph.load(
+                        answering("towns.csv.region_code", "dropped"),
+                        files("regions.csv", REGIONS, TOWNS, "id 11 12 13")));
+
+        answer(
+                graph,
+                Map.of(),
+                List.of("towns.csv.region_code=renamed:area*"),
+                TOWNS,
+                "id,area 11,W 12,W 13,S");
+
+        assertThat(graph.query(REGION)).isEqualTo("[[11,W],[13,S]]");
+    }
+
     @Test
     void storedAnswerDoesNotRelaxALaterDeclaration() {
         ImportedGraph graph = create(Kind.TYPED, TOWNS, FIRST);
