@@ -172,7 +172,9 @@ final class ColumnCheck {
 
     /** Returns whether a missing column is dropped or kept. */
     private boolean applyAbsence(String column, boolean syncs) {
-        boolean isGone = was(Kind.GONE, column) || (was(Kind.DROPPED, column) && !added.isEmpty());
+        boolean isGone =
+                table.was(Kind.GONE, column)
+                        || (table.was(Kind.DROPPED, column) && !added.isEmpty());
         Optional<Kind> given =
                 given(column)
                         .map(StoredAnswer::kind)
@@ -185,10 +187,6 @@ final class ColumnCheck {
         Optional<Kind> answer = table.absence(column, given, syncs && added.isEmpty());
         answer.filter(kind -> kind != Kind.KEPT).ifPresent(_ -> dropped.add(column));
         return answer.isPresent();
-    }
-
-    private boolean was(Kind kind, String column) {
-        return table.options.answers().contains(new StoredAnswer(kind, column, "", true));
     }
 
     /** Returns whether it has asked. */
@@ -216,7 +214,7 @@ final class ColumnCheck {
      */
     private void askAboutFormer(List<String> former) {
         compare(former, nameOf);
-        boolean isUnconfirmed = former.stream().anyMatch(column -> was(Kind.DROPPED, column));
+        boolean isUnconfirmed = former.stream().anyMatch(column -> table.was(Kind.DROPPED, column));
         Set<String> edited =
                 isUnconfirmed ? comparison.usedProperties(table.mapping.name()) : Set.of();
         for (String column : former) {
@@ -227,7 +225,8 @@ final class ColumnCheck {
             boolean isCleared = dropped.contains(column) && !table.references.containsKey(column);
             if (bestShare(column) >= ValueComparison.LIKELY
                     || (isCleared && (isSimilar || bestShare(column) > 0))
-                    || (was(Kind.DROPPED, column) && edited.contains(table.propertyName(column)))) {
+                    || (table.was(Kind.DROPPED, column)
+                            && edited.contains(table.propertyName(column)))) {
                 ask(column);
             }
         }

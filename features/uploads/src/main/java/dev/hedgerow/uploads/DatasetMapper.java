@@ -145,6 +145,10 @@ final class DatasetMapper implements TargetGraph {
         after.put(List.of(table.isOfNodes(), table.name()), table);
     }
 
+    private Dataset.Table table(EntityType type) {
+        return table(type instanceof NodeType, Dataset.nameOf(type));
+    }
+
     private Dataset.Table table(boolean isOfNodes, String name) {
         return after.getOrDefault(
                 List.of(isOfNodes, name),
@@ -178,7 +182,7 @@ final class DatasetMapper implements TargetGraph {
 
     @Override
     public StoredParseRules parseRules(EntityType type) {
-        return new StoredParseRules(table(type instanceof NodeType, Dataset.nameOf(type)), choices);
+        return new StoredParseRules(table(type), choices);
     }
 
     @Override
@@ -307,10 +311,8 @@ final class DatasetMapper implements TargetGraph {
     private static Optional<String> uniqueKey(Schema of, String label) {
         List<String> all =
                 of.labelConstraints(true).stream()
-                        .filter(rule ->
-                                rule.kind().isUnique()
-                                        && rule.label().equals(label)
-                                        && rule.properties().size() == 1)
+                        .filter(rule -> rule.kind().isUnique() && rule.label().equals(label))
+                        .filter(rule -> rule.properties().size() == 1)
                         .map(rule -> rule.properties().getFirst())
                         .toList();
         return all.size() == 1
@@ -333,22 +335,20 @@ final class DatasetMapper implements TargetGraph {
                 proposal.tables().stream()
                         .map(table -> type(schema, table.type()).orElseThrow().declaredName())
                         .collect(Collectors.toSet()));
+        release.tables().forEach(table -> put(table.updated()));
         proposal.tables().forEach(table -> add(table, proposal));
-        proposal.referenceTypes()
-                .forEach((name, isList) ->
-                        rules.put(
-                                Dataset.nameOf(schema.edge(name).orElseThrow()),
-                                new ImportRequest.Table(
-                                        isList ? Kind.REFERENCE_LIST : Kind.REFERENCE,
-                                        List.of(),
-                                        proposal.positionalTypes().contains(name)
-                                                ? Identity.POSITION
-                                                : Identity.RELIABLE)));
+        for (var each : proposal.referenceTypes().entrySet()) {
+            Kind kind = each.getValue() ? Kind.REFERENCE_LIST : Kind.REFERENCE;
+            boolean isPositional = proposal.positionalTypes().contains(each.getKey());
+            Identity identity = isPositional ? Identity.POSITION : Identity.RELIABLE;
+            rules.put(
+                    Dataset.nameOf(schema.edge(each.getKey()).orElseThrow()),
+                    new ImportRequest.Table(kind, List.of(), identity));
+        }
         if (syncs && !before.tables().isEmpty()) {
             prepareSync(proposal);
         }
-        release.markDropped(rules);
-        after.replaceAll((_, table) -> release.withAnswers(table));
+        release.tables().forEach(table -> table.markDropped(rules));
         if (graph.isPresent()) {
             refusals.addAll(proposal.badCells());
             // Earlier files have decided the keys and types, and nobody reads the notes of a daily
@@ -385,7 +385,7 @@ final class DatasetMapper implements TargetGraph {
 
     private void add(ProposedTable table, Proposal proposal) {
         EntityType type = type(proposal.schema(), table.type()).orElseThrow();
-        Dataset.Table old = release.current(table(type instanceof NodeType, Dataset.nameOf(type)));
+        Dataset.Table old = table(type);
         // A file such as GraphML is split into tables of other names.
         List<InputFile> files =
                 inputs.stream().filter(file -> table.files().contains(file.name())).toList();
@@ -403,16 +403,10 @@ final class DatasetMapper implements TargetGraph {
                                         TableOptions.of(old)));
         boolean statesKey = options.filter(TableOptions::statesKey).isPresent();
         boolean isPositional = proposal.positionalTypes().contains(type.name());
+        boolean lacksFiles = !syncs && !ValueMap.setOf(names).containsAll(old.files());
         requireKey(table, type, isPositional, statesKey);
         requireKeyInOthers(table, old.name());
-        rules.put(
-                old.name(),
-                rule(
-                        table,
-                        type,
-                        isPositional,
-                        statesKey,
-                        !syncs && !ValueMap.setOf(names).containsAll(old.files())));
+        rules.put(old.name(), rule(table, type, isPositional, statesKey, lacksFiles));
         var properties = new HashMap<>(old.properties());
         table.columns().forEach(column -> properties.put(column.name(), column.property()));
         put(
@@ -502,13 +496,14 @@ final class DatasetMapper implements TargetGraph {
 
     /** A sync must tell the rows that were removed from those that were not read. */
     private void prepareSync(Proposal proposal) {
-        proposal.problems().stream()
-                .filter(problem -> problem.kind() == RowProblem.Kind.BAD_ROW)
-                .forEach(problem ->
-                        refuse(
-                                problem.table(),
-                                "a sync would delete the rows that cannot be read",
-                                "correct them, or leave --sync out"));
+        for (RowProblem problem : proposal.problems()) {
+            if (problem.kind() == RowProblem.Kind.BAD_ROW) {
+                refuse(
+                        problem.table(),
+                        "a sync would delete the rows that cannot be read",
+                        "correct them, or leave --sync out");
+            }
+        }
         List<String> sent = inputs.stream().map(InputFile::name).toList();
         for (Dataset.Table table : before.tables()) {
             // A file such as GraphML has no table for a type whose last row is gone.
@@ -598,7 +593,7 @@ final class DatasetMapper implements TargetGraph {
         schema.edges().forEach(edge -> types.addAll(List.of(edge.from(), edge.to())));
         schema.nodes().stream().filter(node -> rules.containsKey(node.name())).forEach(types::add);
         for (EntityType type : types) {
-            Dataset.Table old = table(type instanceof NodeType, Dataset.nameOf(type));
+            Dataset.Table old = table(type);
             var alone =
                     new Schema(
                             1,

@@ -44,7 +44,6 @@ import java.util.function.BiFunction;
 import java.util.function.Function;
 import java.util.function.LongConsumer;
 import java.util.function.Predicate;
-import java.util.function.Supplier;
 
 /**
  * Loads the rows of a proposal: into a new graph, into a branch, or on a new branch with a review.
@@ -97,23 +96,15 @@ record ImportLoad(
                                 .formatted(request.graph(), proposal.refusals().getFirst()),
                         proposal.refusals());
             }
-            Supplier<Graph> target =
-                    () ->
-                            core.authorizer()
-                                    .graph(
-                                            principal,
-                                            Privilege.READ,
-                                            LoadResource.LOAD_ROWS,
-                                            request.graph());
             ImportCaptions captions = proposal.captions();
             boolean storesCaptions =
                     !isPreview()
                             && !captions.all().isEmpty()
                             && (request.create().orElse(false)
-                                    || captions.areAllowed(core, principal, target.get()));
+                                    || captions.areAllowed(core, principal, graph(Privilege.READ)));
             LoadedImport loaded = load.apply(proposal);
             if (storesCaptions) {
-                captions.store(core, principal, target.get());
+                captions.store(core, principal, graph(Privilege.READ));
             }
             return loaded;
         };
@@ -206,11 +197,15 @@ record ImportLoad(
         return ConflictViews.written(core.store(), graph, branch(), outcome).commit();
     }
 
+    private Graph graph(Privilege privilege) {
+        return core.authorizer()
+                .graph(principal, privilege, LoadResource.LOAD_ROWS, request.graph());
+    }
+
     /** A caller who needs a review can still see a preview. */
     private Graph graph(String branch) {
         return isPreview() && request.on().isEmpty()
-                ? core.authorizer()
-                        .graph(principal, Privilege.READ, LoadResource.LOAD_ROWS, request.graph())
+                ? graph(Privilege.READ)
                 : core.authorizer()
                         .commit(principal, LoadResource.LOAD_ROWS, request.graph(), branch);
     }
@@ -252,9 +247,7 @@ record ImportLoad(
 
     /** Writes the rows to a new branch of the graph, and asks for its merge into main. */
     private LoadedImport review(Converted proposal) {
-        Graph graph =
-                core.authorizer()
-                        .graph(principal, Privilege.WRITE, LoadResource.LOAD_ROWS, request.graph());
+        Graph graph = graph(Privilege.WRITE);
         String input =
                 List.of(
                                 folder.digest(),

@@ -534,8 +534,7 @@ final class ImportResource {
             case "dmy" -> true;
             case "mdy" -> false;
             default ->
-                    throw HedgerowException.of(
-                            Failure.INVALID_REQUEST,
+                    throw Call.invalid(
                             "'dateOrder' must be dmy or mdy, got '%.40s'".formatted(dateOrder));
         };
     }

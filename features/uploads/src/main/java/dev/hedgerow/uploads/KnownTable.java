@@ -60,6 +60,7 @@ final class KnownTable {
 
     boolean isDropped;
 
+    private final List<StoredAnswer> earlierAnswers;
     private final Schema schema;
     private final List<ReferenceColumn> ends;
 
@@ -68,7 +69,8 @@ final class KnownTable {
         this.type = type;
         this.options = options;
         this.schema = schema;
-        answers = new ArrayList<>(options.answers());
+        answers = options.answers();
+        earlierAnswers = List.copyOf(answers);
         ends = type instanceof EdgeType edge ? ReferenceColumn.ofEnds(edge) : List.of();
         mapping.references().values().stream()
                 .flatMap(edge -> schema.edge(edge).stream())
@@ -159,6 +161,11 @@ final class KnownTable {
                 .findFirst();
     }
 
+    /** Whether an answer for a missing column applied before this import. */
+    boolean was(Kind kind, String column) {
+        return earlierAnswers.contains(new StoredAnswer(kind, column, "", true));
+    }
+
     List<String> formerFiles() {
         return answers.stream().filter(StoredAnswer::isFileRename).map(StoredAnswer::name).toList();
     }
@@ -174,11 +181,9 @@ final class KnownTable {
             return new Source(reference.target().name(), Map.of(), reference.property());
         }
         var key = new TreeMap<String, String>();
-        names.forEach((each, name) -> {
-            if (isKey(each)) {
-                key.put(propertyName(each), name);
-            }
-        });
+        names.keySet().stream()
+                .filter(this::isKey)
+                .forEach(each -> key.put(propertyName(each), names.get(each)));
         for (int i = 0; type instanceof EdgeType edge && i < ends.size(); i++) {
             ReferenceColumn end = ends.get(i);
             boolean isFrom =
@@ -189,7 +194,6 @@ final class KnownTable {
                     (isFrom ? Dataset.FROM : Dataset.TO) + end.property(),
                     (_, _) -> names.get(end.column()));
         }
-
         return new Source(mapping.name(), key, propertyName(column));
     }
 
@@ -198,15 +202,17 @@ final class KnownTable {
         Map<String, String> names = namesIn(header);
         long imported = columns.stream().filter(column -> property(column).isPresent()).count();
         names.keySet().removeIf(column -> property(column).isEmpty() && !isEnd(column));
-        return names.entrySet().stream()
-                .filter(_ -> 2L * names.size() > imported + ends.size())
-                .filter(each -> !isKey(each.getKey()) && !references.containsKey(each.getKey()))
+        if (2L * names.size() <= imported + ends.size()) {
+            return Stream.empty();
+        }
+        return names.keySet().stream()
+                .filter(column -> !isKey(column) && !references.containsKey(column))
                 .map(each ->
                         new Pair(
                                 mapping.name(),
                                 file,
-                                each.getValue(),
-                                source(each.getKey(), names)));
+                                names.getOrDefault(each, each),
+                                source(each, names)));
     }
 
     boolean isEnd(String column) {
@@ -277,17 +283,17 @@ final class KnownTable {
                 : names.stream().map(InputFile::typeName).anyMatch(type::equals) ? 1 : 0;
     }
 
-    /** In a fixed order, so that an equal release leaves the mapping as it is. */
-    List<StoredAnswer> answersToStore() {
+    /** The mapping with the answers of this import, and without the files that were renamed. */
+    Dataset.Table updated() {
         // While one file has a column, the answer for another must not clear it in a partial
         // update.
-        return answers.stream()
-                .map(each ->
-                        !each.isRename() && present.contains(each.column())
-                                ? each.with(false)
-                                : each)
-                .sorted(Comparator.comparing(StoredAnswer::toString))
-                .toList();
+        answers.replaceAll(each ->
+                each.with(each.active() && (each.isRename() || !present.contains(each.column()))));
+        // An equal release must leave the mapping as it is.
+        answers.sort(Comparator.comparing(StoredAnswer::toString));
+        var files = new ArrayList<>(mapping.files());
+        files.removeAll(formerFiles());
+        return mapping.withFiles(files).withOptions(options.json());
     }
 
     /** Tells the merge what was dropped, so that it keeps manual edits without a conflict. */

@@ -9,7 +9,6 @@ import dev.hedgerow.api.Import.ImportAnswer;
 import dev.hedgerow.api.Import.ImportChoices;
 import dev.hedgerow.graph.Dataset;
 import dev.hedgerow.graph.GraphView;
-import dev.hedgerow.graph.ImportRequest;
 import dev.hedgerow.imports.InputFile;
 import dev.hedgerow.imports.SchemaEdit;
 import dev.hedgerow.kernel.HedgerowException;
@@ -20,6 +19,7 @@ import dev.hedgerow.uploads.StoredAnswer.Kind;
 import dev.hedgerow.uploads.ValueComparison.Pair;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -64,23 +64,9 @@ final class StructureCheck {
         namesDataset = choices.dataset().isPresent();
     }
 
-    private Optional<KnownTable> known(String table) {
-        return Optional.ofNullable(known.get(table));
-    }
-
-    /** The table with the answers of this import. */
-    Dataset.Table withAnswers(Dataset.Table table) {
-        return known(table.name())
-                .flatMap(own -> TableOptions.of(table).map(each -> each.with(own.answersToStore())))
-                .map(options -> table.withOptions(options.json()))
-                .orElse(table);
-    }
-
-    /** The table without the files that were renamed. */
-    Dataset.Table current(Dataset.Table table) {
-        List<String> former = known(table.name()).map(KnownTable::formerFiles).orElse(List.of());
-        return table.withFiles(
-                table.files().stream().filter(file -> !former.contains(file)).toList());
+    /** The tables that {@link #assign} has found in the mapping. */
+    Collection<KnownTable> tables() {
+        return known.values();
     }
 
     /** Asks unless the default dataset knows each file as well as the named ones do. */
@@ -331,10 +317,6 @@ final class StructureCheck {
     }
 
     boolean isDropped(String table) {
-        return known(table).filter(each -> each.isDropped).isPresent();
-    }
-
-    void markDropped(Map<String, ImportRequest.Table> rules) {
-        known.values().forEach(table -> table.markDropped(rules));
+        return known.containsKey(table) && known.get(table).isDropped;
     }
 }

@@ -17,6 +17,7 @@ import tools.jackson.databind.json.JsonMapper;
  * Keys, types and references are in the table's type instead. It is stored as JSON.
  *
  * @param chosen which of {@code type} and {@code key} a user has chosen
+ * @param answers mutable, for the {@link KnownTable} that has parsed them
  */
 record TableOptions(
         Optional<String> encoding,
@@ -32,7 +33,7 @@ record TableOptions(
         List<StoredAnswer> answers) {
     TableOptions {
         // As in all metadata, a missing field has its default (decision 0169).
-        answers = Objects.requireNonNullElse(answers, List.of());
+        answers = new ArrayList<>(Objects.requireNonNullElse(answers, List.of()));
     }
 
     static Optional<TableOptions> of(Dataset.Table table) {
@@ -81,21 +82,6 @@ record TableOptions(
                 List.copyOf(leftOut),
                 chosen,
                 earlier.map(TableOptions::answers).orElse(List.of()));
-    }
-
-    TableOptions with(List<StoredAnswer> others) {
-        return new TableOptions(
-                encoding,
-                separator,
-                header,
-                names,
-                dayFirst,
-                nulls,
-                decimalMark,
-                missing,
-                leftOut,
-                chosen,
-                others);
     }
 
     boolean statesKey() {

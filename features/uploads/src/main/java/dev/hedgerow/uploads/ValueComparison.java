@@ -12,11 +12,10 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Set;
 import java.util.function.Function;
-import java.util.function.ToDoubleFunction;
 import java.util.regex.Pattern;
+import java.util.stream.Collector;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -61,36 +60,29 @@ record ValueComparison(GraphView graph, String dataset) {
                     pairs.isEmpty() ? List.of() : file.first(ROWS);
             pairs.forEach(pair -> sampled.put(pair, hashes(rows, pair)));
         }
-        var found = new HashMap<Source, Map<Long, Boolean>>();
+        var unmatched = new HashMap<Source, Set<Long>>();
         sampled.forEach((pair, hashes) ->
-                hashes.forEach(hash ->
-                        found.computeIfAbsent(pair.source(), _ -> new HashMap<>())
-                                .put(hash, false)));
-        Map<String, List<Source>> byTable =
-                found.keySet().stream().collect(groupingBy(Source::table));
+                unmatched.computeIfAbsent(pair.source(), _ -> new HashSet<>()).addAll(hashes));
+        var byTable =
+                unmatched.entrySet().stream().collect(groupingBy(each -> each.getKey().table()));
         graph.eachTableRow(
                 dataset,
                 byTable.keySet(),
                 (table, row) -> {
-                    for (Source source : byTable.getOrDefault(table, List.of())) {
-                        Objects.requireNonNull(found.get(source))
-                                .replace(hash(row, source.key().keySet(), source.property()), true);
+                    for (var each : byTable.getOrDefault(table, List.of())) {
+                        Source source = each.getKey();
+                        each.getValue().remove(hash(row, source.key().keySet(), source.property()));
                     }
                 });
-        ToDoubleFunction<Pair> share =
-                pair -> {
-                    List<Long> hashes = sampled.getOrDefault(pair, List.of());
-                    long equal =
-                            hashes.stream()
-                                    .filter(found.getOrDefault(pair.source(), Map.of())::get)
-                                    .count();
-                    return (double) equal / Math.max(1, hashes.size());
-                };
-        return sampled.keySet().stream()
-                .collect(
-                        groupingBy(
-                                Pair::subject,
-                                groupingBy(Pair::candidate, averagingDouble(share))));
+        var shares = new HashMap<Pair, Double>();
+        sampled.forEach((pair, hashes) -> {
+            Set<Long> lacking = unmatched.getOrDefault(pair.source(), Set.of());
+            long equal = hashes.stream().filter(hash -> !lacking.contains(hash)).count();
+            shares.put(pair, (double) equal / Math.max(1, hashes.size()));
+        });
+        Collector<Pair, ?, Map<String, Double>> byCandidate =
+                groupingBy(Pair::candidate, averagingDouble(shares::get));
+        return shares.keySet().stream().collect(groupingBy(Pair::subject, byCandidate));
     }
 
     private static List<Long> hashes(List<Map<String, @Nullable Object>> rows, Pair pair) {
