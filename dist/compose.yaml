@@ -12,7 +12,6 @@ services:
     environment:
       # Tokens travel in plaintext, so the ports are published only on loopback.
       HEDGEROW_INSECURE: "true"
-      HEDGEROW_HEAP: 1g
     ports:
       - 127.0.0.1:7420:7420
       - 127.0.0.1:7687:7687

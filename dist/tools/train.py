@@ -110,6 +110,7 @@ def main(home: Path, scratch: Path) -> None:
         options += " -XX:-AOTAdapterCaching"
         environment = {name: os.environ[name] for name in inherited}
         environment["HEDGEROW_JAVA_OPTS"] = options
+        environment["HEDGEROW_HEAP"] = "1g"  # the cache must not depend on this machine
         return _platform.start(command, environment, sys.stderr.buffer)
 
     # Later servers compile these methods at tier 2. At tier 1, a large load would never reach C2.

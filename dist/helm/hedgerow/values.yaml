@@ -3,8 +3,8 @@ image: ""
 imagePullSecrets: []
 # 1, 3 or 5. Before you lower it, remove the members with `hedgerow cluster remove`.
 replicas: 3
-# Of the JVM, such as 512m or 4g. Keep the limit of memory at about twice as much.
-heap: 1g
+# Of the JVM, such as 512m or 4g, and at most half of the memory limit. Empty derives it from that limit.
+heap: ""
 resources:
   requests: {cpu: "1", memory: 2Gi}
   limits: {memory: 2Gi}

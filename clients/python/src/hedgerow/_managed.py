@@ -184,10 +184,11 @@ class ManagedServer:
             self._hold = None
             self._restarts.append(time.monotonic())
             if was_lost and "OutOfMemoryError" in self._printed():
+                heap = self._settings.get("heap", "its default, a quarter of the memory")
                 raise hedgerow.ServerError(
                     f"The server of {self.directory} ran out of memory during the call",
                     code="limit_exceeded",
-                    fix="open it with a larger heap, such as heap='4g'",
+                    fix=f"open it with a larger heap: raise the setting heap above {heap}",
                 )
         if self._hold:
             return self._hold

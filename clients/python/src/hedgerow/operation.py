@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import warnings
 from collections.abc import Iterator
 from contextlib import closing
 from dataclasses import dataclass, field, replace
@@ -137,4 +138,7 @@ def await_written(call: Call, transport: Transport, title: str, shown: bool | No
         raise IncompleteResponseError(title)
 
     with ProgressBar(title, shown) as bar:
-        return transport.send(replace(call, accept="text/event-stream"), read)
+        result = transport.send(replace(call, accept="text/event-stream"), read)
+    for warning in result.get("written", result).get("warnings", ()):
+        warnings.warn(warning, RuntimeWarning, stacklevel=3)
+    return result

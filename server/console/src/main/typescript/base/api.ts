@@ -2282,6 +2282,8 @@ export interface Pulled {
     bytes: number;
     /** What the caller should know, such as the branches that delay an erasure */
     notes: string[];
+    /** That the clone is too large to query, and what to do */
+    warnings?: string[];
 }
 
 /** A request to push. */
@@ -3731,4 +3733,6 @@ export interface WriteResult {
     schema?: string[];
     /** For a revert to an earlier state and its dry run, what changes in the checks and stored queries */
     queries?: string[];
+    /** For a load or an import, that the branch is now too large to query, and what to do */
+    warnings?: string[];
 }

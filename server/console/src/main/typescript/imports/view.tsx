@@ -177,6 +177,7 @@ function Import({ files, graph }: { files: File[]; graph: string | undefined }) 
     const graphs = useGraphs().data?.graphs ?? [];
     const [name, setName] = useState(nameOf(files[0]));
     const [loading, setLoading] = useState(false);
+    const [warned, setWarned] = useState<LoadedImport>();
     const isTaken = graph === undefined && graphs.some((each) => each.name === name);
     const rows = proposal?.graph
         ? proposal.graph.nodes + proposal.graph.relationships
@@ -210,16 +211,23 @@ function Import({ files, graph }: { files: File[]; graph: string | undefined }) 
         if (!loaded) {
             return;
         }
+        if (loaded.written.warnings) {
+            setWarned(loaded);
+        } else {
+            await show(loaded);
+        }
+    };
+    const show = async (loaded: LoadedImport) => {
         forgetFiles();
         await client.invalidateQueries();
         if (loaded.review) {
-            go({ view: "review", graph: target.graph, id: loaded.review });
-        } else if (target.create) {
+            go({ view: "review", graph: graph ?? name, id: loaded.review });
+        } else if (graph === undefined && !loaded.written.warnings) {
             const queries = await answered(name, proposal!.queries);
             openQueries(name, queries);
             go({ view: "query", graph: name, ...(queries[0] ? { text: queries[0] } : {}) });
         } else {
-            go({ view: "graph", graph: target.graph });
+            go({ view: "graph", graph: graph ?? name });
         }
     };
     const leave = () => {
@@ -236,6 +244,18 @@ function Import({ files, graph }: { files: File[]; graph: string | undefined }) 
         await run.current!.end();
         await client.invalidateQueries();
     };
+    if (warned) {
+        return (
+            <section className="card import-graph" aria-label="Imported">
+                <p className="changed" role="alert">
+                    {warned.written.warnings?.join(" ")}
+                </p>
+                <p>
+                    <button onClick={() => void show(warned)}>Continue</button>
+                </p>
+            </section>
+        );
+    }
     return (
         <>
             {progress && <Running progress={progress} cancel={() => void cancel()} />}

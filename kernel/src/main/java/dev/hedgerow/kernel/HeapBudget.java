@@ -43,6 +43,21 @@ public enum HeapBudget {
     }
 
     /**
+     * The end of a memory error: the heap with which a limit that is proportional to it would allow
+     * so many bytes, with an eighth to spare.
+     *
+     * @param needed a lower bound, if the work has stopped before its end
+     */
+    public static String advice(long needed, long limit) {
+        long megabytes = (long) Math.ceil(1.125 * heap() / (1 << 20) * needed / Math.max(1, limit));
+        return "raise HEDGEROW_HEAP to %s or more"
+                .formatted(
+                        megabytes > 960
+                                ? Math.ceilDiv(megabytes, 1024) + "g"
+                                : 64 * Math.ceilDiv(megabytes, 64) + "m");
+    }
+
+    /**
      * The size of one request's buffer, as a fraction of the {@link #WORKING} memory that it counts
      * against.
      */

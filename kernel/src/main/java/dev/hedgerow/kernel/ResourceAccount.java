@@ -49,6 +49,11 @@ public interface ResourceAccount {
         return "";
     }
 
+    /** The end of a memory error: the setting and the value that would raise a limit enough. */
+    default String advice(long needed, long limit) {
+        return HeapBudget.advice(needed, limit);
+    }
+
     /** Gives up the CPU for something that waits, or that cannot call {@link #checkpoint}. */
     default <T extends @Nullable Object> T offCpu(Supplier<T> work) {
         return work.get();
@@ -127,7 +132,7 @@ public interface ResourceAccount {
             @Override
             public void reserve(long bytes) {
                 if (bytes > max - held) {
-                    throw exceeded(max);
+                    throw exceeded(held + bytes, max);
                 }
                 held += bytes;
             }
@@ -140,11 +145,11 @@ public interface ResourceAccount {
     }
 
     /** The failure of work that needs more bytes than it can ever get. */
-    static HedgerowException exceeded(long max) {
+    default HedgerowException exceeded(long needed, long max) {
         return HedgerowException.of(
                 Failure.LIMIT_EXCEEDED,
-                "The request needs more than %,d MiB of memory: process less data at a time (a change with CALL … IN TRANSACTIONS), or raise HEDGEROW_HEAP"
-                        .formatted(max >> 20),
+                "The request needs more than %,d MiB of memory: process less data at a time (a change with CALL … IN TRANSACTIONS), or %s"
+                        .formatted(max >> 20, advice(needed, max)),
                 Map.of("bytes", max));
     }
 }

@@ -103,7 +103,12 @@ public final class ManagedServer implements AutoCloseable {
                 }
                 if (printed().contains("OutOfMemoryError")) {
                     outputFrom = output.toFile().length();
-                    throw ended("ran out of memory: give it a larger heap");
+                    throw ended(
+                            "ran out of memory: raise the setting heap above "
+                                    + hold.settings()
+                                            .getOrDefault(
+                                                    "heap",
+                                                    "its default, a quarter of the memory"));
                 }
                 restarts.add(environment.clock().deadline(Duration.ofMinutes(1)));
                 hold = take(hold.settings());

@@ -160,6 +160,17 @@ public final class GraphVersions {
         }
     }
 
+    /**
+     * Checks by its counters that a view can be read into memory, whether or not it is cached now.
+     *
+     * @throws HedgerowException LIMIT_EXCEEDED
+     */
+    public void requireReadable(Graph graph, ViewAddress at) {
+        try (GraphView view = graph.view(at)) {
+            reader.requireReadable(graph, view);
+        }
+    }
+
     private GraphVersion findOrBuild(
             VersionTarget target, Deadline deadline, ResourceAccount account) {
         VersionTask task = target.task();

@@ -5,6 +5,7 @@ import dev.hedgerow.columns.build.TableBuilder;
 import dev.hedgerow.columns.chunk.ChunkCache;
 import dev.hedgerow.columns.chunk.ChunkFile;
 import dev.hedgerow.columns.chunk.ChunkTarget;
+import dev.hedgerow.columns.open.OpenScan;
 import dev.hedgerow.columns.snapshot.SnapshotFolder;
 import dev.hedgerow.columns.snapshot.SnapshotFolder.Saved;
 import dev.hedgerow.columns.snapshot.SnapshotFolder.Snapshot;
@@ -16,6 +17,7 @@ import dev.hedgerow.graph.GraphView;
 import dev.hedgerow.kernel.Environment;
 import dev.hedgerow.kernel.Failure;
 import dev.hedgerow.kernel.GraphId;
+import dev.hedgerow.kernel.HeapBudget;
 import dev.hedgerow.kernel.HedgerowException;
 import dev.hedgerow.schema.Schema;
 import dev.hedgerow.schema.SchemaStep;
@@ -351,13 +353,13 @@ final class VersionReader {
      */
     GraphVersion scan(Graph graph, GraphView view) {
         Commit.Lineage lineage = view.lineage();
+        requireReadable(graph, view);
         FileStorage target = files;
         if (target == null) {
-            requireWithinBudget(graph, TableBuilder.estimate(view));
             Tables tables = Layouts.build(view, ChunkTarget.memory(), _ -> {});
             return version(graph, lineage, tables, null);
         }
-        requireWithinBudget(graph, TableBuilder.minimum(view));
+
         long begun = target.environment().clock().nanos();
         GraphVersion version =
                 withChunkTarget(
@@ -380,6 +382,18 @@ final class VersionReader {
         return version;
     }
 
+    /** Rejects a view whose counters show that a {@link #scan} would fail. */
+    void requireReadable(Graph graph, GraphView view) {
+        if (files == null) {
+            requireWithinBudget(graph, TableBuilder.estimate(view));
+            return;
+        }
+        long indexes = view.schema().isOpen() ? OpenScan.minimum(view) : 0;
+        requireWithinBudget(
+                graph,
+                Math.max(TableBuilder.minimum(view), indexes > RESIDENT_BYTES_MIN ? indexes : 0));
+    }
+
     /** Keys, dictionaries and label sets cannot move to a file. */
     private void requireResidentWithinBudget(Graph graph, long bytes) {
         if (bytes > RESIDENT_BYTES_MIN) {
@@ -392,8 +406,12 @@ final class VersionReader {
             throw HedgerowException.of(
                     Failure.LIMIT_EXCEEDED,
                     ("Queries on the graph '%s' need about %,d MiB of memory, but the setting "
-                                    + "'graph-cache-memory' allows %,d MiB: raise that setting")
-                            .formatted(graph.entry().name(), needed >> 20, budget >> 20),
+                                    + "'graph-cache-memory' allows %,d MiB of the heap: %s")
+                            .formatted(
+                                    graph.entry().name(),
+                                    Math.ceilDiv(needed, 1 << 20),
+                                    budget >> 20,
+                                    HeapBudget.advice(needed, budget)),
                     Map.of("bytes", needed));
         }
     }

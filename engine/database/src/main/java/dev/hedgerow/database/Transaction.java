@@ -70,8 +70,12 @@ public final class Transaction implements AutoCloseable {
             if (bytes > bytesMax && transaction.committed().isEmpty()) {
                 throw new DatabaseException(
                         ErrorCode.LIMIT_EXCEEDED,
-                        "%s exceeds the working memory of %,d MiB. %s"
-                                .formatted(subject, bytesMax >> 20, hint));
+                        "%s exceeds the working memory of %,d MiB. %s Or raise workingBytes to %,d MiB or more."
+                                .formatted(
+                                        subject,
+                                        bytesMax >> 20,
+                                        hint,
+                                        Math.ceilDiv(bytes, 1 << 20)));
             }
         });
     }

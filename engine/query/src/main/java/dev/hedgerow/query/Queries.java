@@ -593,10 +593,11 @@ public final class Queries {
      * Reads a branch into memory if a load has written much of it. It blocks, and does not fail.
      *
      * @param begins runs before that work, if there is any
+     * @return a warning if the branch is too large to query
      */
-    public void warmAfterLoad(
+    public Optional<String> warmAfterLoad(
             Graph graph, String branch, WriteOutcome.Committed load, Runnable begins) {
-        warm.afterLoad(graph, branch, load.counts().total(), begins);
+        return warm.afterLoad(graph, branch, load.counts().total(), begins);
     }
 
     public Warm warmOperation() {

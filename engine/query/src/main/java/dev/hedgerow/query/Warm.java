@@ -7,13 +7,16 @@ import dev.hedgerow.graph.GraphView;
 import dev.hedgerow.graph.Graphs;
 import dev.hedgerow.graph.ViewAddress;
 import dev.hedgerow.kernel.Clock;
+import dev.hedgerow.kernel.Failure;
 import dev.hedgerow.kernel.GraphId;
+import dev.hedgerow.kernel.HedgerowException;
 import dev.hedgerow.operations.OperationType;
 import dev.hedgerow.operations.Steps;
 import dev.hedgerow.operations.Target;
 import java.lang.System.Logger.Level;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 
 /**
  * A background operation that reads a graph into memory and checks it, so that the first query does
@@ -57,11 +60,16 @@ public final class Warm implements OperationType<Warm.Request> {
         return Target.exclusive("memory", graph.value());
     }
 
-    /** The load has committed, so a failure only leaves the work to the first query. */
-    void afterLoad(Graph graph, String branch, long loaded, Runnable begins) {
+    /**
+     * The load has committed, so a failure only leaves the work to the first query.
+     *
+     * @return a warning if that query would fail too
+     */
+    Optional<String> afterLoad(Graph graph, String branch, long loaded, Runnable begins) {
 
         var head = new ViewAddress.Head(branch);
         try {
+            versions.requireReadable(graph, head);
             // readers of a release do not see the head, and a promotion reads it
             if (loaded >= LOADED_MIN
                     && isDue(loaded, rows(graph, head))
@@ -74,7 +82,15 @@ public final class Warm implements OperationType<Warm.Request> {
                     Level.WARNING,
                     "The graph %s was loaded, but not read into memory".formatted(graph.id()),
                     e);
+            if (e instanceof HedgerowException failed
+                    && (failed.failure() == Failure.LIMIT_EXCEEDED
+                            || failed.failure() == Failure.DISK_FULL)) {
+                return Optional.of(
+                        "The rows are committed, but the branch is too large to query. "
+                                + e.getMessage());
+            }
         }
+        return Optional.empty();
     }
 
     /**

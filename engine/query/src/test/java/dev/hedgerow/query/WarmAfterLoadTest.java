@@ -24,9 +24,9 @@ final class WarmAfterLoadTest {
     }
 
     /** Only the number of rows decides, so the graph can be small. */
-    private void loaded(Queries queries, String branch, long rows) {
+    private Optional<String> loaded(Queries queries, String branch, long rows) {
         var counts = new Counts(Map.of("Mark", new Counts.OfType(rows, 0, 0)));
-        queries.warmAfterLoad(
+        return queries.warmAfterLoad(
                 fixture.graph,
                 branch,
                 new WriteOutcome.Committed(fixture.mark("main", next++), counts, false),
@@ -69,7 +69,7 @@ final class WarmAfterLoadTest {
     }
 
     @Test
-    void loadSucceedsAlthoughItsGraphCannotBeRead() {
+    void loadSucceedsWithAWarningIfItsGraphCannotBeRead() {
         var settings = new Queries.Settings(1, Optional.empty(), 1 << 20, 1, Duration.ofDays(1));
         var small =
                 new Queries(
@@ -78,8 +78,13 @@ final class WarmAfterLoadTest {
                         new Operations(fixture.store, fixture.environment),
                         settings,
                         fixture.environment);
-        loaded(small, "main", LARGE);
-        loaded(small, "deleted", LARGE);
+        for (long rows : new long[] {1, LARGE}) {
+            assertThat(loaded(small, "main", rows).orElseThrow())
+                    .contains("too large to query")
+                    .containsPattern("HEDGEROW_HEAP to [0-9]+[mg]");
+        }
+        assertThat(loaded(small, "deleted", LARGE)).isEmpty();
+        assertThat(loaded(fixture.queries, "main", 1)).isEmpty();
         assertThat(small.versionStatistics().cached()).isZero();
     }
 }

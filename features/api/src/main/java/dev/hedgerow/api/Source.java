@@ -183,6 +183,7 @@ public record Source(
      * @param snapshot whether all rows were downloaded
      * @param bytes the size of all downloads
      * @param notes what the caller should know, such as the branches that delay an erasure
+     * @param warnings that the clone is too large to query, and what to do
      */
     public record Pulled(
             String graph,
@@ -191,7 +192,13 @@ public record Source(
             boolean snapshot,
             Map<String, Counts> counts,
             long bytes,
-            List<String> notes) {}
+            List<String> notes,
+            Optional<List<String>> warnings) {
+        public Pulled withWarning(Optional<String> warning) {
+            return new Pulled(
+                    graph, origin, commits, snapshot, counts, bytes, notes, warning.map(List::of));
+        }
+    }
 
     /**
      * A request to push.

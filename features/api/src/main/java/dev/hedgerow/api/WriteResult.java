@@ -18,6 +18,8 @@ import java.util.Optional;
  *     indexes and constraints
  * @param queries for a revert to an earlier state and its dry run, what changes in the checks and
  *     stored queries
+ * @param warnings for a load or an import, that the branch is now too large to query, and what to
+ *     do
  */
 public record WriteResult(
         String graph,
@@ -29,7 +31,8 @@ public record WriteResult(
         Optional<List<History.Change>> diff,
         Optional<Long> read,
         Optional<List<String>> schema,
-        Optional<List<String>> queries) {
+        Optional<List<String>> queries,
+        Optional<List<String>> warnings) {
     /** The same result with the steps of a schema change, if there are any. */
     public WriteResult with(List<String> steps) {
         return new WriteResult(
@@ -42,7 +45,8 @@ public record WriteResult(
                 diff,
                 read,
                 Optional.of(steps).filter(all -> !all.isEmpty()),
-                queries);
+                queries,
+                warnings);
     }
 
     /** The same result with the changes of checks and stored queries, if there are any. */
@@ -57,7 +61,8 @@ public record WriteResult(
                 diff,
                 read,
                 schema,
-                Optional.of(changes).filter(all -> !all.isEmpty()));
+                Optional.of(changes).filter(all -> !all.isEmpty()),
+                warnings);
     }
 
     /** The result of a commit. */
@@ -77,6 +82,7 @@ public record WriteResult(
                 Optional.empty(),
                 Optional.empty(),
                 Optional.empty(),
+                Optional.empty(),
                 Optional.empty());
     }
 
@@ -91,7 +97,23 @@ public record WriteResult(
                 Optional.of(changes),
                 read,
                 schema,
-                queries);
+                queries,
+                warnings);
+    }
+
+    public WriteResult withWarning(Optional<String> warning) {
+        return new WriteResult(
+                graph,
+                branch,
+                commit,
+                counts,
+                replayed,
+                dryRun,
+                diff,
+                read,
+                schema,
+                queries,
+                warning.map(List::of));
     }
 
     public WriteResult withRead(long rows) {
@@ -105,6 +127,7 @@ public record WriteResult(
                 diff,
                 Optional.of(rows),
                 schema,
-                queries);
+                queries,
+                warnings);
     }
 }

@@ -177,7 +177,8 @@ record ImportLoad(
                             written.diff(),
                             written.read(),
                             written.schema(),
-                            written.queries()),
+                            written.queries(),
+                            written.warnings()),
                     Optional.empty());
         } finally {
             deleteDraft();
@@ -435,13 +436,17 @@ record ImportLoad(
                         : core.loads().write(principal, graph, load, work);
         var committed =
                 new WriteOutcome.Committed(done.effect().head(), done.effect().counts(), false);
-        if (!isPreview()) {
-            core.queries().warmAfterLoad(graph, branch, committed, events::buildsColumns);
-        }
         WriteResult written =
                 isPreview()
                         ? RowViews.previewed(graph, branch, done.effect())
-                        : RowViews.written(graph, branch, committed);
+                        : RowViews.written(graph, branch, committed)
+                                .withWarning(
+                                        core.queries()
+                                                .warmAfterLoad(
+                                                        graph,
+                                                        branch,
+                                                        committed,
+                                                        events::buildsColumns));
         return new LoadedImport(
                 written.withRead(events.rowsRead()).with(done.schemaSteps()),
                 Optional.empty(),

@@ -63,7 +63,7 @@ final class JettyHandler extends Handler.Abstract.NonBlocking {
         this.admissionControl = admissionControl;
         this.connections = connections;
         Limits.Bodies bodies = settings.limits().bodies();
-        this.memory = new Quota("the server", Integer.MAX_VALUE, bodies.memoryMax());
+        this.memory = Quota.ofHeap("the server", Integer.MAX_VALUE, bodies.memoryMax());
         this.json = JsonBodies.of(bodies.depthMax());
         this.meters =
                 new Meters(registry, admissionControl::running, connections::count, memory::bytes);

@@ -23,10 +23,10 @@ import java.util.Optional;
 public final class LocalRequests {
     /** For responses while they are encoded and parsed again. Their trees need several times it. */
     private final Quota memory =
-            new Quota("tool calls", Integer.MAX_VALUE, HeapBudget.TOOLS.bytes());
+            Quota.ofHeap("tool calls", Integer.MAX_VALUE, HeapBudget.TOOLS.bytes());
 
     private final Quota tenants =
-            new Quota(
+            Quota.ofHeap(
                     "tool calls by the tenant",
                     Integer.MAX_VALUE,
                     HeapBudget.TOOLS.bytes() / 4 * 3);

@@ -1,6 +1,7 @@
 package dev.hedgerow.http;
 
 import dev.hedgerow.kernel.Failure;
+import dev.hedgerow.kernel.HeapBudget;
 import dev.hedgerow.kernel.HedgerowException;
 import dev.hedgerow.kernel.Reason;
 import java.util.HashMap;
@@ -17,6 +18,7 @@ public final class Quota {
     private final String kind;
     private final int callsMax;
     private final long bytesMax;
+    private final boolean growsWithHeap;
     private final ReentrantLock lock = new ReentrantLock();
     private final Map<String, Usage> usages = new HashMap<>();
 
@@ -30,6 +32,16 @@ public final class Quota {
      * @param bytesMax the memory for bodies and responses
      */
     public Quota(String kind, int callsMax, long bytesMax) {
+        this(kind, callsMax, bytesMax, false);
+    }
+
+    /** A quota whose bytes are a share of the heap, which its errors then name. */
+    public static Quota ofHeap(String kind, int callsMax, long bytesMax) {
+        return new Quota(kind, callsMax, bytesMax, true);
+    }
+
+    private Quota(String kind, int callsMax, long bytesMax, boolean growsWithHeap) {
+        this.growsWithHeap = growsWithHeap;
         this.kind = kind;
         this.callsMax = callsMax;
         this.bytesMax = bytesMax;
@@ -71,21 +83,26 @@ public final class Quota {
             if (held + more > bytesMax) {
                 throw HedgerowException.of(
                         Failure.REQUEST_TOO_LARGE,
-                        "The request needs more than the %,d MiB of memory available to %s: send or request less data at a time"
-                                .formatted(bytesMax >> 20, named(owner)),
+                        "The request needs more than the %,d MiB of memory available to %s: send or request less data at a time%s"
+                                .formatted(bytesMax >> 20, named(owner), advice(held + more)),
                         Reason.MEMORY_MAX.with(bytesMax));
             }
             if (usage.bytes() + more > bytesMax) {
                 throw HedgerowException.of(
                         Failure.OVERLOADED,
-                        "Other requests are using the %,d MiB of memory available to %s: try again"
-                                .formatted(bytesMax >> 20, named(owner)),
+                        "Other requests are using the %,d MiB of memory available to %s: try again%s"
+                                .formatted(
+                                        bytesMax >> 20, named(owner), advice(usage.bytes() + more)),
                         Reason.MEMORY_MAX.with(bytesMax));
             }
             usages.put(owner, new Usage(usage.calls(), usage.bytes() + more));
         } finally {
             lock.unlock();
         }
+    }
+
+    private String advice(long needed) {
+        return growsWithHeap ? ", or " + HeapBudget.advice(needed, bytesMax) : "";
     }
 
     private String named(String owner) {

@@ -98,6 +98,9 @@ final class BoundaryRules {
                     .that(resideOutsideOfPackages("dev.hedgerow.bench.."))
                     .and()
                     .doNotHaveSimpleName("HeapBudget")
+                    // It has no pools, and derives the memory of the machine from its own heap.
+                    .and()
+                    .doNotHaveSimpleName("Launcher")
                     .should(access("java.lang.Runtime.maxMemory()"))
                     .because("the shares of the heap must add up; name yours in HeapBudget");
 

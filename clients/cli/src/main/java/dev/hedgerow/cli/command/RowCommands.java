@@ -137,7 +137,9 @@ public final class RowCommands {
 
     private WriteResult sent(GraphAddress graphAddress, Load load, Optional<Path> errors) {
         try {
-            return sent(graphAddress, load);
+            WriteResult written = sent(graphAddress, load);
+            session.warn(written.warnings());
+            return written;
         } catch (ClientException e) {
             if (errors.isPresent() && !e.violations().isEmpty()) {
                 write(errors.get(), e.violations());

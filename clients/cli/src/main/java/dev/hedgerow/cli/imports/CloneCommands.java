@@ -142,6 +142,7 @@ public final class CloneCommands {
         try (var bar = new ProgressBar(session.terminal(), session.environment().clock())) {
             pulled = work.apply(bar::show);
         }
+        session.warn(pulled.warnings());
         return session.answer(
                 pulled,
                 _ -> {

@@ -179,18 +179,21 @@ record ImportContext(
     /** Loads the rows of the proposal, and prints the conflicts that prevent it. */
     Import.LoadedImport load(GraphImport upload, Action action) {
         MergeOptions merge = rules.merge();
+        Import.LoadedImport loaded;
         try (progressBar) {
-            return upload.load(
-                    new Import.LoadImport(
-                            address.graph(),
-                            Optional.of(action == Action.CREATE),
-                            Optional.of(message()),
-                            Optional.of(address.branch()).filter(_ -> action != Action.CREATE),
-                            Optional.of(action == Action.PREVIEW),
-                            Optional.of(merge.overwrite),
-                            merge.take,
-                            Optional.of(Conflicts.parsed(merge.resolve))
-                                    .filter(all -> !all.isEmpty())));
+            loaded =
+                    upload.load(
+                            new Import.LoadImport(
+                                    address.graph(),
+                                    Optional.of(action == Action.CREATE),
+                                    Optional.of(message()),
+                                    Optional.of(address.branch())
+                                            .filter(_ -> action != Action.CREATE),
+                                    Optional.of(action == Action.PREVIEW),
+                                    Optional.of(merge.overwrite),
+                                    merge.take,
+                                    Optional.of(Conflicts.parsed(merge.resolve))
+                                            .filter(all -> !all.isEmpty())));
         } catch (ClientException e) {
             if (!session.json() && !e.conflicts().isEmpty()) {
                 session.paragraph("The graph (ours) and the files (theirs) are in conflict:");
@@ -199,6 +202,8 @@ record ImportContext(
             Conflicts.explain(session, e);
             throw e;
         }
+        session.warn(loaded.written().warnings());
+        return loaded;
     }
 
     /** The message of the commit. */

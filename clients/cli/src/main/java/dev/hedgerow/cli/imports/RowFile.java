@@ -58,11 +58,21 @@ final class RowFile implements AutoCloseable {
         out.close();
         try {
             prepare.run();
-            return session.server()
-                    .graph(graph)
-                    .load(
-                            new Load("main", List.of(), List.of(), List.of(file), message, null),
-                            ImportContext.listener(bar));
+            WriteResult written =
+                    session.server()
+                            .graph(graph)
+                            .load(
+                                    new Load(
+                                            "main",
+                                            List.of(),
+                                            List.of(),
+                                            List.of(file),
+                                            message,
+                                            null),
+                                    ImportContext.listener(bar));
+            bar.close();
+            session.warn(written.warnings());
+            return written;
         } catch (RuntimeException e) {
             session.server().graphs().delete(graph);
             throw e;

@@ -22,6 +22,13 @@ final class Launcher {
 
     private static final String SERVER = "dev.hedgerow.server.Main";
     private static final int SMALL_HEAP_MEGABYTES = 256;
+    private static final int HEAP_MEGABYTES_MIN = 64;
+    private static final int GIGABYTE = 1024;
+
+    /** A larger heap has no compressed pointers, and the AOT cache of the wheels needs them. */
+    private static final int DEFAULT_HEAP_MEGABYTES_MAX = 31 * GIGABYTE;
+
+    private static final int IDLE_MILLIS = 60_000;
     private static final int TESTED_JAVA = 25;
 
     private final Map<String, String> environment;
@@ -55,7 +62,8 @@ final class Launcher {
             addServer();
         } else if (command.isOffline()) {
             // Only C2 uses the CPU's instructions for AES.
-            add("-XX:TieredStopAtLevel=" + (command.is("backup", "fetch") ? 4 : 1), "-Xmx256m");
+            add("-XX:TieredStopAtLevel=" + (command.is("backup", "fetch") ? 4 : 1));
+            add("-Xmx" + defaultHeap(SMALL_HEAP_MEGABYTES) + "m");
             addMain(archives.allJars(), SERVER, 0);
         } else {
             addClient();
@@ -111,7 +119,7 @@ final class Launcher {
     }
 
     private void addServer() throws IOException {
-        int heap = heapMegabytes();
+        int heap = heapMegabytes(DEFAULT_HEAP_MEGABYTES_MAX);
         if (!choosesArchive()) {
             line.addAll(archives.forServer(command));
         }
@@ -136,7 +144,10 @@ final class Launcher {
             // G1's adaptive threshold falls below the live data of a heap that has not grown, and
             // every third collection then marks all of it.
             add("-Xms128m", "-XX:-G1UseAdaptiveIHOP", "-XX:InitiatingHeapOccupancyPercent=50");
+            // An idle server returns what a load has left in the heap (JEP 346).
+            add("-XX:G1PeriodicGCInterval=" + IDLE_MILLIS);
         }
+        add("-XX:TrimNativeHeapInterval=" + IDLE_MILLIS);
 
         if (command.has("--managed")) {
             // A library's server lives briefly, and C2 pays only in loops over rows (decision
@@ -174,10 +185,10 @@ final class Launcher {
 
     private void addClient() throws IOException {
         // These two convert exports and the rows of other databases themselves.
-        int heap = command.is("import") || command.is("load") ? heapMegabytes() : 0;
+        int heap = command.is("import") || command.is("load") ? heapMegabytes(GIGABYTE) : 0;
         line.addAll(archives.forClient(command));
         add("-XX:+UseSerialGC", "-XX:TieredStopAtLevel=1");
-        add("-Xmx" + Math.max(SMALL_HEAP_MEGABYTES, heap) + "m");
+        add("-Xmx" + Math.max(defaultHeap(SMALL_HEAP_MEGABYTES), heap) + "m");
         addMain(archives.allJars(), "dev.hedgerow.cli.Main", 0);
     }
 
@@ -193,8 +204,25 @@ final class Launcher {
         line.addAll(command.words().subList(firstWord, command.words().size()));
     }
 
-    private int heapMegabytes() {
-        String heap = variable("HEDGEROW_HEAP").isEmpty() ? "1g" : variable("HEDGEROW_HEAP");
+    /**
+     * The options of this JVM limit its heap to a quarter of the memory, less a survivor space. So
+     * HotSpot reads the limits of cgroups and job objects, and no management classes are loaded.
+     */
+    private static int defaultHeap(int megabytesMax) {
+        return defaultHeap(Runtime.getRuntime().maxMemory() >> 20, megabytesMax);
+    }
+
+    /** A quarter of the memory, or up to half of it to reach 1 GiB. All sizes are in MiB. */
+    static int defaultHeap(long quarter, int max) {
+        return Math.clamp(
+                Math.max(quarter, Math.min(GIGABYTE, 2 * quarter)), HEAP_MEGABYTES_MIN, max);
+    }
+
+    private int heapMegabytes(int defaultMax) {
+        String heap = variable("HEDGEROW_HEAP");
+        if (heap.isEmpty()) {
+            return defaultHeap(defaultMax);
+        }
         int digits = heap.length() - 1;
         boolean isSize = digits >= 1 && digits <= 6 && "mMgG".indexOf(heap.charAt(digits)) >= 0;
         for (int i = 0; i < digits; i++) {
@@ -204,9 +232,9 @@ final class Launcher {
             throw new IllegalArgumentException(
                     "HEDGEROW_HEAP must be a size such as 96m or 4g, got '" + heap + "'");
         }
-        int unit = Character.toLowerCase(heap.charAt(digits)) == 'g' ? 1024 : 1;
+        int unit = Character.toLowerCase(heap.charAt(digits)) == 'g' ? GIGABYTE : 1;
         int megabytes = unit * Integer.parseInt(heap.substring(0, digits));
-        if (megabytes < 64) {
+        if (megabytes < HEAP_MEGABYTES_MIN) {
             throw new IllegalArgumentException("HEDGEROW_HEAP must be at least 64m, got " + heap);
         }
         return megabytes;

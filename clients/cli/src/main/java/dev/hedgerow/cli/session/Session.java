@@ -5,6 +5,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import dev.hedgerow.cli.terminal.Styled;
 import dev.hedgerow.cli.terminal.Table;
 import dev.hedgerow.cli.terminal.Terminal;
+import dev.hedgerow.cli.terminal.TextFormat;
 import dev.hedgerow.client.Address;
 import dev.hedgerow.client.ClientException;
 import dev.hedgerow.client.HedgerowClient;
@@ -276,6 +277,12 @@ public final class Session {
         } else {
             table.print(terminal);
         }
+    }
+
+    /** Prints the warnings of a response on standard error. */
+    public void warn(Optional<List<String>> warnings) {
+        warnings.orElse(List.of())
+                .forEach(each -> terminal().err().println("warning: " + TextFormat.plain(each)));
     }
 
     /** Says on standard error which servers have not confirmed a revocation. */

@@ -48,7 +48,11 @@ public final class TableBuilder {
         return new GraphTables(schema, graphKey, List.copyOf(nodes.values()), edges);
     }
 
-    /** About how many bytes always stay in memory and are needed to build the tables. */
+    /**
+     * About how many bytes always stay in memory and are needed to build the tables. The key index
+     * has 10 bytes for each node. It must stay below half of the budget, or each commit would write
+     * it to the file again, and its builder needs as much once more.
+     */
     public static long minimum(GraphView view) {
         long nodes = 0;
         long edges = 0;
@@ -58,7 +62,7 @@ public final class TableBuilder {
         for (EdgeType type : view.schema().edges()) {
             edges += view.count(type);
         }
-        return 48 * nodes + edges / 2;
+        return 24 * nodes + edges / 2;
     }
 
     /** About how many bytes the tables of a view need, from its counters. */

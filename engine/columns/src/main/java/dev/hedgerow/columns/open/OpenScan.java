@@ -49,9 +49,14 @@ public final class OpenScan {
         return new OpenScan(view, target, resident).read();
     }
 
+    /** The bytes of the key indexes. */
+    public static long minimum(GraphView view) {
+        return INDEX_BYTES * view.count();
+    }
+
     private OpenTables read() {
         Schema schema = view.schema();
-        resident.accept(INDEX_BYTES * view.count());
+        resident.accept(minimum(view));
         OpenTables empty = OpenTables.empty(schema, view.hashKey());
         add(schema.node(OpenRow.NODE).orElseThrow(), empty.nodes());
         add(schema.node(OpenRow.RETIRED).orElseThrow(), empty.retired());

@@ -207,8 +207,8 @@ public final class Budget {
         if (bytes > bytesMax) {
             throw HedgerowException.of(
                     Failure.LIMIT_EXCEEDED,
-                    "The query needs more than %,d MiB for lists, paths and changes. Process less data at a time, or batch writes with CALL … IN TRANSACTIONS."
-                            .formatted(bytesMax >> 20),
+                    "The query needs more than %,d MiB for lists, paths and changes. Process less data at a time, batch writes with CALL … IN TRANSACTIONS, or %s."
+                            .formatted(bytesMax >> 20, account.advice(bytes, bytesMax)),
                     Map.of("bytes", bytesMax));
         }
         charge(bytes);

@@ -11,6 +11,7 @@ import dev.hedgerow.kernel.CommitTimestamp;
 import dev.hedgerow.kernel.Environment;
 import dev.hedgerow.kernel.Failure;
 import dev.hedgerow.kernel.GraphId;
+import dev.hedgerow.kernel.HeapBudget;
 import dev.hedgerow.kernel.HedgerowException;
 import dev.hedgerow.query.Queries;
 import java.time.Duration;
@@ -135,9 +136,9 @@ final class Projections {
     @GuardedBy("lock")
     private void makeRoom(Scope scope, String name, long bytes) {
         List<Held> all = all();
-        if (bytes(all.stream().filter(each -> each.scope.account().equals(scope.account()))) + bytes
-                > bytesMax / 2) {
-            throw full(name, bytes, "this token", bytesMax / 2);
+        long own = bytes(all.stream().filter(each -> each.scope.account().equals(scope.account())));
+        if (own + bytes > bytesMax / 2) {
+            throw full(name, bytes, "this token", own, bytesMax / 2);
         }
         for (; bytes(all.stream()) + bytes > bytesMax; all = all()) {
             List<Held> ofTenant =
@@ -148,7 +149,13 @@ final class Projections {
                     remove(
                             victim(all, Scope::tenant, scope, bytes)
                                     .or(() -> victim(ofTenant, Scope::account, scope, bytes))
-                                    .orElseThrow(() -> full(name, bytes, "this server", bytesMax)));
+                                    .orElseThrow(() ->
+                                            full(
+                                                    name,
+                                                    bytes,
+                                                    "this server",
+                                                    bytes(all().stream()),
+                                                    bytesMax)));
         }
     }
 
@@ -175,13 +182,19 @@ final class Projections {
         return some.mapToLong(each -> each.bytes).sum();
     }
 
-    private static HedgerowException full(String name, long bytes, String whose, long max) {
+    private static HedgerowException full(
+            String name, long bytes, String whose, long held, long max) {
         return HedgerowException.of(
                 Failure.LIMIT_EXCEEDED,
                 ("The projection '%s' needs %,d KiB, more than is left of the %,d MiB for the projections"
                                 + " of %s. Drop others with gds.graph.drop (including on other branches), project less, or"
-                                + " raise HEDGEROW_HEAP.")
-                        .formatted(name, bytes >> 10, max >> 20, whose),
+                                + " %s.")
+                        .formatted(
+                                name,
+                                bytes >> 10,
+                                max >> 20,
+                                whose,
+                                HeapBudget.advice(held + bytes, max)),
                 Map.of("bytes", max));
     }
 

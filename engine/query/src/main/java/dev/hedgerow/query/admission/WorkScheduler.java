@@ -11,6 +11,7 @@ import dev.hedgerow.kernel.Environment;
 import dev.hedgerow.kernel.Failure;
 import dev.hedgerow.kernel.FairShare;
 import dev.hedgerow.kernel.GraphId;
+import dev.hedgerow.kernel.HeapBudget;
 import dev.hedgerow.kernel.HedgerowException;
 import dev.hedgerow.kernel.Reason;
 import dev.hedgerow.kernel.ResourceAccount;
@@ -243,13 +244,23 @@ public final class WorkScheduler {
         return most == 0 ? bytes / 2 : Math.min(most, bytes / 2);
     }
 
+    private String advice(long needed, long limit) {
+        return share() < bytes / 2 && limit <= share()
+                ? "raise the query memory of the cell's tier to %,d MiB or more"
+                        .formatted(Math.ceilDiv(share() + needed - limit, 1 << 20))
+                : HeapBudget.advice(needed, limit);
+    }
+
     private void take(String owner, long more) {
         pool.take(owner, more)
                 .ifPresent(refusal -> {
                     throw HedgerowException.of(
                             Failure.OVERLOADED,
-                            "Other queries, transactions, imports and projections hold the %,d MiB of working memory of %s: try again when they have finished, or cancel them"
-                                    .formatted(refusal.limit() >> 20, refusal.whose()),
+                            "Other queries, transactions, imports and projections hold the %,d MiB of working memory of %s: try again when they have finished, cancel them, or %s"
+                                    .formatted(
+                                            refusal.limit() >> 20,
+                                            refusal.whose(),
+                                            advice(refusal.limit() + more, refusal.limit())),
                             Reason.MEMORY_MAX.with(refusal.limit()));
                 });
     }
@@ -382,15 +393,20 @@ public final class WorkScheduler {
         }
 
         @Override
+        public String advice(long wanted, long limit) {
+            return WorkScheduler.this.advice(wanted, limit);
+        }
+
+        @Override
         public void reserve(long bytes) {
             if (bytes > share() - needed) {
-                throw ResourceAccount.exceeded(share());
+                throw exceeded(needed + bytes, share());
             }
             long missing = needed + bytes - STEP_BYTES - taken;
             if (missing > 0) {
                 long more = Math.ceilDiv(missing, STEP_BYTES) * STEP_BYTES;
                 if (job.taken.get() + more > share()) {
-                    throw ResourceAccount.exceeded(share());
+                    throw exceeded(job.taken.get() + more, share());
                 }
                 take(owner, more);
                 job.taken.addAndGet(more);

@@ -202,9 +202,11 @@ public final class LoadResource {
                         open,
                         load,
                         (policy, request) -> open.load(policy, request).orThrow());
-        engine.queries()
-                .warmAfterLoad(open, load.branch(), committed, load.progress()::buildsColumns);
-        return RowViews.written(open, load.branch(), committed);
+        Optional<String> warning =
+                engine.queries()
+                        .warmAfterLoad(
+                                open, load.branch(), committed, load.progress()::buildsColumns);
+        return RowViews.written(open, load.branch(), committed).withWarning(warning);
     }
 
     /**

@@ -71,6 +71,7 @@ public final class RowViews {
                         Optional.of(changes),
                         Optional.empty(),
                         Optional.empty(),
+                        Optional.empty(),
                         Optional.empty())
                 .with(texts(preview.schema()));
     }

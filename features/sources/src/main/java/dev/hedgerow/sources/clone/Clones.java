@@ -236,8 +236,11 @@ public final class Clones implements Feature {
                                         return puller.stage(built, settings, downloads.bytes());
                                     }
                                 });
-        fresh.forEach(Pull::warm);
-        return core.store().transact(tx -> Clone.ANSWERS.find(tx, made.id().value())).orElseThrow();
+        Optional<String> warning = fresh.isEmpty() ? Optional.empty() : fresh.getLast().warm();
+        return core.store()
+                .transact(tx -> Clone.ANSWERS.find(tx, made.id().value()))
+                .orElseThrow()
+                .withWarning(warning);
     }
 
     private Reply pull(Call call, SourceEndpoints.PullRequest request) {

@@ -112,16 +112,19 @@ final class Pull {
                 tookSnapshot,
                 GraphViews.counts(counts),
                 bytes,
-                notes);
+                notes,
+                Optional.empty());
     }
 
     /**
      * Builds the columns after many rows, as a load does, because the first query would miss its
      * deadline. The graph must be listed.
+     *
+     * @return a warning if it is too large to query
      */
-    void warm() {
+    Optional<String> warm() {
         Graph listed = core.graphs().open(graph.id());
-        core.queries()
+        return core.queries()
                 .warmAfterLoad(
                         listed,
                         Branch.MAIN,

@@ -265,8 +265,7 @@ final class Puller {
                         return delayedErasure(tx, graph);
                     })
                     .ifPresent(reason -> notes.add("The clone is not clean: " + reason + "."));
-            pull.warm();
-            return pull.report(downloads.bytes(), notes);
+            return pull.report(downloads.bytes(), notes).withWarning(pull.warm());
         } catch (HedgerowException e) {
             if (e.failure() != Failure.COMMIT_NOT_FOUND) {
                 throw e;
@@ -391,7 +390,7 @@ final class Puller {
                                             origin);
                         });
             }
-            built.warm();
+
             return new Source.Pulled(
                     pulled.graph(),
                     built.checkpoint().commit().toString(),
@@ -400,7 +399,8 @@ final class Puller {
                     pulled.counts(),
                     pulled.bytes() + downloads.bytes(),
                     List.of(
-                            "The origin has erased data, so this clone has a new id, and its earlier history is being erased."));
+                            "The origin has erased data, so this clone has a new id, and its earlier history is being erased."),
+                    built.warm().map(List::of));
         }
     }
 

@@ -1,6 +1,7 @@
 package dev.hedgerow.files.parquet;
 
 import dev.hedgerow.kernel.Failure;
+import dev.hedgerow.kernel.HeapBudget;
 import dev.hedgerow.kernel.HedgerowException;
 import dev.hedgerow.kernel.ResourceAccount;
 import java.io.IOException;
@@ -211,10 +212,13 @@ final class ColumnPages implements PageReader {
             throw HedgerowException.causedBy(
                     e,
                     e.failure(),
-                    "a page of column '%s' needs %,d MiB, more memory than is left. Write the file with smaller row groups, such as to_parquet(…, row_group_size=50) for long strings, or give the server more memory, such as HEDGEROW_HEAP=4g"
+                    "a page of column '%s' needs %,d MiB, more memory than is left. Write the file with smaller row groups, such as to_parquet(…, row_group_size=50) for long strings, or %s"
                             .formatted(
                                     String.join(".", column.getPath()),
-                                    Math.ceilDiv(pageBytes + bytes, 1 << 20)));
+                                    Math.ceilDiv(pageBytes + bytes, 1 << 20),
+                                    HeapBudget.advice(
+                                            Math.max(pageBytes + bytes, HeapBudget.buffer(2)),
+                                            HeapBudget.buffer(2))));
         }
         pageBytes += bytes;
     }

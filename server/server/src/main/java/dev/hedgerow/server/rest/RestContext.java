@@ -69,7 +69,7 @@ public final class RestContext {
     }
 
     private static Quota quota(String kind, Quotas.Quota limits, long bodyMemory) {
-        return new Quota(kind, limits.requests(), bodyMemory * limits.bodyMemory() / 100);
+        return Quota.ofHeap(kind, limits.requests(), bodyMemory * limits.bodyMemory() / 100);
     }
 
     /**

@@ -40,7 +40,7 @@ public final class ConfigurationPage {
                         | variable | default | description |
                         |---|---|---|
                         | `JAVA_HOME` | detected | The Java 25 installation. |
-                        | `HEDGEROW_HEAP` | `1g` | The Java heap of the server, such as `4g`, at least `64m`. The store (`store-memory`) and the JVM (about 90 MiB) need additional memory. Also applies to `import` and `load`, which use at least `256m`. |
+                        | `HEDGEROW_HEAP` | [a quarter of the memory](server.md#memory) | The Java heap of the server, such as `4g`, at least `64m`. The store (`store-memory`) and the JVM (about 90 MiB) need additional memory. Also applies to `import` and `load`, which use at least `256m`, and by default at most `1g`. |
                         | `HEDGEROW_JAVA_OPTS` | | Additional JVM options. |
 
                         Commands read these variables:

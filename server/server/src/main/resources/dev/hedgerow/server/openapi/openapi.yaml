@@ -4596,6 +4596,7 @@ components:
         counts: {type: object, additionalProperties: {$ref: "#/components/schemas/Counts"}}
         bytes: {type: integer, description: "The size of all downloads"}
         notes: {type: array, items: {type: string}, description: "What the caller should know, such as the branches that delay an erasure"}
+        warnings: {type: array, items: {type: string}, description: "That the clone is too large to query, and what to do"}
     PushBranch:
       description: "A request to push."
       type: object
@@ -5839,3 +5840,4 @@ components:
         read: {type: integer, description: "For a load, the number of rows read, also rows without a change"}
         schema: {type: array, items: {type: string}, description: "For a merge, a revert and its dry run, what changes in the schema, including indexes and constraints"}
         queries: {type: array, items: {type: string}, description: "For a revert to an earlier state and its dry run, what changes in the checks and stored queries"}
+        warnings: {type: array, items: {type: string}, description: "For a load or an import, that the branch is now too large to query, and what to do"}

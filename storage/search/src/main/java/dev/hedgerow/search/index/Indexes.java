@@ -6,6 +6,7 @@ import dev.hedgerow.kernel.Deadline;
 import dev.hedgerow.kernel.DiskBudget;
 import dev.hedgerow.kernel.DiskClaim;
 import dev.hedgerow.kernel.Failure;
+import dev.hedgerow.kernel.HeapBudget;
 import dev.hedgerow.kernel.HedgerowException;
 import dev.hedgerow.kernel.ResourceAccount;
 import dev.hedgerow.search.Documents;
@@ -78,7 +79,7 @@ public final class Indexes {
         private long counted;
 
         private volatile boolean isLoaded;
-        private volatile boolean isTooLarge;
+        private volatile long excessiveBytes;
         private volatile Deadline backoff = clock.deadline(Duration.ZERO);
         private volatile Deadline touch = backoff;
 
@@ -146,7 +147,7 @@ public final class Indexes {
             account.checkpoint();
             Entry entry = entry(key);
             IndexVersion version = prepare(entry, documents, account, until);
-            if (entry.isTooLarge) {
+            if (entry.excessiveBytes > 0) {
                 // a job has closed it; without files, the next attempt would get no further
                 throw tooLarge(entry);
             }
@@ -363,7 +364,7 @@ public final class Indexes {
     private void count(Entry entry) {
         long own = entry.index.bytes();
         if (own > settings.bytes()) {
-            entry.isTooLarge = true;
+            entry.excessiveBytes = own;
             close(entry.index.key()::equals);
             throw tooLarge(entry);
         }
@@ -388,13 +389,14 @@ public final class Indexes {
     private HedgerowException tooLarge(Entry entry) {
         return HedgerowException.of(
                 Failure.LIMIT_EXCEEDED,
-                "The search index on %s needs more than %,d MiB of memory. %s the setting 'graph-cache-memory'."
+                "The search index on %s needs more than %,d MiB of memory. %s the setting 'graph-cache-memory', or %s."
                         .formatted(
                                 entry.index.key().definition().title(),
                                 settings.bytes() >> 20,
                                 entry.index.key().definition().isDeclared()
                                         ? "Raise"
-                                        : "Declare it in the schema, or raise"));
+                                        : "Declare it in the schema, raise",
+                                HeapBudget.advice(entry.excessiveBytes, settings.bytes())));
     }
 
     @SuppressWarnings("NonAtomicVolatileUpdate")

@@ -50,6 +50,8 @@ final class WorkerProcess implements AutoCloseable {
         builder.environment().putAll(environment);
         // the servers of a test exit before C2 has paid for its CPU time
         builder.environment().putIfAbsent("HEDGEROW_JAVA_OPTS", "-XX:TieredStopAtLevel=1");
+        // each of many servers would take a quarter of the machine
+        builder.environment().putIfAbsent("HEDGEROW_HEAP", "1g");
         this.timeout = tags.equals(Tier.ALL.tags()) ? LONG_CLASS_TIMEOUT : CLASS_TIMEOUT;
         this.process = builder.redirectErrorStream(true).start();
         this.output = process.inputReader(StandardCharsets.UTF_8);
