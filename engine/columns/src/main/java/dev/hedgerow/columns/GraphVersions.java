@@ -3,8 +3,11 @@ package dev.hedgerow.columns;
 import com.google.errorprone.annotations.concurrent.GuardedBy;
 import dev.hedgerow.columns.VersionReader.Disk;
 import dev.hedgerow.columns.VersionTarget.Base;
+import dev.hedgerow.columns.open.OpenIndex;
+import dev.hedgerow.columns.open.OpenTables;
 import dev.hedgerow.graph.Branch;
 import dev.hedgerow.graph.Commit;
+import dev.hedgerow.graph.EntityIndex;
 import dev.hedgerow.graph.Graph;
 import dev.hedgerow.graph.GraphView;
 import dev.hedgerow.graph.MergeOutcome;
@@ -23,6 +26,7 @@ import dev.hedgerow.kernel.ResourceAccount;
 import dev.hedgerow.search.SearchIndexes;
 import java.lang.System.Logger.Level;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -50,6 +54,11 @@ import java.util.function.Predicate;
 public final class GraphVersions {
     private static final System.Logger LOG = System.getLogger(GraphVersions.class.getName());
     private static final int MERGED_SHARE = 4;
+
+    /** A load scans at most so many rows for each node of its graph to get an {@link #index}. */
+    private static final int INDEXED_ROWS_PER_NODE = 4;
+
+    private static final Duration INDEX_WAIT_MAX = Duration.ofMinutes(10);
 
     private final BuildMemory buildMemory;
     private final Clock clock;
@@ -168,6 +177,43 @@ public final class GraphVersions {
     public void requireReadable(Graph graph, ViewAddress at) {
         try (GraphView view = graph.view(at)) {
             reader.requireReadable(graph, view);
+        }
+    }
+
+    /** See {@link EntityIndex.Source#open}. The version is held until the index is closed. */
+    public Optional<EntityIndex> index(Graph graph, String branch, CommitTimestamp commit) {
+        var head = new ViewAddress.Head(branch);
+        ResourceAccount account = ResourceAccount.current();
+        Deadline deadline = clock.deadline(INDEX_WAIT_MAX);
+        try {
+            if (!isWorthIndex(graph, head)) {
+                return Optional.empty();
+            }
+            // A version that was requested by its commit would stay cached after the head has
+            // moved.
+            GraphVersion version = get(graph, head, deadline, account);
+            if (!version.commit().equals(commit)) {
+                version = get(graph, new ViewAddress.AtCommit(commit), deadline, account);
+            }
+            return Optional.of(
+                    new OpenIndex(
+                            (OpenTables) version.tables(), hold(graph.id(), version, Holder.NODE)));
+        } catch (HedgerowException e) {
+            // If the load was cancelled, its scan fails too.
+            LOG.log(Level.DEBUG, "A load gets no index", e);
+            return Optional.empty();
+        }
+    }
+
+    private boolean isWorthIndex(Graph graph, ViewAddress at) {
+        try (GraphView view = epochs.view(graph, at)) {
+            var target = VersionTarget.of(graph, at, view);
+            long max = reader.costMax(view);
+            return view.count()
+                            <= INDEXED_ROWS_PER_NODE * view.count(view.schema().nodes().getFirst())
+                    || cached(target).isPresent()
+                    || nearest(target, max, true).isPresent()
+                    || reader.hasFileNear(graph, view, max);
         }
     }
 

@@ -303,6 +303,13 @@ final class VersionReader {
                 : Objects.requireNonNull(files).folder().create(graph.id());
     }
 
+    /** Whether {@link #fromNearestFile} would find a file. */
+    boolean hasFileNear(Graph graph, GraphView view, long costMax) {
+        return files != null
+                && files.folder().list(graph).stream()
+                        .anyMatch(each -> view.distanceFrom(each.lineage(), costMax).isPresent());
+    }
+
     /**
      * The version in a file that is nearest to a view. It is read into memory if there is enough.
      *

@@ -82,6 +82,7 @@ public final class Graphs {
     private volatile BiConsumer<GraphId, String> writes = (_, _) -> {};
     private volatile Consumer<GraphId> uses = _ -> {};
     private volatile Branch.Backfills backfills = (_, _, _) -> {};
+    private volatile EntityIndex.Source indexes = EntityIndex.Source.NONE;
 
     /** A catalog that sorts large loads in the system's temporary folder. */
     public Graphs(Store store, Environment environment) {
@@ -308,7 +309,8 @@ public final class Graphs {
                     usage.committed(id, counts);
                     writes.accept(id, on);
                 },
-                backfills);
+                backfills,
+                (graph, branch, commit) -> indexes.open(graph, branch, commit));
     }
 
     /**
@@ -337,6 +339,11 @@ public final class Graphs {
 
     public void onIncompleteIndex(Branch.Backfills listener) {
         backfills = listener;
+    }
+
+    /** Lets loads and imports find the entities of open graphs without a scan. */
+    public void useIndexes(EntityIndex.Source source) {
+        indexes = source;
     }
 
     /** Returns the graph that had this name and has recently moved to another cell. */

@@ -5,6 +5,7 @@ import dev.hedgerow.graph.conversion.SchemaHistory;
 import dev.hedgerow.graph.load.LoadedRow;
 import dev.hedgerow.graph.load.LoadedType;
 import dev.hedgerow.graph.load.PeekingCursor;
+import dev.hedgerow.graph.load.SelectedRows;
 import dev.hedgerow.graph.storage.BranchOverlay;
 import dev.hedgerow.graph.storage.BranchSnapshot;
 import dev.hedgerow.graph.storage.GraphKeys;
@@ -361,11 +362,32 @@ public final class Baseline {
                 .iterator();
     }
 
-    /** The full outer join of a type's imported rows with those of the branch, in key order. */
-    public void join(EntityType type, Pairs pairs) {
-        Iterator<Imported> all = scan(type);
-        Iterator<Imported> branch =
-                scan(mappings.state, type, (key, row) -> new Imported(key, row, false, ""));
+    /**
+     * The full outer join of a type's imported rows with those of the branch, in key order.
+     *
+     * @param names the labels or relationship types of an open graph that matter. Other rows can be
+     *     left out unless they were imported
+     */
+    public void join(EntityType type, Set<String> names, Pairs pairs) {
+        try (var selected = new SelectedRows(mappings.context, mappings.state, type)) {
+            if (rows.schema().isOpen() && selected.addAll(mappings.context, names)) {
+                scan(type).forEachRemaining(row -> selected.add(row.key()));
+                join(
+                        scan(type),
+                        selected.read()
+                                .map(row -> new Imported(row.key(), row.value(), false, ""))
+                                .iterator(),
+                        pairs);
+            } else {
+                join(
+                        scan(type),
+                        scan(mappings.state, type, (key, row) -> new Imported(key, row, false, "")),
+                        pairs);
+            }
+        }
+    }
+
+    private static void join(Iterator<Imported> all, Iterator<Imported> branch, Pairs pairs) {
         Imported imported = next(all);
         Imported stored = next(branch);
         while (imported != null || stored != null) {
@@ -434,6 +456,7 @@ public final class Baseline {
             for (EdgeType type : exists ? rows.schema().edges() : List.<EdgeType>of()) {
                 join(
                         type,
+                        Set.of(),
                         (key, imported, stored) -> {
                             if (stored == null
                                     && !Objects.requireNonNull(imported).decisions().isAbsent()

@@ -113,6 +113,7 @@ public final class Datasets implements AutoCloseable {
                 baseline(dataset)
                         .join(
                                 type.type(),
+                                names,
                                 (key, known, stored) -> {
                                     Baseline.Imported imported =
                                             known == null || known.decisions().isAbsent()

@@ -20,6 +20,7 @@ import java.util.Comparator;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Objects;
+import java.util.Set;
 import java.util.UUID;
 import java.util.function.BiConsumer;
 import java.util.function.BiFunction;
@@ -62,14 +63,19 @@ final class EntityMatcher implements AutoCloseable {
     }
 
     /**
-     * Reads all entities of a type, as the stored side of a {@link KeyJoin}.
+     * Reads the entities of a type, as the stored side of a {@link KeyJoin}.
      *
+     * @param names the labels or relationship types that can have keys
      * @param keys gives those of an entity. Each begins with whether it identifies at most one
      */
     Iterator<KeyedBytes> read(
-            Baseline baseline, TypeRowCodec type, BiFunction<byte[], OpenRow, List<Tuple>> keys) {
+            Baseline baseline,
+            TypeRowCodec type,
+            Set<String> names,
+            BiFunction<byte[], OpenRow, List<Tuple>> keys) {
         baseline.join(
                 type.type(),
+                names,
                 (key, imported, stored) -> {
                     List<Tuple> known =
                             imported == null

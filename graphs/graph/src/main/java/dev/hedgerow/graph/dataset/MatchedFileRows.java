@@ -428,6 +428,7 @@ final class MatchedFileRows implements FileRows {
                     stored.read(
                             baseline,
                             nodes,
+                            nodeKeys.keySet(),
                             (_, node) -> keysOfNode(node.labels(), node.properties()));
             byHandle.join(
                     tables.isPresent() ? all : matches(all, stored),
@@ -446,7 +447,7 @@ final class MatchedFileRows implements FileRows {
                 var stored = new EntityMatcher(datasets.context.loads(), move)) {
             found.pair((row, nodeIds, _) -> addRelationship(row, nodeIds, paired));
             paired.join(
-                    stored.read(baseline, relationships, this::keysOfRelationship),
+                    stored.read(baseline, relationships, matchedTypes(), this::keysOfRelationship),
                     (key, entities, rows) ->
                             matchRelationships(
                                     Tuple.decode(key),
@@ -458,6 +459,20 @@ final class MatchedFileRows implements FileRows {
         if (!violations.isEmpty()) {
             var _ = violations.rejected().orThrow();
         }
+    }
+
+    /**
+     * The types of the relationships that can match a row of the files, or replace an imported one.
+     */
+    private Set<String> matchedTypes() {
+        var types = new HashSet<>(typeKeys.keySet());
+        if (tables.isEmpty()) {
+            shapes.forEach(shape -> types.add(shape.name()));
+            baseline.scan(relationships.type())
+                    .forEachRemaining(row ->
+                            types.add(((Ref.EdgeRef) LoadedRow.ref(row.key())).key().string(0)));
+        }
+        return types;
     }
 
     /** Lets the imported relationships follow the nodes that have other ids now. */

@@ -44,6 +44,7 @@ public final class JoinedRows implements AutoCloseable {
     static final byte[] SYNC = SourceLocations.encode("sync");
 
     final TableLoad tables;
+    final GraphContext context;
     final BranchOverlay branch;
     final LoadRequest.Mode mode;
     final TypeRowCodec nodes;
@@ -83,6 +84,7 @@ public final class JoinedRows implements AutoCloseable {
             SourceLocations locations,
             Violations violations) {
         this.tables = tables;
+        this.context = context;
 
         this.branch = branch;
         this.mode = mode;
@@ -93,6 +95,10 @@ public final class JoinedRows implements AutoCloseable {
         relationships = rowMapper.of(rowMapper.schema().edges().getFirst());
         created = new NewEntities(context, rowMapper, branch);
         rows = newSorter();
+    }
+
+    boolean isSynced(TableLoad.Label label) {
+        return mode == LoadRequest.Mode.SYNC && label.hasRows();
     }
 
     ExternalSorter newSorter() {

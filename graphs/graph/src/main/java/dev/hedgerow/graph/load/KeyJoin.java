@@ -7,6 +7,7 @@ import java.util.Arrays;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Objects;
+import java.util.function.BiConsumer;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
@@ -21,7 +22,7 @@ import org.jspecify.annotations.Nullable;
  * the ends, and a second join finds the relationships.
  */
 public final class KeyJoin implements AutoCloseable {
-    private final ExternalSorter sorter;
+    private ExternalSorter sorter;
     private @Nullable List<KeyedBytes> kept;
 
     /** Receives the keys in ascending order. */
@@ -50,6 +51,33 @@ public final class KeyJoin implements AutoCloseable {
     void keep() {
         kept = new ArrayList<>();
         sorter.sorted().forEachRemaining(kept::add);
+    }
+
+    /**
+     * Passes the sort keys and key values of the mentions before they are joined, without
+     * consecutive repetitions.
+     *
+     * @param next takes the mentions, because a sorter can be read only once; it is closed with the
+     *     join
+     */
+    void eachDistinct(ExternalSorter next, BiConsumer<byte[], KeyValue> out) {
+        try (ExternalSorter read = sorter) {
+            sorter = next;
+            byte[] lastKey = {};
+            KeyValue last = null;
+            for (var all = kept == null ? read.sorted() : kept.iterator(); all.hasNext(); ) {
+                KeyedBytes each = all.next();
+                KeyValue value = new Mention(each.value()).key();
+                if (!value.equals(last) || !Arrays.equals(each.key(), lastKey)) {
+                    out.accept(each.key(), value);
+                }
+                last = value;
+                lastKey = each.key();
+                if (kept == null) {
+                    next.add(each.key(), each.value());
+                }
+            }
+        }
     }
 
     /**

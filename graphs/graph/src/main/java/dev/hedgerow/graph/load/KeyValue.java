@@ -75,6 +75,29 @@ record KeyValue(String canonical, @Nullable String text, boolean isUntyped) {
                         .toList();
     }
 
+    /**
+     * The values that it finds, apart from equal numbers of another type. Empty if one cannot be
+     * restored from its canonical form, like a list.
+     */
+    List<Object> values() {
+        if (text != null && (!isUntyped || canonical.equals(exact()))) {
+            return List.of(text);
+        }
+        // A date has the form Date(2020-01-01).
+        int open = canonical.endsWith(")") ? canonical.indexOf('(') : -1;
+        Object shown =
+                TextValues.guessed(
+                        open < 0
+                                ? canonical
+                                : canonical.substring(open + 1, canonical.length() - 1));
+        if (shown instanceof List
+                || shown instanceof Map
+                || !OpenValues.canonical(shown).equals(canonical)) {
+            return List.of();
+        }
+        return text == null ? List.of(shown) : List.of(text, shown);
+    }
+
     /** For messages, in which rows with the same problem differ only between single quotes. */
     @Override
     public String toString() {

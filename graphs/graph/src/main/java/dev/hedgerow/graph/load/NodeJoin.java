@@ -3,14 +3,10 @@ package dev.hedgerow.graph.load;
 import dev.hedgerow.disk.KeyedBytes;
 import dev.hedgerow.graph.LoadRequest;
 import dev.hedgerow.graph.load.TableLoad.Label;
-import dev.hedgerow.graph.storage.Ref;
 import dev.hedgerow.graph.storage.SortedLookup;
-import dev.hedgerow.kernel.ResourceAccount;
-import dev.hedgerow.schema.Constraint;
 import dev.hedgerow.schema.OpenRow;
 import dev.hedgerow.schema.OpenValues;
 import dev.hedgerow.store.ExternalSorter;
-import dev.hedgerow.store.Reader.Entry;
 import dev.hedgerow.store.Tuple;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
@@ -28,8 +24,8 @@ import org.jspecify.annotations.Nullable;
  * <p>The store has nodes by id, so this is a {@link KeyJoin} on label and key:
  *
  * <ol>
- *   <li>{@link #findStored} sorts the stored nodes of the load's labels by key. It probes a unique
- *       index if the load has few keys, and scans otherwise.
+ *   <li>{@link #findStored} sorts the stored nodes of the load's labels by key. {@link StoredNodes}
+ *       reads them.
  *   <li>{@link #match} gets them with the mentions of each key. A row without a match is inserted
  *       at once. Each end goes to {@link RelationshipJoin} with its node's id.
  *   <li>{@link #applyEdits} changes each stored node once. Two tables can find one node by two of
@@ -99,61 +95,19 @@ final class NodeJoin {
         }
     }
 
-    private boolean isSynced(Label label) {
-        return out.mode == LoadRequest.Mode.SYNC && label.hasRows();
-    }
-
-    /** Only a uniqueness constraint has an index in the store. */
     private void findStored() {
-        var scanned = new HashMap<String, Label>();
-        for (Label label : labels) {
-            Optional<Constraint.Unique> index =
-                    out.nodes.uniques().stream()
-                            .filter(unique ->
-                                    unique.columns()
-                                            .rule()
-                                            .filter(rule ->
-                                                    rule.label().equals(label.name())
-                                                            && rule.properties()
-                                                                    .equals(
-                                                                            label.key().stream()
-                                                                                    .toList()))
-                                            .isPresent())
-                            .findFirst();
-            if (index.isPresent() && out.tables.hasAllProbes() && !isSynced(label)) {
-                probe(label, index.get());
-            } else if (label.key().isPresent()) {
-                scanned.put(label.name(), label);
-            }
-        }
-        if (!scanned.isEmpty()) {
-            for (Entry entry : out.branch.scan(space -> space.rows(out.nodes.type()))) {
-                ResourceAccount.current().checkpoint();
-                OpenRow node = OpenRow.of(out.nodes.decode(entry.value()));
-                for (String name : node.labels()) {
-                    Optional.ofNullable(scanned.get(name))
-                            .ifPresent(label -> addStored(label, node));
-                }
-            }
-        }
-    }
-
-    private void probe(Label label, Constraint.Unique index) {
-        int type = out.nodes.type().number();
-        label.probes().stream()
-                .flatMap(key -> key.spellings().stream())
-                .distinct()
-                .flatMap(value ->
-                        out
-                                .branch
-                                .get(space -> space.unique(type, Tuple.of(index.number(), value)))
-                                .stream())
-                .flatMap(holder ->
-                        out
-                                .branch
-                                .get(space -> space.node(new Ref.NodeRef(type, holder.tuple())))
-                                .stream())
-                .forEach(entry -> addStored(label, OpenRow.of(out.nodes.decode(entry.value()))));
+        var keyed = new HashMap<String, Label>();
+        labels.stream()
+                .filter(label -> label.key().isPresent())
+                .forEach(label -> keyed.put(label.name(), label));
+        new StoredNodes(out)
+                .read(row -> {
+                    OpenRow node = OpenRow.of(out.nodes.decode(row));
+                    for (String name : node.labels()) {
+                        Optional.ofNullable(keyed.get(name))
+                                .ifPresent(label -> addStored(label, node));
+                    }
+                });
     }
 
     private void addStored(Label label, OpenRow node) {
@@ -168,7 +122,7 @@ final class NodeJoin {
 
     private void match(byte[] key, Iterable<byte[]> nodes, Iterable<Mention> mentions) {
         Label label = labels.get(ByteBuffer.wrap(key).getShort());
-        if (!isSynced(label) && !mentions.iterator().hasNext()) {
+        if (!out.isSynced(label) && !mentions.iterator().hasNext()) {
             return;
         }
         var candidates = new ArrayList<Candidate>();
@@ -197,7 +151,7 @@ final class NodeJoin {
     }
 
     private void removeLabelIfSynced(Label label, UUID id) {
-        if (isSynced(label)) {
+        if (out.isSynced(label)) {
             new Edit(label.name(), null).addTo(edits, id);
         }
     }
@@ -270,7 +224,7 @@ final class NodeJoin {
                 find(
                         label,
                         end,
-                        isSynced(label)
+                        out.isSynced(label)
                                 ? candidates.stream().filter(each -> each.row != null).toList()
                                 : candidates);
         if (found.size() == 1) {

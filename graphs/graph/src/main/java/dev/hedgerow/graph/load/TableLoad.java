@@ -46,9 +46,6 @@ final class TableLoad implements AutoCloseable {
     /** Of labels, of relationship types, and of sets of columns. */
     private static final int NAMES_MAX = 10_000;
 
-    /** With more keys, a scan finds the nodes. */
-    private static final int PROBES_MAX = 10_000;
-
     private static final String DEFAULT_KEY = "id";
 
     private final LoadRequest.Tables tables;
@@ -72,14 +69,8 @@ final class TableLoad implements AutoCloseable {
      * A label of the load.
      *
      * @param key empty if its nodes can only be added
-     * @param probes the keys that the load names, while they are few
      */
-    record Label(
-            int number,
-            String name,
-            Optional<String> key,
-            boolean hasRows,
-            List<KeyValue> probes) {}
+    record Label(int number, String name, Optional<String> key, boolean hasRows) {}
 
     /**
      * @param violations receives the problems of rows while they are read
@@ -246,9 +237,7 @@ final class TableLoad implements AutoCloseable {
 
     private void add(Label label, KeyValue key, Mention mention) {
         mentions.add(joinKey(label.number(), key), mention);
-        if (++keys <= PROBES_MAX) {
-            label.probes().add(key);
-        }
+        keys++;
     }
 
     private int shapeNumber(RowBatch batch) {
@@ -296,14 +285,8 @@ final class TableLoad implements AutoCloseable {
                                             labels.size(),
                                             name,
                                             key(name, Optional.of(columns)),
-                                            true,
-                                            new ArrayList<>())
-                                    : new Label(
-                                            known.number(),
-                                            name,
-                                            known.key(),
-                                            true,
-                                            known.probes()));
+                                            true)
+                                    : new Label(known.number(), name, known.key(), true));
         }
         for (String end : ends) {
             if (labels.computeIfAbsent(
@@ -313,8 +296,7 @@ final class TableLoad implements AutoCloseable {
                                             labels.size(),
                                             name,
                                             key(name, Optional.empty()),
-                                            false,
-                                            new ArrayList<>()))
+                                            false))
                     .key()
                     .isEmpty()) {
                 throw withoutKey(
@@ -445,8 +427,9 @@ final class TableLoad implements AutoCloseable {
         return keys - relationships;
     }
 
-    boolean hasAllProbes() {
-        return keys <= PROBES_MAX;
+    /** The number of nodes and of ends of relationships that were read. */
+    long keys() {
+        return keys;
     }
 
     List<TableShape> shapes() {

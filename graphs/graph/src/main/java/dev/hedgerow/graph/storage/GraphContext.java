@@ -3,6 +3,7 @@ package dev.hedgerow.graph.storage;
 import dev.hedgerow.graph.Branch;
 import dev.hedgerow.graph.CommitPolicy;
 import dev.hedgerow.graph.Counts;
+import dev.hedgerow.graph.EntityIndex;
 import dev.hedgerow.graph.IdempotencyKey;
 import dev.hedgerow.graph.ImportRequest;
 import dev.hedgerow.graph.LoadRequest;
@@ -35,6 +36,7 @@ import java.util.stream.IntStream;
  * @param policy of the commits that are made with this context
  * @param writes is told the branch and the changed rows after each write
  * @param backfills is told a branch in the transaction that leaves one of its indexes incomplete
+ * @param indexes spare loads and imports a scan of an open graph
  */
 public record GraphContext(
         GraphId id,
@@ -46,7 +48,8 @@ public record GraphContext(
         LoadRequest.Limits loads,
         CommitPolicy policy,
         BiConsumer<String, Counts> writes,
-        Branch.Backfills backfills)
+        Branch.Backfills backfills,
+        EntityIndex.Source indexes)
         implements BranchOverlay.Lineages {
     /** Reports a write that has ended, and returns its outcome. */
     public <T> T written(String branch, T outcome) {
@@ -72,7 +75,8 @@ public record GraphContext(
                 loads,
                 other,
                 writes,
-                backfills);
+                backfills,
+                indexes);
     }
 
     /** The same without listeners, which could not open an unlisted graph. */
@@ -87,7 +91,8 @@ public record GraphContext(
                 loads,
                 policy,
                 (_, _) -> {},
-                (_, _, _) -> {});
+                (_, _, _) -> {},
+                EntityIndex.Source.NONE);
     }
 
     public TransactionOptions options(Optional<IdempotencyKey> key) {
