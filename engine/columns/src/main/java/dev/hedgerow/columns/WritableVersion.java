@@ -61,7 +61,7 @@ public final class WritableVersion {
 
     /** Ends the statement. */
     public Changes finish() {
-        return finish(Integer.MAX_VALUE, _ -> false);
+        return finish(Integer.MAX_VALUE, _ -> false, () -> {});
     }
 
     /**
@@ -69,12 +69,14 @@ public final class WritableVersion {
      * rows.
      *
      * @param takes whether it will commit the update. The result then has no rows.
+     * @param beforeRows otherwise, runs before an object is allocated for each row
      */
-    public Changes finish(int rowsMin, Predicate<ColumnUpdate> takes) {
+    public Changes finish(int rowsMin, Predicate<ColumnUpdate> takes, Runnable beforeRows) {
         var version = base.with(data.finish());
         if (data.update(rowsMin).filter(takes).isPresent()) {
             return new Changes(version, List.of(), this::reads, List.of());
         }
+        beforeRows.run();
         return new Changes(version, data.changes(), this::reads, data.touched());
     }
 

@@ -192,7 +192,7 @@ final class Update {
         var writable = new WritableVersion(version, executor.environment());
         PreparedQuery.Summary summary =
                 executor.execute(admitted, query, version, writable.data(), rows);
-        WritableVersion.Changes changes = workspace.finish(writable);
+        WritableVersion.Changes changes = workspace.finish(writable, summary.writes());
         rows.settle();
         var answer =
                 QueryAnswer.of(changes.version(), call, query, rows, (clock.nanos() - begun) / 1e6);

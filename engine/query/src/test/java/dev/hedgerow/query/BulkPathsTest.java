@@ -3,6 +3,8 @@ package dev.hedgerow.query;
 import static dev.hedgerow.graph.CommitPolicy.TRUSTED;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.hedgerow.cypher.Cancellation;
+import dev.hedgerow.cypher.Dbms;
 import dev.hedgerow.files.JsonLines;
 import dev.hedgerow.files.RowSource;
 import dev.hedgerow.files.Times;
@@ -15,12 +17,15 @@ import dev.hedgerow.graph.Graphs.CreateGraph;
 import dev.hedgerow.graph.LoadRequest;
 import dev.hedgerow.graph.ViewAddress;
 import dev.hedgerow.graph.WriteOutcome;
+import dev.hedgerow.harness.AlsoReplicated;
 import dev.hedgerow.harness.Seeds;
 import dev.hedgerow.harness.SystemTier;
 import dev.hedgerow.kernel.CommitTimestamp;
 import dev.hedgerow.kernel.Environment;
+import dev.hedgerow.kernel.Failure;
 import dev.hedgerow.kernel.GraphId;
 import dev.hedgerow.kernel.HedgerowException;
+import dev.hedgerow.kernel.ResourceAccount;
 import dev.hedgerow.operations.Operations;
 import dev.hedgerow.schema.OpenRow;
 import dev.hedgerow.schema.Schema;
@@ -32,6 +37,7 @@ import dev.hedgerow.testsupport.TestStores;
 import java.io.ByteArrayInputStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.HexFormat;
@@ -42,6 +48,7 @@ import java.util.OptionalLong;
 import java.util.Random;
 import java.util.UUID;
 import java.util.function.Function;
+import java.util.function.IntConsumer;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import javax.crypto.Mac;
@@ -50,10 +57,12 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Does the same work on two branches, with the paths for many rows forced on and off. */
 @SystemTier
+@AlsoReplicated
 final class BulkPathsTest {
 
     private static final Pattern INCARNATION = Pattern.compile("#[0-9a-z]{8,13}\\b");
@@ -70,6 +79,7 @@ final class BulkPathsTest {
             node U { id: Any? @unique }
             node V { id: Any? @unique  a: Any? @unique }
             """;
+    private static final String INCREMENT = "MATCH (p:P) SET p.n = p.n + 1";
     private static final List<String> ASSIGNMENTS =
             List.of(
                     "p.n = p.n + 1",
@@ -109,6 +119,8 @@ final class BulkPathsTest {
     private final List<Side> sides = new ArrayList<>();
 
     @TempDir Path folder;
+    private Queries.Settings settings = QueryFixture.SETTINGS;
+    private int nodes = 12;
 
     /**
      * @param number of the branch in its keys
@@ -142,22 +154,19 @@ final class BulkPathsTest {
         store.close();
     }
 
-    private Side side(GraphId id, int bulkRows, long transactionBytes) {
+    private Side side(GraphId id, int bulkRows, long transactionBytes, Queries.Settings limits) {
         var graphs =
                 new Graphs(
                         store,
                         environment,
-                        new LoadRequest.Limits(folder, transactionBytes, 4_000, bulkRows));
+                        new LoadRequest.Limits(folder, transactionBytes, 4_000, bulkRows)
+                                .withProgressRows(100));
         return new Side(
                 "b" + sides.size(),
                 sides.size() + 1,
                 graphs.open(id),
                 new Queries(
-                        store,
-                        graphs,
-                        new Operations(store, environment),
-                        QueryFixture.SETTINGS,
-                        environment));
+                        store, graphs, new Operations(store, environment), limits, environment));
     }
 
     private void create(String schema, long transactionBytes) {
@@ -166,14 +175,17 @@ final class BulkPathsTest {
                         .create(new CreateGraph("default", "g", schema, "g.pg", "ann"))
                         .id();
         for (int bulkRows : List.of(Integer.MAX_VALUE, 1)) {
-            sides.add(side(id, bulkRows, transactionBytes));
+            sides.add(side(id, bulkRows, transactionBytes, settings));
         }
         // Through a third server, so that both sides have their rows in the same order.
-        var _ =
-                side(id, 1, transactionBytes)
-                        .run(
-                                "main",
-                                "UNWIND range(1, 12) AS i MERGE (p:P {id: i}) ON CREATE SET p.n = 0 CREATE (p)-[:R]->(p)");
+        Side third = side(id, 1, transactionBytes, QueryFixture.SETTINGS);
+        for (int first = 1; first <= nodes; first += 4_000) {
+            var _ =
+                    third.run(
+                            "main",
+                            "UNWIND range(%d, %d) AS i MERGE (p:P {id: i}) ON CREATE SET p.n = 0 CREATE (p)-[:R]->(p)"
+                                    .formatted(first, Math.min(nodes, first + 3_999)));
+        }
         sides.forEach(side -> side.graph().createBranch(CreateBranch.of(side.branch(), "ann")));
     }
 
@@ -212,7 +224,8 @@ final class BulkPathsTest {
         try {
             outcome = work.apply(side);
         } catch (HedgerowException e) {
-            outcome = e.failure() + " " + e.getMessage();
+            outcome =
+                    (e.failure() + " " + e.getMessage()).replace("g@" + side.branch(), "g@BRANCH");
         }
         return List.of(
                 outcome,
@@ -242,9 +255,9 @@ final class BulkPathsTest {
     }
 
     @ParameterizedTest
-    @ValueSource(booleans = {true, false})
-    void batchesStoreAndRejectWhatRowsDo(boolean isTyped) {
-        create(isTyped ? TYPED : OPEN, 15 << 20);
+    @CsvSource({"true, 15000000", "false, 15000000", "true, -1", "false, -1"})
+    void batchesStoreAndRejectWhatRowsDo(boolean isTyped, long transactionBytes) {
+        create(isTyped ? TYPED : OPEN, transactionBytes);
         var random = new Random(Seeds.next());
         var withoutLocks = new HashSet<String>();
         for (int step = 0; step < 120; step++) {
@@ -265,10 +278,133 @@ final class BulkPathsTest {
                                         }
                                     }),
                                     cypher));
+            assertThat(columns(sides.getLast())).as(cypher).isEqualTo(columns(sides.getFirst()));
         }
-
         assertThat(withoutLocks).containsExactly("b1");
         deleteBoth();
+    }
+
+    private static Object columns(Side side) {
+        return side.run(
+                        side.branch(),
+                        "MATCH (p:P)-[r]->() RETURN properties(p), labels(p), properties(r)")
+                .rows()
+                .toString();
+    }
+
+    private static Object sum(Side side) {
+        return side.run(side.branch(), "MATCH (p:P) RETURN sum(p.n)").rows().getFirst().getFirst();
+    }
+
+    /**
+     * Increments all nodes at read committed, and passes on the number of each checkpoint of the
+     * commit, from 0.
+     */
+    private static Object increment(Side side, IntConsumer atCheckpoint) {
+        var account =
+                new ResourceAccount() {
+                    private int checkpoints;
+
+                    @Override
+                    public void reserve(long bytes) {}
+
+                    @Override
+                    public void release(long bytes) {}
+
+                    @Override
+                    public void checkpoint() {
+                        atCheckpoint.accept(checkpoints++);
+                    }
+                };
+        var options =
+                new GraphTransaction.Options(
+                        GraphTransaction.Kind.AUTO_COMMIT,
+                        false,
+                        "",
+                        new Cancellation(),
+                        Dbms.NONE);
+        var request =
+                new QueryRequest(
+                        INCREMENT, Map.of(), Optional.empty(), QueryRequest.Limits.INTERACTIVE);
+        var author = new WriteAccess.Author(TRUSTED, "ann", "", Optional.empty());
+        try (var transaction =
+                side.queries().begin(side.graph(), new ViewAddress.Head(side.branch()), options)) {
+            return account.bind(() -> transaction.answer(request, _ -> author));
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void largeBatchFitsWhereRowsAreRefusedMemory(boolean isTyped) {
+        settings =
+                new Queries.Settings(16 << 20, Optional.empty(), 2 << 20, 2, Duration.ofMinutes(1));
+        nodes = 8_000;
+        create(isTyped ? TYPED : OPEN, 10_000);
+
+        QueryFixture.refused(Failure.LIMIT_EXCEEDED, () -> sides.getFirst().write(INCREMENT));
+        for (Side side : sides) {
+            QueryFixture.refused(
+                    Failure.LIMIT_EXCEEDED, () -> side.write("MATCH (p:P) SET p.k = 1"));
+            assertThat(stored(side, "ceinux")).isEmpty();
+        }
+        var _ = sides.getLast().write(INCREMENT);
+
+        assertThat(stored(sides.getLast(), "n")).hasSize(nodes);
+        assertThat(sum(sides.getLast())).isEqualTo((long) nodes);
+    }
+
+    @Test
+    void cancelledLargeBatchLeavesNeitherRowsNorLocks() {
+        nodes = 300;
+        create(OPEN, -1);
+        Side side = sides.getLast();
+        var cancelled = HedgerowException.of(Failure.DEADLINE_EXCEEDED, "cancelled");
+        Runnable cancel =
+                () -> {
+                    throw cancelled;
+                };
+
+        // One checkpoint while it encodes, and three while it writes.
+        for (int last : List.of(0, 1, 2, 3)) {
+            QueryFixture.refused(
+                    cancelled.failure(),
+                    () ->
+                            increment(
+                                    side,
+                                    at -> {
+                                        if (at == last) {
+                                            cancel.run();
+                                        }
+                                    }));
+        }
+        QueryFixture.refused(
+                cancelled.failure(),
+                () -> side.write(CommitPolicy.of(_ -> cancel.run()), INCREMENT));
+
+        assertThat(sum(side)).isEqualTo(0L);
+        compare("afterwards", each -> each.write(INCREMENT));
+    }
+
+    @Test
+    void largeBatchLosesNoUpdateOfAnotherServer() {
+        nodes = 300;
+        create(OPEN, -1);
+        Side side = sides.getLast();
+        Side other = sides.getFirst();
+
+        var _ =
+                increment(
+                        side,
+                        at -> {
+                            if (at == 0) {
+                                var _ =
+                                        other.run(
+                                                side.branch(),
+                                                "MATCH (p:P {id: 7}) SET p.n = 1000");
+                            }
+                        });
+
+        assertThat(sum(side)).isEqualTo(1_300L);
     }
 
     private static Object load(Side side, String json) {

@@ -25,7 +25,7 @@ public record ColumnUpdate(
     public interface Encoded {
         String typeName();
 
-        /** The number of rows that change. */
-        int changes();
+        /** The number of changed rows that it keeps in memory; 0 only if no row changes. */
+        int bufferedRows();
     }
 }

@@ -27,6 +27,12 @@ public final class CountedWriter implements GraphWriter {
      */
     private static final int ENTITY = 400;
 
+    /**
+     * Bytes of an entity in the compact form if only its properties were set: its place in a set of
+     * rows.
+     */
+    private static final int UPDATED_ENTITY = 32;
+
     /** Of a changed row: one in the private version, and one in the commit. */
     private static final int COPIES = 2;
 
@@ -48,6 +54,7 @@ public final class CountedWriter implements GraphWriter {
     private final List<Object> merged = new ArrayList<>();
     private long reserved;
     private long saved;
+    private long deferred;
     private long compactAt;
 
     /** What the writer had written at the last change, and at the last compaction. */
@@ -56,6 +63,10 @@ public final class CountedWriter implements GraphWriter {
     private long countedBytes;
     private long compactedEntities;
     private long compactedBytes;
+
+    /** The entities since the last compaction whose first change has set properties. */
+    private long updatedEntities;
+
     private long changes;
     private long nodesCreated;
     private long relationshipsCreated;
@@ -124,7 +135,7 @@ public final class CountedWriter implements GraphWriter {
     }
 
     Writes writes() {
-        return new Writes(reserved, saved, merged);
+        return new Writes(reserved, deferred, saved, merged);
     }
 
     private Object end(long node) {
@@ -157,8 +168,11 @@ public final class CountedWriter implements GraphWriter {
             long freed =
                     (ENTITY - writer.compactEntityBytes()) * (countedEntities - compactedEntities)
                             + (COPIES - 1) * (countedBytes - compactedBytes);
-            reserve(-freed);
+            long keys = (writer.compactEntityBytes() - UPDATED_ENTITY) * updatedEntities;
+            reserve(-freed - keys);
             saved += freed;
+            deferred += keys;
+            updatedEntities = 0;
             compactedEntities = countedEntities;
             compactedBytes = countedBytes;
             created.clear();
@@ -233,6 +247,7 @@ public final class CountedWriter implements GraphWriter {
     public void setProperties(boolean isNode, long number, Map<String, @Nullable Object> assigned) {
         propertiesSet += assigned.size();
         writer.setProperties(isNode, number, assigned);
+        updatedEntities += writer.writtenEntities() - countedEntities;
         count();
     }
 

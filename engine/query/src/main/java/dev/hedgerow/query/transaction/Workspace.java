@@ -4,6 +4,7 @@ import dev.hedgerow.columns.GraphVersion;
 import dev.hedgerow.columns.GraphVersions;
 import dev.hedgerow.columns.PrivateVersions;
 import dev.hedgerow.columns.WritableVersion;
+import dev.hedgerow.cypher.Writes;
 import dev.hedgerow.graph.ColumnUpdate;
 import dev.hedgerow.graph.Commit;
 import dev.hedgerow.graph.CommitPolicy;
@@ -272,27 +273,25 @@ public final class Workspace implements AutoCloseable {
      * Ends an execution. A bulk update becomes a batch if no other transaction has a lock in its
      * type.
      */
-    public WritableVersion.Changes finish(WritableVersion statement) {
-        if (!mayBatch) {
-            return statement.finish();
-        }
+    public WritableVersion.Changes finish(WritableVersion statement, Writes written) {
+        int rowsMin = mayBatch ? graph.batchRowsMin() : Integer.MAX_VALUE;
         mayBatch = false;
-        return statement.finish(
-                graph.batchRowsMin(),
-                update -> {
-                    batch =
-                            graph.encode(branch.name(), current().schema().version(), update)
-                                    .filter(each ->
-                                            locks.tryLock(
-                                                    List.of(
-                                                            LockRequests.ofType(
-                                                                    each.typeName(), false))));
-                    if (batch.isPresent()) {
-                        memory.reserve((long) ENTRY_BYTES * update.size());
-                        draftBytes += (long) ENTRY_BYTES * update.size();
-                    }
-                    return batch.isPresent();
-                });
+        return statement.finish(rowsMin, this::tryBatch, () -> reserveForDraft(written.deferred()));
+    }
+
+    private boolean tryBatch(ColumnUpdate update) {
+        batch =
+                graph.encode(branch.name(), current().schema().version(), update)
+                        .filter(each ->
+                                locks.tryLock(
+                                        List.of(LockRequests.ofType(each.typeName(), false))));
+        batch.ifPresent(each -> reserveForDraft((long) ENTRY_BYTES * each.bufferedRows()));
+        return batch.isPresent();
+    }
+
+    private void reserveForDraft(long bytes) {
+        memory.reserve(bytes);
+        draftBytes += bytes;
     }
 
     /** Returns the memory of a result that the client has read. */
@@ -344,8 +343,7 @@ public final class Workspace implements AutoCloseable {
                         + draft.resultBytes()
                         + (long) ENTRY_BYTES
                                 * (requests.size() + (isSerializable ? changes.reads().size() : 0));
-        memory.reserve(bytes);
-        draftBytes += bytes;
+        reserveForDraft(bytes);
         return requests;
     }
 
@@ -354,7 +352,7 @@ public final class Workspace implements AutoCloseable {
         assert draft.changes().version().commit().equals(current().commit())
                 : "a draft has the base commit of the private version";
         undecodedBytes += draft.writes().saved();
-        prepaidBytes += draft.writes().bytes();
+        prepaidBytes += draft.writes().bytes() + draft.writes().deferred();
         writes.add(
                 draft.changes(),
                 bytes -> {
@@ -416,7 +414,7 @@ public final class Workspace implements AutoCloseable {
                     WriteAttempt.done(new Outcome<>(result, Optional.of(commit)));
             case Draft.Executed<T> executed -> {
                 accept(executed);
-                yield batch.map(ColumnUpdate.Encoded::changes).orElseGet(writes::size) == 0
+                yield batch.map(ColumnUpdate.Encoded::bufferedRows).orElseGet(writes::size) == 0
                                 && !isSerializable
                         ? WriteAttempt.done(new Outcome<>(draft.result(), nothingToCommit()))
                         : commitAttempt(

@@ -3,6 +3,7 @@ package dev.hedgerow.graph.load;
 import dev.hedgerow.graph.Change;
 import dev.hedgerow.graph.storage.BranchKeys;
 import dev.hedgerow.graph.storage.CommitCodec;
+import dev.hedgerow.schema.EntityType;
 import dev.hedgerow.store.BulkLoad;
 import dev.hedgerow.store.Tuple;
 import dev.hedgerow.store.TupleWriter;
@@ -16,7 +17,7 @@ final class LoadedChanges {
     private final BulkLoad load;
     private final BranchKeys space;
     private TupleWriter chunk = new TupleWriter();
-    private @Nullable LoadedType type;
+    private @Nullable EntityType type;
     private Change.Kind kind = Change.Kind.INSERTED;
     private int chunks;
 
@@ -26,18 +27,25 @@ final class LoadedChanges {
     }
 
     void add(Change.Kind change, LoadedRow row) {
+        add(change, row.type().type(), row.key(), row.keyOffset());
+    }
+
+    /**
+     * @param offset where the key within its type begins
+     */
+    void add(Change.Kind change, EntityType of, byte[] key, int offset) {
         if (chunk.length() > CommitCodec.CHUNK_BYTES) {
             flush();
         }
-        if (type != row.type() || kind != change) {
+        if (type == null || type.number() != of.number() || kind != change) {
             endGroup();
-            type = row.type();
+            type = of;
             kind = change;
             chunk.beginNested();
-            chunk.elements(CommitCodec.group(kind, row.type().type()));
+            chunk.elements(CommitCodec.group(kind, of));
         }
         chunk.beginNested();
-        chunk.encoded(row.key(), row.keyOffset(), row.key().length);
+        chunk.encoded(key, offset, key.length);
         chunk.endNested();
     }
 

@@ -164,8 +164,8 @@ public final class Loader {
         try (var input = new Input(request, Optional.of(write.statement()), rowMapper, false)) {
             input.epoch = OptionalLong.of(write.epoch());
             if (write.batch().isPresent()) {
-                return committer.commit(
-                        input.commit(), write.schemaVersion(), (UpdateBatch) write.batch().get());
+                return new BatchCommit(graphContext, input.commit(), write.schemaVersion())
+                        .run((UpdateBatch) write.batch().get());
             }
             write.changes().forEach(input::add);
             return write(input);

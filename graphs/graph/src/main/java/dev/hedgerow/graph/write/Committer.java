@@ -111,8 +111,14 @@ public final class Committer {
 
     /**
      * Commits the batch of a statement. Whatever has changed since it was encoded is a conflict.
+     *
+     * @param write writes or publishes its rows, and the log entry
      */
-    public WriteOutcome commit(CommitRequest request, int schemaVersion, UpdateBatch batch) {
+    public WriteOutcome commit(
+            CommitRequest request,
+            int schemaVersion,
+            UpdateBatch batch,
+            BiFunction<Transaction, CommitCodec.Head, Counts> write) {
         Statement.ReadSet reads = request.reads().orElseThrow();
         return commit(
                 request,
@@ -126,11 +132,7 @@ public final class Committer {
                             || !batch.isCurrent(tx, branch, now, reads.at(), COARSE_ROWS)) {
                         throw new WriteRejected(new Conflict(now.head(), List.of(), true));
                     }
-                    return result(
-                            tx,
-                            branch,
-                            request,
-                            batch.write(graphContext, tx, head(request, branch)));
+                    return result(tx, branch, request, write.apply(tx, head(request, branch)));
                 });
     }
 

@@ -29,9 +29,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.TreeMap;
-import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.BiConsumer;
 import java.util.function.Predicate;
+import java.util.function.Supplier;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -42,24 +43,38 @@ import org.jspecify.annotations.Nullable;
  * <p>Rules are looked up once per column. Like the batches of a load, this class rejects nothing:
  * an update with an invalid value, or one that needs index entries, is left to the row path, which
  * has all error messages.
+ *
+ * <p>It buffers at most the rows of a transaction. A {@linkplain #isLarge large} batch encodes the
+ * others during its commit, which is a bulk load.
  */
 public final class UpdateBatch implements ColumnUpdate.Encoded {
-    /** After each such number of rows, the size of the whole batch is extrapolated. */
-    private static final int SAMPLE_ROWS = 256;
+    private static final int CHECKPOINT_ROWS = 256;
 
+    private final ColumnUpdate update;
     private final TypeRowCodec codec;
     private final BranchKeys space;
+    private final Key prefix;
+    private final Predicate<Map<Integer, Object>> accepts;
 
-    /** Includes unchanged rows, because a write without effect conflicts too. */
-    private final List<Key> written = new ArrayList<>();
-
-    private final List<Map.Entry<Key, byte[]>> puts = new ArrayList<>();
+    private final List<byte[]> rows = new ArrayList<>();
     private final List<CommitCodec.ChangedKey> changed = new ArrayList<>();
     private final Set<String> labels = new LinkedHashSet<>();
 
-    private UpdateBatch(TypeRowCodec codec, BranchKeys space) {
+    /** The index in the update of the first row that is not buffered. */
+    private int buffered;
+
+    private long bytes;
+    private boolean isLarge;
+
+    private UpdateBatch(ColumnUpdate update, TypeRowCodec codec, BranchKeys space) {
+        this.update = update;
         this.codec = codec;
         this.space = space;
+        prefix = space.rowPrefix(codec.type());
+        accepts =
+                codec.isOpen()
+                        ? new OpenRules(update.properties())
+                        : typedRules(update.properties());
     }
 
     /** See {@code Graph.encode}. */
@@ -73,9 +88,10 @@ public final class UpdateBatch implements ColumnUpdate.Encoded {
                 .map(each -> {
                     var batch =
                             new UpdateBatch(
+                                    update,
                                     graph.rows(schemaVersion).of(update.type()),
                                     new BranchKeys(graph.id(), each.number()));
-                    return batch.encode(update, graph.loads().transactionBytes()) ? batch : null;
+                    return batch.buffer(graph.loads().transactionBytes()) ? batch : null;
                 });
     }
 
@@ -84,37 +100,67 @@ public final class UpdateBatch implements ColumnUpdate.Encoded {
         return !branch.hasSource() && branch.pendingVersion() == 0;
     }
 
-    private boolean encode(ColumnUpdate update, long bytesMax) {
-        Predicate<Map<Integer, Object>> accepts =
-                codec.isOpen()
-                        ? new OpenRules(update.properties())
-                        : typedRules(update.properties());
-        Key prefix = space.rowPrefix(codec.type());
-        long bytes = 0;
-        for (int i = 0; i < update.size() && bytes <= bytesMax; i++) {
-            Ref ref = Ref.of(codec.type(), update.keys().apply(i));
-            Key key = prefix.with(ref.tuple());
-            written.add(key);
-            // The log entry repeats the key.
-            bytes += 2L * key.bytes().length;
-            Map<Integer, Object> values = update.values().apply(i);
-            if (values != null) {
-                byte[] row = accepts.test(values) ? codec.encode(values) : null;
-                if (row == null || row.length > RowCheck.UNCHECKED_BYTES) {
-                    return false;
-                }
-                puts.add(Map.entry(key, row));
-                changed.add(new CommitCodec.ChangedKey(Change.Kind.UPDATED, ref));
-                bytes += row.length;
-            }
-            if (written.size() % SAMPLE_ROWS == 0) {
-                ResourceAccount.current().checkpoint();
-                if (bytes / written.size() * update.size() > bytesMax) {
-                    return false;
-                }
+    private boolean buffer(long bytesMax) {
+        BiConsumer<Ref, byte[]> add =
+                (ref, row) -> {
+                    rows.add(row);
+                    changed.add(new CommitCodec.ChangedKey(Change.Kind.UPDATED, ref));
+                    // The log entry repeats the key.
+                    bytes += 2L * prefix.with(ref.tuple()).bytes().length + row.length;
+                    isLarge = bytes > bytesMax;
+                };
+        for (; buffered < update.size() && !isLarge; buffered++) {
+            if (!encode(buffered, add)) {
+                return false;
             }
         }
-        return bytes <= bytesMax;
+        return true;
+    }
+
+    /** Passes on a row if it changes. Returns false if it needs the row path. */
+    private boolean encode(int index, BiConsumer<Ref, byte[]> target) {
+        if (index % CHECKPOINT_ROWS == 0) {
+            ResourceAccount.current().checkpoint();
+        }
+        Map<Integer, Object> values = update.values().apply(index);
+        if (values == null) {
+            return true;
+        }
+        byte[] row = accepts.test(values) ? codec.encode(values) : null;
+        if (row == null || row.length > RowCheck.UNCHECKED_BYTES) {
+            return false;
+        }
+        target.accept(ref(index), row);
+        return true;
+    }
+
+    private Ref ref(int index) {
+        return Ref.of(codec.type(), update.keys().apply(index));
+    }
+
+    /** Whether the changed rows exceed a transaction. */
+    public boolean isLarge() {
+        return isLarge;
+    }
+
+    /**
+     * Passes on all changed rows, in no particular order.
+     *
+     * @return false at the first that needs the row path
+     */
+    public boolean eachRow(BiConsumer<Ref, byte[]> target) {
+        for (int i = 0; i < rows.size(); i++) {
+            target.accept(changed.get(i).ref(), rows.get(i));
+        }
+        return IntStream.range(buffered, update.size()).allMatch(i -> encode(i, target));
+    }
+
+    public EntityType type() {
+        return codec.type();
+    }
+
+    public BranchKeys space() {
+        return space;
     }
 
     private Predicate<Map<Integer, Object>> typedRules(Set<String> properties) {
@@ -172,15 +218,17 @@ public final class UpdateBatch implements ColumnUpdate.Encoded {
     }
 
     @Override
-    public int changes() {
+    public int bufferedRows() {
         return changed.size();
     }
 
     /**
      * Whether the rows are still as the statement has read them. The log covers the time up to the
-     * transaction, and its read set the rest.
+     * transaction, and its read set the rest. Unchanged rows count, because a write without effect
+     * conflicts too.
      *
-     * @param keysMax a larger batch depends on its whole type
+     * @param keysMax a larger batch depends on its whole type, and so many changes of others in
+     *     that type are a conflict
      */
     boolean isCurrent(
             Transaction tx,
@@ -191,39 +239,48 @@ public final class UpdateBatch implements ColumnUpdate.Encoded {
         if (branch.number() != space.branch() || !takesBatches(branch)) {
             return false;
         }
-        if (written.size() > keysMax) {
+        Supplier<Stream<Key>> written =
+                () -> IntStream.range(0, update.size()).mapToObj(i -> prefix.with(ref(i).tuple()));
+        if (update.size() > keysMax) {
             tx.addReadConflict(space.rows(codec.type()));
         } else {
-            written.forEach(tx::addReadConflict);
+            written.get().forEach(tx::addReadConflict);
         }
         if (now.head().equals(read)) {
             return true;
         }
-        var keys = new HashSet<>(written);
-        var isOvertaken = new AtomicBoolean();
+        var others = new HashSet<Key>();
         var _ =
                 History.eachChangedSince(
                         now,
                         read,
                         ref -> {
-                            isOvertaken.compareAndSet(false, keys.contains(space.row(ref)));
-                            return !isOvertaken.get();
+                            if (ref.type() == codec.type().number()) {
+                                others.add(space.row(ref));
+                            }
+                            return others.size() < keysMax;
                         });
+        boolean isOvertaken =
+                others.size() >= keysMax
+                        || (!others.isEmpty() && written.get().anyMatch(others::contains));
         // Retention removes the oldest entries of the log first.
-        return !isOvertaken.get() && now.logEntry(read).isPresent();
+        return !isOvertaken && now.logEntry(read).isPresent();
     }
 
     /** Writes rows, log entry and head, unless no row changes. */
-    Counts write(GraphContext context, Transaction tx, CommitCodec.Head head) {
+    public Counts write(GraphContext context, Transaction tx, CommitCodec.Head head) {
+        assert !isLarge : "a transaction would commit only the buffered rows";
         if (changed.isEmpty()) {
             return Counts.NONE;
         }
-        puts.forEach(put -> tx.put(put.getKey(), put.getValue()));
+        var _ = eachRow((ref, row) -> tx.put(prefix.with(ref.tuple()), row));
         LabelConflicts.writeLabels(tx, space, codec.type(), labels);
-        var counts =
-                new Counts(
-                        new TreeMap<>(Map.of(typeName(), new Counts.OfType(0, changed.size(), 0))));
+        Counts counts = counts(changed.size());
         new CommitWriter(context, tx, space).write(head, counts, changed);
         return counts;
+    }
+
+    public Counts counts(long updated) {
+        return new Counts(Map.of(typeName(), new Counts.OfType(0, updated, 0)));
     }
 }
