@@ -28,7 +28,7 @@ import java.util.Optional;
  * Python that has LadybugDB or DoltLite, and {@code --only=PATTERN} the queries or workloads.
  * {@code --before=DIRECTORY} is the distribution of another build, and {@code --neo4j=DIRECTORY}
  * that of Neo4j. {@code --scale}, {@code --effort} and {@code --rounds} shorten or lengthen {@code
- * bolt}, and the first two {@code trees}.
+ * bolt}, the first two {@code trees}, and the first and the last {@code peers}.
  */
 public final class Main {
     private static final String PEER = "--peer=";
@@ -93,6 +93,10 @@ public final class Main {
                                                 arg.matches("--(only|scale|effort|rounds)=.*"))
                                         .toList()),
                         new LibraryBench(option(args, "--python=")),
+                        new PeersBench(
+                                option(args, "--python="),
+                                factor(args, "--scale="),
+                                option(args, "--rounds=")),
                         new HttpBench(),
                         new BuildsBench(option(args, "--before=").map(Path::of)),
                         new ForwardBench(),
