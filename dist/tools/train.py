@@ -60,6 +60,14 @@ def load(graph: hedgerow.Graph) -> None:
     graph.query("MATCH (p:Item) RETURN p.id, p.name, p.score LIMIT 5000")
 
 
+def first_load(graph: hedgerow.Graph) -> None:
+    """An empty graph takes another path (decision 0181). The rows are too many for a transaction."""
+    items = [{"id": i * 7 % ROWS, "name": f"item {i}", "score": i / 8} for i in range(ROWS)]
+    likes = [{"from": i * 13 % ROWS, "to": i // 4} for i in range(4 * ROWS)]
+    graph.load({"Item": items}, {"Likes": likes})
+    graph.query("MATCH (p:Item {id: 1}) RETURN p.name")
+
+
 def branch(graph: hedgerow.Graph, is_typed: bool) -> None:
     for i in range(BRANCHES):
         name = f"b{i}"
@@ -83,6 +91,10 @@ def work(data: Path) -> None:
         for each in typed, graph:
             branch(each, each is typed)
             load(each)
+        first_load(db.create_graph("first-typed", SCHEMA))
+        graph = db.create_graph("first-open")
+        graph.query("CREATE CONSTRAINT FOR (p:Item) REQUIRE p.id IS UNIQUE")
+        first_load(graph)
         db.graphs()
 
 

@@ -8,6 +8,7 @@ import dev.hedgerow.columns.open.OpenTables;
 import dev.hedgerow.graph.Branch;
 import dev.hedgerow.graph.Commit;
 import dev.hedgerow.graph.EntityIndex;
+import dev.hedgerow.graph.FirstLoad;
 import dev.hedgerow.graph.Graph;
 import dev.hedgerow.graph.GraphView;
 import dev.hedgerow.graph.MergeOutcome;
@@ -155,7 +156,27 @@ public final class GraphVersions {
     /** The same for a query, which gives up its CPU slot while the graph is read from the store. */
     public GraphVersion get(
             Graph graph, ViewAddress at, Deadline deadline, ResourceAccount account) {
+        return get(graph, at, Optional.empty(), deadline, account);
+    }
+
+    /**
+     * The same for the head of a branch, which is built from the rows of a load that has just
+     * committed.
+     */
+    public GraphVersion get(
+            Graph graph, FirstLoad load, Deadline deadline, ResourceAccount account) {
+        return get(
+                graph, new ViewAddress.Head(load.branch()), Optional.of(load), deadline, account);
+    }
+
+    private GraphVersion get(
+            Graph graph,
+            ViewAddress at,
+            Optional<FirstLoad> load,
+            Deadline deadline,
+            ResourceAccount account) {
         try (GraphView view = epochs.view(graph, at)) {
+            load.ifPresent(view::use);
             var target = VersionTarget.of(graph, at, view);
             GraphVersion version = findOrBuild(target, deadline, account);
             assert target.isSatisfiedBy(version)

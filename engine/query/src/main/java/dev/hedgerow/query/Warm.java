@@ -2,6 +2,7 @@ package dev.hedgerow.query;
 
 import dev.hedgerow.columns.GraphVersion;
 import dev.hedgerow.columns.GraphVersions;
+import dev.hedgerow.graph.FirstLoad;
 import dev.hedgerow.graph.Graph;
 import dev.hedgerow.graph.GraphView;
 import dev.hedgerow.graph.Graphs;
@@ -10,6 +11,7 @@ import dev.hedgerow.kernel.Clock;
 import dev.hedgerow.kernel.Failure;
 import dev.hedgerow.kernel.GraphId;
 import dev.hedgerow.kernel.HedgerowException;
+import dev.hedgerow.kernel.ResourceAccount;
 import dev.hedgerow.operations.OperationType;
 import dev.hedgerow.operations.Steps;
 import dev.hedgerow.operations.Target;
@@ -91,6 +93,25 @@ public final class Warm implements OperationType<Warm.Request> {
             }
         }
         return Optional.empty();
+    }
+
+    /**
+     * Builds the columns while a load has its rows in memory. {@link #afterLoad} reports a failure.
+     */
+    void afterFirstLoad(FirstLoad load) {
+        try {
+            Graph graph = graphs.open(load.graph());
+            if (load.count() >= LOADED_MIN
+                    && isDue(load.count(), rows(graph, new ViewAddress.Head(load.branch())))
+                    && releases.find(graph, load.branch()).isEmpty()) {
+                load.progress().buildsColumns();
+                var _ =
+                        versions.get(
+                                graph, load, clock.deadline(TIMEOUT), ResourceAccount.current());
+            }
+        } catch (RuntimeException | AssertionError e) {
+            LOG.log(Level.DEBUG, "The columns of a first load were not built", e);
+        }
     }
 
     /**

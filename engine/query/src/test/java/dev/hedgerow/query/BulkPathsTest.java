@@ -28,6 +28,7 @@ import dev.hedgerow.kernel.HedgerowException;
 import dev.hedgerow.kernel.ResourceAccount;
 import dev.hedgerow.operations.Operations;
 import dev.hedgerow.schema.OpenRow;
+import dev.hedgerow.schema.OpenValues;
 import dev.hedgerow.schema.Schema;
 import dev.hedgerow.simulationruntime.MemoryDisk;
 import dev.hedgerow.store.KeyRange;
@@ -464,5 +465,19 @@ final class BulkPathsTest {
 
         assertThat(id.toString().replace("-", ""))
                 .startsWith(HexFormat.of().formatHex(expected, 0, 6));
+
+        var ids = new OpenRow.DerivedIds(schema);
+        List<UUID> ends = List.of(id, UUID.fromString("01234567-89ab-cdef-fedc-ba9876543210"));
+        for (String type : List.of("R", "R", "S")) {
+            var row = new OpenRow(id, List.of(type), List.of(":" + type), OpenValues.ByName.EMPTY);
+            expected =
+                    mac.doFinal(
+                            "2%s\"%s\"\":%2$s\"true,"
+                                    .formatted(ends, type)
+                                    .getBytes(StandardCharsets.UTF_8));
+            assertThat(ids.of(row, ends, 2).toString().replace("-", ""))
+                    .startsWith(HexFormat.of().formatHex(expected, 0, 6));
+            ends = ends.reversed();
+        }
     }
 }

@@ -90,6 +90,11 @@ public record Counts(Map<String, OfType> byType) {
             byType.put(type, byType.getOrDefault(type, OfType.NONE).plus(kind));
         }
 
+        /** Adds the types of another tally, which this one must not have. */
+        public void addAll(Tally other) {
+            byType.putAll(other.byType);
+        }
+
         public Counts counts() {
             return new Counts(byType);
         }

@@ -63,6 +63,7 @@ public final class GraphView implements AutoCloseable {
     private final KeyParser keys;
     private final Finder finder;
     private Commit.@Nullable Lineage lineage;
+    private FirstLoad.Rows loaded = (_, _, _) -> false;
 
     private GraphView(GraphContext context, BranchSnapshot open) {
         this.context = context;
@@ -294,7 +295,18 @@ public final class GraphView implements AutoCloseable {
 
     /** Passes the selected fields of every row of the type to the sink. */
     public void each(EntityType type, List<RowField> parts, ColumnSink columnSink) {
-        ranges(type).forEach(range -> each(range, parts, columnSink));
+        if (!loaded.each(type, parts, columnSink)) {
+            ranges(type).forEach(range -> each(range, parts, columnSink));
+        }
+    }
+
+    /** Lets scans of whole types read the rows of a load, if this view shows exactly its commit. */
+    public void use(FirstLoad load) {
+        if (load.graph().equals(context.id())
+                && load.commit().equals(commit())
+                && load.epoch() == lineage().epoch()) {
+            loaded = load.rows();
+        }
     }
 
     /** The outgoing relationships of a type. */

@@ -81,6 +81,7 @@ public final class Graphs {
     private final UsageCounters usage = new UsageCounters();
     private volatile BiConsumer<GraphId, String> writes = (_, _) -> {};
     private volatile Consumer<GraphId> uses = _ -> {};
+    private volatile Consumer<FirstLoad> firstLoads = _ -> {};
     private volatile Branch.Backfills backfills = (_, _, _) -> {};
     private volatile EntityIndex.Source indexes = EntityIndex.Source.NONE;
 
@@ -310,7 +311,8 @@ public final class Graphs {
                     writes.accept(id, on);
                 },
                 backfills,
-                (graph, branch, commit) -> indexes.open(graph, branch, commit));
+                (graph, branch, commit) -> indexes.open(graph, branch, commit),
+                load -> firstLoads.accept(load));
     }
 
     /**
@@ -335,6 +337,14 @@ public final class Graphs {
     /** Sets the listener that runs before a graph is opened. The listener can block or throw. */
     public void onUse(Consumer<GraphId> listener) {
         uses = listener;
+    }
+
+    /**
+     * Sets the listener that can use the rows of a {@link FirstLoad}. It runs on the loading
+     * thread, and must not fail.
+     */
+    public void onFirstLoad(Consumer<FirstLoad> listener) {
+        firstLoads = listener;
     }
 
     public void onIncompleteIndex(Branch.Backfills listener) {

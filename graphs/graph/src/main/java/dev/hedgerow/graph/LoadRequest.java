@@ -180,6 +180,8 @@ public record LoadRequest(
      *     graph stay encoded, and a deleted branch gets range tombstones
      * @param progressRows the rows between two progress reports, at which the work can be cancelled
      * @param backfillRows the most rows in one transaction of a backfill
+     * @param firstLoadBytes the most memory for each step of a load into empty types, which sorts
+     *     externally if it needs more
      */
     public record Limits(
             Path folder,
@@ -187,14 +189,22 @@ public record LoadRequest(
             int partBytes,
             int bulkRows,
             int progressRows,
-            int backfillRows) {
+            int backfillRows,
+            long firstLoadBytes) {
         public static final int BULK_ROWS = 1_000;
         public static final long TRANSACTION_BYTES = 15L << 20;
         private static final int PROGRESS_ROWS = 10_000;
         private static final int BACKFILL_ROWS = 1_000;
 
         public Limits(Path folder, long transactionBytes, int partBytes, int bulkRows) {
-            this(folder, transactionBytes, partBytes, bulkRows, PROGRESS_ROWS, BACKFILL_ROWS);
+            this(
+                    folder,
+                    transactionBytes,
+                    partBytes,
+                    bulkRows,
+                    PROGRESS_ROWS,
+                    BACKFILL_ROWS,
+                    32L * partBytes);
         }
 
         /** The default limits, with temporary files in the folder. */
@@ -203,20 +213,52 @@ public record LoadRequest(
         }
 
         public Limits withTransactionBytes(long bytes) {
-            return new Limits(folder, bytes, partBytes, bulkRows, progressRows, backfillRows);
+            return new Limits(
+                    folder, bytes, partBytes, bulkRows, progressRows, backfillRows, firstLoadBytes);
         }
 
         public Limits withBulkRows(int rows) {
             return new Limits(
-                    folder, transactionBytes, partBytes, rows, progressRows, backfillRows);
+                    folder,
+                    transactionBytes,
+                    partBytes,
+                    rows,
+                    progressRows,
+                    backfillRows,
+                    firstLoadBytes);
         }
 
         public Limits withProgressRows(int rows) {
-            return new Limits(folder, transactionBytes, partBytes, bulkRows, rows, backfillRows);
+            return new Limits(
+                    folder,
+                    transactionBytes,
+                    partBytes,
+                    bulkRows,
+                    rows,
+                    backfillRows,
+                    firstLoadBytes);
         }
 
         public Limits withBackfillRows(int rows) {
-            return new Limits(folder, transactionBytes, partBytes, bulkRows, progressRows, rows);
+            return new Limits(
+                    folder,
+                    transactionBytes,
+                    partBytes,
+                    bulkRows,
+                    progressRows,
+                    rows,
+                    firstLoadBytes);
+        }
+
+        public Limits withFirstLoadBytes(long bytes) {
+            return new Limits(
+                    folder,
+                    transactionBytes,
+                    partBytes,
+                    bulkRows,
+                    progressRows,
+                    backfillRows,
+                    bytes);
         }
 
         /** Returns these limits, lowered if the heap is smaller than about a GiB. */
@@ -227,7 +269,8 @@ public record LoadRequest(
                     (int) Math.min(partBytes, heapBytes / 32),
                     bulkRows,
                     progressRows,
-                    backfillRows);
+                    backfillRows,
+                    Math.min(firstLoadBytes, heapBytes / 16));
         }
 
         /** The default limits, with temporary files in the system's temporary folder. */

@@ -311,10 +311,20 @@ public record OpenRow(
         private static final int VERSION = 8;
 
         private static final int BLOCK_BYTES = 64;
+        private static final byte[] DIGITS = "0123456789abcdef".getBytes(StandardCharsets.UTF_8);
 
         // The states after the padded keys, which javax.crypto.Mac hashes again for every id.
         private final MessageDigest inner;
         private final MessageDigest outer;
+
+        /** The start of a relationship's message: the attempt, and the list of its ends. */
+        private final byte[] head =
+                ("0" + List.of(new UUID(0, 0), new UUID(0, 0))).getBytes(StandardCharsets.UTF_8);
+
+        // The last relationship that no property identifies, and the rest of its message. A table
+        // has many like it.
+        private @Nullable OpenRow last;
+        private byte[] tail = {};
 
         /** Whether an id has the form of a derived one. */
         public static boolean isDerived(UUID id) {
@@ -337,10 +347,16 @@ public record OpenRow(
             }
         }
 
-        private byte[] mac(byte[] message) {
+        private UUID ofMessage(byte[] first, byte[] second) {
             try {
-                return ((MessageDigest) outer.clone())
-                        .digest(((MessageDigest) inner.clone()).digest(message));
+                var message = (MessageDigest) inner.clone();
+                message.update(first);
+                var hash =
+                        ByteBuffer.wrap(
+                                ((MessageDigest) outer.clone()).digest(message.digest(second)));
+                return new UUID(
+                        (hash.getLong() & ~0xF000L) | 0x8000L,
+                        (hash.getLong() >>> 2) | Long.MIN_VALUE);
             } catch (CloneNotSupportedException e) {
                 throw new IllegalStateException(e);
             }
@@ -360,12 +376,42 @@ public record OpenRow(
          * An id for the identity of a row, whose own id is ignored.
          *
          * @param ends the ids of the nodes of a relationship, or none
-         * @param attempt from 0
+         * @param attempt from 0, less than {@link #ATTEMPTS}
          */
         public UUID of(OpenRow row, List<UUID> ends, int attempt) {
-            // A writer chooses the identity, which need not name the type of a relationship.
-            String type = ends.isEmpty() ? "" : OpenValues.canonical(row.type());
-            return ofText(attempt + ends.toString() + type + row.identityText());
+            if (ends.isEmpty()) {
+                return ofText(attempt + "[]" + row.identityText());
+            }
+            if (last == null
+                    || !last.identity.equals(row.identity)
+                    || !last.labels.equals(row.labels)) {
+                // A writer chooses the identity, which need not name the type of a relationship.
+                tail =
+                        (OpenValues.canonical(row.type()) + row.identityText())
+                                .getBytes(StandardCharsets.UTF_8);
+                last =
+                        row.identity.stream()
+                                        .anyMatch(part ->
+                                                !part.startsWith(":")
+                                                        && !part.startsWith(INCARNATION))
+                                ? null
+                                : row;
+            }
+            head[0] = (byte) ('0' + attempt);
+            spell(ends.getFirst(), "0[".length());
+            spell(ends.getLast(), head.length / 2 + ", ".length());
+            return ofMessage(head, tail);
+        }
+
+        /** Writes the digits of {@link UUID#toString} into the head. */
+        private void spell(UUID id, int from) {
+            long bits = id.getMostSignificantBits();
+            for (int digit = 0, at = from; digit < 32; digit++, at++) {
+                at += head[at] == '-' ? 1 : 0;
+                bits = digit == 16 ? id.getLeastSignificantBits() : bits;
+                head[at] = DIGITS[(int) (bits >>> 60)];
+                bits <<= 4;
+            }
         }
 
         /**
@@ -378,9 +424,7 @@ public record OpenRow(
         }
 
         private UUID ofText(String text) {
-            var hash = ByteBuffer.wrap(mac(text.getBytes(StandardCharsets.UTF_8)));
-            return new UUID(
-                    (hash.getLong() & ~0xF000L) | 0x8000L, (hash.getLong() >>> 2) | Long.MIN_VALUE);
+            return ofMessage(text.getBytes(StandardCharsets.UTF_8), new byte[0]);
         }
     }
 

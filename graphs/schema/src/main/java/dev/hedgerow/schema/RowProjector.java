@@ -81,12 +81,22 @@ public final class RowProjector {
         for (int i = 0; i < entryBatch.size(); i++) {
             if (entryBatch.value(i) < entryBatch.valueEnd(i)) {
                 emitKey(entryBatch.bytes(), entryBatch.key(i), entryBatch.keyEnd(i));
-                cursor.begin(
-                        entryBatch.bytes(), entryBatch.value(i) + FORMAT, entryBatch.valueEnd(i));
-                emitValues();
-                columnSink.endRow();
+                emitRow(entryBatch.bytes(), entryBatch.value(i), entryBatch.valueEnd(i));
             }
         }
+    }
+
+    /** Passes one row, whose own key and stored value are parts of an array. */
+    public void emit(byte[] bytes, int keyFrom, int keyTo, int rowFrom, int rowTo) {
+        cursor.begin(bytes, keyFrom, keyTo);
+        emitOwnKey();
+        emitRow(bytes, rowFrom, rowTo);
+    }
+
+    private void emitRow(byte[] bytes, int from, int to) {
+        cursor.begin(bytes, from + FORMAT, to);
+        emitValues();
+        columnSink.endRow();
     }
 
     private void emitKey(byte[] bytes, int from, int to) {
@@ -98,6 +108,10 @@ public final class RowProjector {
             cursor.skip(PREFIX);
             prefix = Arrays.copyOfRange(bytes, from, cursor.at());
         }
+        emitOwnKey();
+    }
+
+    private void emitOwnKey() {
         if (isEdge) {
             emitEnd(source);
             emitEnd(target);

@@ -130,11 +130,7 @@ public final class TupleEncoder {
                 tuple(nested);
                 endNested();
             }
-            case UUID uuid -> {
-                put(UUID_TAG);
-                eight(uuid.getMostSignificantBits());
-                eight(uuid.getLeastSignificantBits());
-            }
+            case UUID uuid -> uuid(uuid);
             case CommitTimestamp commitTimestamp -> {
                 put(STAMP);
                 eight(commitTimestamp.value());
@@ -194,6 +190,12 @@ public final class TupleEncoder {
         put(DOUBLE);
         long bits = Double.doubleToLongBits(number);
         eight(bits < 0 ? ~bits : bits ^ Long.MIN_VALUE);
+    }
+
+    void uuid(UUID id) {
+        put(UUID_TAG);
+        eight(id.getMostSignificantBits());
+        eight(id.getLeastSignificantBits());
     }
 
     private void escaped(byte tag, byte[] bytes, int from, int to) {

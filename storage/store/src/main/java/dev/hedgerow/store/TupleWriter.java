@@ -1,5 +1,6 @@
 package dev.hedgerow.store;
 
+import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
 /** Builds an encoded tuple element by element, or from parts that are already encoded. */
@@ -33,6 +34,10 @@ public final class TupleWriter {
 
     public void real(double number) {
         out.real(number);
+    }
+
+    public void uuid(UUID id) {
+        out.uuid(id);
     }
 
     /** Appends a string from its UTF-8. */

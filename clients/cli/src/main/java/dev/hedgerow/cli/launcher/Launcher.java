@@ -123,12 +123,13 @@ final class Launcher {
         if (!choosesArchive()) {
             line.addAll(archives.forServer(command));
         }
+        add("-XX:+UnlockExperimentalVMOptions");
         // Lucene compares vectors with the incubating SIMD API, of which the JVM warns at each
         // start.
         if (hasModule("jdk.incubator.vector")) {
             add("--add-modules=jdk.incubator.vector");
             // The JVM sets these when it defines that module, which it skips with an AOT cache.
-            add("-XX:+UnlockExperimentalVMOptions", "-XX:+EnableVectorSupport");
+            add("-XX:+EnableVectorSupport");
             add("-XX:+EnableVectorReboxing", "-XX:+EnableVectorAggressiveReboxing");
         }
         add("-Xlog:all=error:stderr", "-Xlog:cds*=off:stderr", "-Xlog:aot*=off:stderr");
@@ -144,6 +145,9 @@ final class Launcher {
             // G1's adaptive threshold falls below the live data of a heap that has not grown, and
             // every third collection then marks all of it.
             add("-Xms128m", "-XX:-G1UseAdaptiveIHOP", "-XX:InitiatingHeapOccupancyPercent=50");
+            // G1 grows by a share of the unused heap. A larger limit must not make its steps
+            // larger.
+            add("-XX:G1ExpandByPercentOfAvailable=" + Math.clamp(20L * GIGABYTE / heap, 1, 20));
             // An idle server returns what a load has left in the heap (JEP 346).
             add("-XX:G1PeriodicGCInterval=" + IDLE_MILLIS);
         }

@@ -333,6 +333,11 @@ public final class LoadResource {
             operation.accept(total);
             caller.written(rows, total, bytes);
         }
+
+        @Override
+        public void buildsColumns() {
+            caller.buildsColumns();
+        }
     }
 
     private LoadRequest request(

@@ -207,7 +207,7 @@ public final class Datasets implements AutoCloseable {
                             out.accept(table, values(LoadedRow.ref(key), imported, stored));
                         }
                     };
-            baseline(dataset).join(type.type(), action);
+            baseline(dataset).join(type.type(), isOfNodes ? tables : Set.of(), action);
         }
     }
 

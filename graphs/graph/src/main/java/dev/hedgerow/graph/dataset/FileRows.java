@@ -4,6 +4,7 @@ import dev.hedgerow.disk.KeyedBytes;
 import dev.hedgerow.files.RowSource;
 import dev.hedgerow.graph.Counts;
 import dev.hedgerow.graph.baseline.PlannedRows;
+import dev.hedgerow.graph.load.LoadSorter;
 import dev.hedgerow.graph.storage.Violations;
 import java.util.Iterator;
 
@@ -24,7 +25,7 @@ interface FileRows extends AutoCloseable {
      *
      * @param counts receives each row of an open graph's tables or graph files
      */
-    Iterator<KeyedBytes> inserted(PlannedRows hidden, Counts.Tally counts);
+    LoadSorter inserted(PlannedRows hidden, Counts.Tally counts);
 
     /** Decodes a record of {@link #sorted}, for the row that has its key. */
     FileRow row(KeyedBytes record, MergedRow target);

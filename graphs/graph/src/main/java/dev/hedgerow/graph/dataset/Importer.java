@@ -13,6 +13,7 @@ import dev.hedgerow.graph.baseline.Baseline;
 import dev.hedgerow.graph.baseline.Datasets;
 import dev.hedgerow.graph.baseline.PlannedRows;
 import dev.hedgerow.graph.load.LoadPlan;
+import dev.hedgerow.graph.load.LoadSorter;
 import dev.hedgerow.graph.load.Loader;
 import dev.hedgerow.graph.load.SourceLocations;
 import dev.hedgerow.graph.merge.ImportConflicts;
@@ -225,7 +226,7 @@ public final class Importer {
         /**
          * Present if the files are loaded without a merge, and their commit becomes the baseline.
          */
-        private Optional<Iterator<KeyedBytes>> inserted = Optional.empty();
+        private Optional<LoadSorter> inserted = Optional.empty();
 
         private Optional<Schemas.Plan> migration = Optional.empty();
         private Counts counts = Counts.NONE;
@@ -256,18 +257,20 @@ public final class Importer {
                 // A merge can bring rows of a dataset that this branch has deleted.
                 datasets.mappings.clear(Schema.BASELINE, name, out);
             }
+            boolean isFirst = all.isEmpty() && isNewGraph(branch, datasets.rows);
             FileRows rows =
                     request.files().format() instanceof ImportRequest.Format.Stored
-                            ? new KeyedFileRows(context, load.branch(), datasets.rows, locations)
+                            ? new KeyedFileRows(
+                                    context, load.branch(), datasets.rows, locations, isFirst)
                             : new MatchedFileRows(
-                                    request.files(), datasets, baseline, locations, out);
+                                    request.files(), datasets, baseline, locations, out, isFirst);
             files = rows;
             read(rows);
             if (rows instanceof KeyedFileRows) {
                 requireValid(rows);
             }
             migration = migration(branch, datasets);
-            if (all.isEmpty() && canBeInitial(mapping) && isNewGraph(branch, datasets.rows)) {
+            if (isFirst && canBeInitial(mapping)) {
                 isInitial = true;
                 datasets.mappings.write(mapping, true, out);
                 var tally = new Counts.Tally();
@@ -423,8 +426,8 @@ public final class Importer {
         }
 
         @Override
-        public Iterator<KeyedBytes> sorted() {
-            return inserted.orElseGet(super::sorted);
+        public Optional<LoadSorter> sorter() {
+            return inserted;
         }
 
         @Override

@@ -8,6 +8,7 @@ import dev.hedgerow.graph.Counts;
 import dev.hedgerow.graph.LoadRequest;
 import dev.hedgerow.graph.baseline.PlannedRows;
 import dev.hedgerow.graph.load.BatchEncoder;
+import dev.hedgerow.graph.load.LoadSorter;
 import dev.hedgerow.graph.load.LoadedRow;
 import dev.hedgerow.graph.load.Loader;
 import dev.hedgerow.graph.load.SourceLocations;
@@ -41,12 +42,17 @@ final class KeyedFileRows implements FileRows {
     private final Ids ids;
     private final RowValidator validator;
     private final RowIdentities identities;
-    private final ExternalSorter sorter;
+    private final LoadSorter sorter;
 
     /** The rows of types with generated ids, which get a hash of their values instead. */
     private final ExternalSorter keyless;
 
-    KeyedFileRows(GraphContext context, String branch, RowMapper rows, SourceLocations locations) {
+    KeyedFileRows(
+            GraphContext context,
+            String branch,
+            RowMapper rows,
+            SourceLocations locations,
+            boolean isFirst) {
         this.rows = rows;
         this.locations = locations;
         ids = new Ids(context.environment());
@@ -54,7 +60,7 @@ final class KeyedFileRows implements FileRows {
                 new RowValidator(
                         rows, ids, Optional.of(LoadRequest.Mode.MERGE), Loader.VIOLATIONS_MAX);
         identities = new RowIdentities(context, branch, rows);
-        sorter = new ExternalSorter(context.loads().folder(), context.loads().partBytes());
+        sorter = new LoadSorter(rows.schema(), _ -> isFirst, context.loads());
         keyless = new ExternalSorter(context.loads().folder(), context.loads().partBytes());
     }
 
@@ -120,13 +126,19 @@ final class KeyedFileRows implements FileRows {
     }
 
     @Override
-    public Iterator<KeyedBytes> inserted(PlannedRows hidden, Counts.Tally counts) {
+    public LoadSorter inserted(PlannedRows hidden, Counts.Tally counts) {
         hidden.sorted().forEachRemaining(row -> sorter.add(row.key(), row.value()));
-        return sorted();
+        addKeyless();
+        return sorter;
     }
 
     @Override
     public Iterator<KeyedBytes> sorted() {
+        addKeyless();
+        return sorter.sorted();
+    }
+
+    private void addKeyless() {
         byte[] last = {};
         long ordinal = 0;
         for (Iterator<KeyedBytes> all = keyless.sorted(); all.hasNext(); ) {
@@ -135,7 +147,6 @@ final class KeyedFileRows implements FileRows {
             last = row.key();
             sorter.add(keyWithId(LoadedRow.ref(last), Tuple.of(last, ordinal)), row.value());
         }
-        return sorter.sorted();
     }
 
     @Override

@@ -4,9 +4,7 @@ import dev.hedgerow.disk.KeyedBytes;
 import dev.hedgerow.files.RawVector;
 import dev.hedgerow.files.Row;
 import dev.hedgerow.files.RowBatch;
-import dev.hedgerow.files.RowOperation;
 import dev.hedgerow.files.RowSource;
-import dev.hedgerow.graph.Change;
 import dev.hedgerow.graph.Counts;
 import dev.hedgerow.graph.Dataset;
 import dev.hedgerow.graph.ImportRequest;
@@ -16,8 +14,9 @@ import dev.hedgerow.graph.baseline.Datasets;
 import dev.hedgerow.graph.baseline.PlannedRows;
 import dev.hedgerow.graph.baseline.RowParts;
 import dev.hedgerow.graph.load.Endpoints;
-import dev.hedgerow.graph.load.JoinedRows;
+import dev.hedgerow.graph.load.HeldBatches;
 import dev.hedgerow.graph.load.KeyJoin;
+import dev.hedgerow.graph.load.LoadSorter;
 import dev.hedgerow.graph.load.LoadedRow;
 import dev.hedgerow.graph.load.Loader;
 import dev.hedgerow.graph.load.Mention;
@@ -100,6 +99,9 @@ final class MatchedFileRows implements FileRows {
     /** For graph files, the handle of each node under each of its keys. */
     private final KeyJoin byKey;
 
+    private final HeldBatches held;
+    private Optional<InsertedRows> inserted = Optional.empty();
+
     private long ends;
 
     /**
@@ -119,7 +121,8 @@ final class MatchedFileRows implements FileRows {
             Datasets datasets,
             Baseline baseline,
             SourceLocations locations,
-            PlannedRows out) {
+            PlannedRows out,
+            boolean isFirst) {
         this.datasets = datasets;
         this.baseline = baseline;
         this.locations = locations;
@@ -167,6 +170,9 @@ final class MatchedFileRows implements FileRows {
         }
         byHandle = new KeyJoin(newSorter());
         byKey = new KeyJoin(newSorter());
+        held =
+                new HeldBatches(
+                        isFirst ? datasets.context.loads().firstLoadBytes() : 0, this::addTable);
     }
 
     private static List<String> keyOf(EntityType type) {
@@ -207,8 +213,12 @@ final class MatchedFileRows implements FileRows {
 
     @Override
     public void add(RowSource.Part part) {
+        if (!(part instanceof RowBatch)) {
+            held.sort();
+        }
         switch (part) {
-            case RowBatch batch when tables.isPresent() -> addTable(batch, tables.get());
+            case RowBatch batch when tables.isPresent() ->
+                    held.add(batch, locations.number(batch.file()));
             case RowBatch batch ->
                     IntStream.range(0, batch.size()).mapToObj(batch::row).forEach(this::add);
             case Row.BadRow bad -> violations.add(bad.violation());
@@ -280,11 +290,8 @@ final class MatchedFileRows implements FileRows {
         byHandle.add(handle, mention(shape, node, Mention.NODE, Values.encode(properties)));
     }
 
-    private void addTable(RowBatch batch, Schema schema) {
-        EntityType type =
-                batch.isOfEdges()
-                        ? schema.edge(batch.type()).orElseThrow()
-                        : schema.node(batch.type()).orElseThrow();
+    private void addTable(RowBatch batch, int file) {
+        EntityType type = OpenCells.typeOf(batch, tables.orElseThrow());
         int shape =
                 number(
                         new Shape(
@@ -293,12 +300,8 @@ final class MatchedFileRows implements FileRows {
                                 List.of(type.declaredName()),
                                 keyOf(type),
                                 ValueMap.setOf(batch.values().keySet())));
-        List<Property> columns =
-                batch.values().keySet().stream()
-                        .map(name -> type.property(name).orElseThrow())
-                        .toList();
+        List<Property> columns = OpenCells.columnsOf(batch, type);
         List<RawVector> vectors = List.copyOf(batch.values().values());
-        int file = locations.number(batch.file());
         for (int i = 0; i < batch.size(); i++) {
             Map<String, Object> values = cells.of(batch, i, columns, vectors);
             byte[] content = Values.encode(OpenValues.ByName.of(values));
@@ -380,41 +383,45 @@ final class MatchedFileRows implements FileRows {
     @Override
     public Iterator<KeyedBytes> sorted() {
         ExternalSorter result = newSorter();
-        join((row, entity, ref) ->
+
+        join((row, entity, nodeIds) ->
                 result.add(
-                        LoadedRow.key(ref),
+                        LoadedRow.key(created.ref(entity, nodeIds)),
                         row.with(
-                                        datasets.rows.encode(
-                                                ref, entity.values(ref instanceof Ref.NodeRef)))
+                                        (nodeIds.isEmpty() ? nodes : relationships)
+                                                .encode(entity.values(nodeIds.isEmpty())))
                                 .bytes()));
         return result.sorted();
     }
 
     @Override
-    public Iterator<KeyedBytes> inserted(PlannedRows hidden, Counts.Tally counts) {
-        ExternalSorter result = newSorter();
-        hidden.sorted().forEachRemaining(row -> result.add(row.key(), row.value()));
-        join((row, entity, ref) -> {
-            byte[] stored =
-                    JoinedRows.encode(
-                            datasets.rows.of(ref),
-                            entity.values(ref instanceof Ref.NodeRef),
-                            () -> locations.decode(row.location()),
-                            violations);
-            result.add(
-                    LoadedRow.key(ref),
-                    LoadedRow.value(RowOperation.INSERT, row.location(), false, false, stored));
-            counts.add(JoinedRows.countedAs(entity), Change.Kind.INSERTED);
-        });
-        return result.sorted();
+    public LoadSorter inserted(PlannedRows hidden, Counts.Tally counts) {
+        InsertedRows rows = begin(hidden, violations.fresh());
+        if (!held.holds()
+                || tables.isEmpty()
+                || !rows.addTables(held, tables.get(), this::keyOfNode)) {
+            InsertedRows all = begin(hidden, violations);
+            join((row, entity, nodeIds) -> all.add(entity, nodeIds, row.location(), false));
+            rows = all;
+        }
+        held.close();
+        counts.addAll(rows.counts);
+        return rows.sorter;
+    }
+
+    private InsertedRows begin(PlannedRows hidden, Violations problems) {
+        inserted.ifPresent(InsertedRows::close);
+        inserted = Optional.of(new InsertedRows(datasets, created, locations, problems, hidden));
+        return inserted.get();
     }
 
     /** Receives each row of the files with its id. */
     private interface Sink {
-        void add(Mention row, OpenRow entity, Ref ref);
+        void add(Mention row, OpenRow entity, List<UUID> nodeIds);
     }
 
     private void join(Sink result) {
+        held.sort();
         var found = new Endpoints(newSorter());
         var movedNodes = new HashMap<Tuple, Tuple>();
         BiConsumer<Ref, Ref> move = (from, to) -> baseline.move(from, to, out);
@@ -557,7 +564,7 @@ final class MatchedFileRows implements FileRows {
             if (row.isNode()) {
                 OpenRow node = entity(row, id, List.of());
                 id = Optional.of(node.id());
-                result.add(row, node, created.ref(node, List.of()));
+                result.add(row, node, List.of());
             } else if (id.isPresent()) {
                 found.add(row, id.get(), false);
             } else if (tables.isPresent() || violations.isEmpty()) {
@@ -627,7 +634,7 @@ final class MatchedFileRows implements FileRows {
                                             hasStored
                                                     && (datasets.state.has(ref)
                                                             || baseline.get(ref) != null));
-            result.add(row, edge, created.ref(edge, nodeIds));
+            result.add(row, edge, nodeIds);
             ordinal++;
         }
     }
@@ -712,6 +719,8 @@ final class MatchedFileRows implements FileRows {
 
     @Override
     public void close() {
+        held.close();
+        inserted.ifPresent(InsertedRows::close);
         sorters.forEach(ExternalSorter::close);
     }
 }

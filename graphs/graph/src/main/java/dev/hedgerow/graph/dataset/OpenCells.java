@@ -7,10 +7,12 @@ import dev.hedgerow.files.SourceLocation;
 import dev.hedgerow.graph.storage.TypeRowCodec;
 import dev.hedgerow.graph.storage.Violations;
 import dev.hedgerow.kernel.Violation;
+import dev.hedgerow.schema.EntityType;
 import dev.hedgerow.schema.Json;
 import dev.hedgerow.schema.OpenRow;
 import dev.hedgerow.schema.OpenValues;
 import dev.hedgerow.schema.Property;
+import dev.hedgerow.schema.Schema;
 import dev.hedgerow.schema.TextValues;
 import dev.hedgerow.schema.ValueType;
 import dev.hedgerow.schema.Values;
@@ -39,6 +41,18 @@ record OpenCells(TypeRowCodec nodes, Violations violations) {
                         instanceof OpenValues.ByName typed
                 ? typed
                 : OpenValues.ByName.EMPTY;
+    }
+
+    static EntityType typeOf(RowBatch batch, Schema tables) {
+        return batch.isOfEdges()
+                ? tables.edge(batch.type()).orElseThrow()
+                : tables.node(batch.type()).orElseThrow();
+    }
+
+    static List<Property> columnsOf(RowBatch batch, EntityType type) {
+        return batch.values().keySet().stream()
+                .map(name -> type.property(name).orElseThrow())
+                .toList();
     }
 
     /** The values of one row of a table, by property name. */

@@ -14,7 +14,6 @@ import dev.hedgerow.schema.KeyCodec;
 import dev.hedgerow.schema.Property;
 import dev.hedgerow.schema.RowCheck;
 import dev.hedgerow.schema.Values;
-import dev.hedgerow.store.ExternalSorter;
 import dev.hedgerow.store.Tuple;
 import dev.hedgerow.store.TupleWriter;
 import java.util.ArrayList;
@@ -161,7 +160,7 @@ public final class BatchEncoder {
      *
      * @param file its number in the {@link SourceLocations}
      */
-    public boolean add(int row, int file, ExternalSorter sorter) {
+    public boolean add(int row, int file, LoadSorter sorter) {
         boolean getsId = hasGeneratedId && (id == null || id.isNull(row));
         RowOperation op = getsId ? RowOperation.INSERT : mode.op();
         boolean isPart = LoadedRow.isPartial(op, given, type);

@@ -1,6 +1,5 @@
 package dev.hedgerow.graph.load;
 
-import dev.hedgerow.disk.KeyedBytes;
 import dev.hedgerow.files.RowOperation;
 import dev.hedgerow.graph.Change;
 import dev.hedgerow.graph.Counts;
@@ -22,7 +21,6 @@ import dev.hedgerow.store.ExternalSorter;
 import dev.hedgerow.store.Tuple;
 import java.util.HashMap;
 import java.util.IdentityHashMap;
-import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -53,8 +51,9 @@ public final class JoinedRows implements AutoCloseable {
     private final SourceLocations locations;
     private final Violations violations;
     private final LoadRequest.Limits limits;
-    private final ExternalSorter rows;
+    private final LoadSorter rows;
     private final NewEntities created;
+    private final OpenRecords records;
     private final Counts.Tally counts = new Counts.Tally();
 
     private final IdentityHashMap<TableShape, Template> templates = new IdentityHashMap<>();
@@ -94,7 +93,8 @@ public final class JoinedRows implements AutoCloseable {
         nodes = rowMapper.of(rowMapper.schema().node(OpenRow.NODE).orElseThrow());
         relationships = rowMapper.of(rowMapper.schema().edges().getFirst());
         created = new NewEntities(context, rowMapper, branch);
-        rows = newSorter();
+        records = new OpenRecords(rowMapper, locations, violations);
+        rows = new LoadSorter(rowMapper.schema(), branch::isEmpty, limits);
     }
 
     boolean isSynced(TableLoad.Label label) {
@@ -106,8 +106,8 @@ public final class JoinedRows implements AutoCloseable {
     }
 
     /** The rows in the form of {@link LoadedRow}, after the joins. */
-    Iterator<KeyedBytes> sorted() {
-        return rows.sorted();
+    LoadSorter rows() {
+        return rows;
     }
 
     Ref.NodeRef node(UUID id) {
@@ -168,8 +168,8 @@ public final class JoinedRows implements AutoCloseable {
 
     private void putValidated(OpenRow row, List<UUID> ends, Tuple unique, byte[] location) {
         rows.add(
-                LoadedRow.key(created.ref(row, ends)),
-                LoadedRow.validated(location, unique, encode(row, ends, location)));
+                records.key(row, ends),
+                LoadedRow.validated(location, unique, records.row(row, ends.isEmpty(), location)));
         count(row, Change.Kind.INSERTED);
     }
 
@@ -208,14 +208,6 @@ public final class JoinedRows implements AutoCloseable {
                         .findFirst());
     }
 
-    private byte[] encode(OpenRow row, List<UUID> ends, byte[] location) {
-        return encode(
-                ends.isEmpty() ? nodes : relationships,
-                row.values(ends.isEmpty()),
-                () -> text(location),
-                violations);
-    }
-
     /** Adds one of several relationships with the same ends and no key. */
     void insertParallel(
             String type,
@@ -246,11 +238,9 @@ public final class JoinedRows implements AutoCloseable {
     }
 
     private void put(Change.Kind kind, OpenRow row, List<UUID> ends, byte[] location) {
-        byte[] stored = encode(row, ends, location);
+        byte[] stored = records.row(row, ends.isEmpty(), location);
         RowOperation op = kind == Change.Kind.INSERTED ? RowOperation.INSERT : RowOperation.UPSERT;
-        rows.add(
-                LoadedRow.key(created.ref(row, ends)),
-                LoadedRow.value(op, location, false, false, stored));
+        rows.add(records.key(row, ends), LoadedRow.value(op, location, false, false, stored));
         count(row, kind);
     }
 
@@ -280,7 +270,7 @@ public final class JoinedRows implements AutoCloseable {
 
     /** The writer counts it, as it does the relationships that go with a node. */
     void delete(OpenRow row, List<UUID> ends, byte[] location) {
-        rows.add(LoadedRow.key(created.ref(row, ends)), LoadedRow.deletion(location));
+        rows.add(records.key(row, ends), LoadedRow.deletion(location));
     }
 
     void count(OpenRow row, Change.Kind kind) {

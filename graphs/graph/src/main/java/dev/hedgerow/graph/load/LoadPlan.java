@@ -23,6 +23,11 @@ public interface LoadPlan {
      */
     Iterator<KeyedBytes> sorted();
 
+    /** The sorter that has the records, if it can give them as a first load. */
+    default Optional<LoadSorter> sorter() {
+        return Optional.empty();
+    }
+
     /**
      * The open schema that the commit gives the branch, which needs a bulk load; empty if it stays.
      * Only the changed rows are checked, so the others must obey it.

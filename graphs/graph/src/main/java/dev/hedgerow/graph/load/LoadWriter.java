@@ -17,6 +17,7 @@ import dev.hedgerow.graph.storage.Violations;
 import dev.hedgerow.graph.write.Constraints;
 import dev.hedgerow.graph.write.TypedRow;
 import dev.hedgerow.graph.write.UnreadRows;
+import dev.hedgerow.kernel.ResourceAccount;
 import dev.hedgerow.schema.Constraint;
 import dev.hedgerow.schema.EdgeType;
 import dev.hedgerow.schema.OpenRow;
@@ -174,6 +175,78 @@ public final class LoadWriter implements AutoCloseable {
             outdated = loaded.outdated();
         }
         writeByTarget();
+        finish();
+    }
+
+    /** The same for a first load, whose rows need no join. */
+    void write(RankedRows rows) {
+        for (LoadedType type : types.all()) {
+            boolean hasMinimum =
+                    rowMapper.minima().stream()
+                            .anyMatch(limit -> limit.end().number() == type.type().number());
+            rows.rows(
+                    type,
+                    true,
+                    row -> {
+                        Change.Kind kind = writeRow(new Match(row, Optional.empty(), false));
+                        if (hasMinimum) {
+                            nodes.add(row, kind);
+                        }
+                    });
+            addDegrees(type, true, rows);
+        }
+        Key prefix = branchOverlay.space().incomingPrefix();
+        for (LoadedType type : types.edges()) {
+            rows.targets(
+                    type,
+                    key -> {
+                        step();
+                        target.put(prefix.with(key, 0, key.length), BranchOverlay.PRESENT);
+                    });
+            addDegrees(type, false, rows);
+        }
+        finish();
+    }
+
+    /** Counts the new relationships at each node, if their type has a limit. */
+    private void addDegrees(LoadedType type, boolean outgoing, RankedRows rows) {
+        if (!(type.type() instanceof EdgeType edge) || !edge.cardinality(outgoing).isLimited()) {
+            return;
+        }
+        var degree =
+                new Object() {
+                    @Nullable LoadedRow first;
+                    long count;
+
+                    void end() {
+                        if (first != null) {
+                            degrees.add(
+                                    edge,
+                                    outgoing,
+                                    first.end(outgoing),
+                                    count,
+                                    0,
+                                    first.encodedLocation());
+                        }
+                    }
+                };
+        rows.rows(
+                type,
+                outgoing,
+                row -> {
+                    if (degree.first == null
+                            || !Arrays.equals(degree.first.end(outgoing), row.end(outgoing))) {
+                        ResourceAccount.current().checkpoint();
+                        degree.end();
+                        degree.first = row;
+                        degree.count = 0;
+                    }
+                    degree.count++;
+                });
+        degree.end();
+    }
+
+    private void finish() {
         retireIds();
         input.merge().ifPresent(this::addNewRules);
         if (input.unread().isEmpty()) {

@@ -138,7 +138,7 @@ public final class LoadedRow {
      *
      * @param unique the number of its only unique constraint, and its values; empty if it has none
      */
-    static byte[] validated(byte[] location, Tuple unique, byte[] row) {
+    public static byte[] validated(byte[] location, Tuple unique, byte[] row) {
         var content = new TupleWriter();
         content.element(unique);
         content.encoded(row, 0, row.length);
@@ -244,7 +244,8 @@ public final class LoadedRow {
                 ? Optional.empty()
                 : Optional.of(
                         new CommitTimestamp(
-                                ByteBuffer.wrap(value).getLong(HEADER_BYTES + locationLength())));
+                                ByteBuffer.wrap(value)
+                                        .getLong(HEADER_BYTES + locationLength(value, 0))));
     }
 
     /** For a partial row: its properties, with null for those that lose their value. */
@@ -265,27 +266,49 @@ public final class LoadedRow {
 
     /** The stored form of the row. */
     public byte[] row() {
-        return Arrays.copyOfRange(
-                value,
-                isPartial() || isValidated() ? Tuple.end(value, contentOffset()) : contentOffset(),
-                value.length);
+        return Arrays.copyOfRange(value, rowOffset(value, 0), value.length);
+    }
+
+    /** Where the stored form of the row begins, for the value of a record at an offset. */
+    static int rowOffset(byte[] bytes, int at) {
+        return (bytes[at] & (PARTIAL | VALIDATED)) != 0
+                ? Tuple.end(bytes, contentOffset(bytes, at))
+                : contentOffset(bytes, at);
+    }
+
+    /** Whether the value of a record asks for nothing that only a stored row can satisfy. */
+    static boolean canBeNew(byte[] value) {
+        return (value[0] & (MUST_BE_PRESENT | DELETION | HAS_VERSION | REFUSED)) == 0;
+    }
+
+    /** Whether a new row is stored as the value of its record has it. */
+    static boolean isWhole(byte[] value) {
+        return (value[0] & PARTIAL) == 0 || (value[0] & COMPLETE) != 0;
     }
 
     private int contentOffset() {
-        return HEADER_BYTES + locationLength() + ((value[0] & HAS_VERSION) == 0 ? 0 : Long.BYTES);
+        return contentOffset(value, 0);
     }
 
-    private int locationLength() {
-        return (value[1] & 0xff) << 8 | (value[2] & 0xff);
+    private static int contentOffset(byte[] bytes, int at) {
+        return at
+                + HEADER_BYTES
+                + locationLength(bytes, at)
+                + ((bytes[at] & HAS_VERSION) == 0 ? 0 : Long.BYTES);
+    }
+
+    private static int locationLength(byte[] bytes, int at) {
+        return (bytes[at + 1] & 0xff) << 8 | (bytes[at + 2] & 0xff);
     }
 
     String location() {
-        return type.locations().decode(value, HEADER_BYTES, HEADER_BYTES + locationLength());
+        return type.locations()
+                .decode(value, HEADER_BYTES, HEADER_BYTES + locationLength(value, 0));
     }
 
     /** The encoded source location. */
     public byte[] encodedLocation() {
-        return Arrays.copyOfRange(value, HEADER_BYTES, HEADER_BYTES + locationLength());
+        return Arrays.copyOfRange(value, HEADER_BYTES, HEADER_BYTES + locationLength(value, 0));
     }
 
     /** The key in the store. */
@@ -311,6 +334,11 @@ public final class LoadedRow {
     /** The encoded key of the source node. */
     public byte[] from() {
         return nodeKeyAt(key, keyOffset());
+    }
+
+    /** The encoded key of the source or the target. */
+    byte[] end(boolean isSource) {
+        return isSource ? from() : nodeKeyAt(key, Tuple.end(key, keyOffset()));
     }
 
     /** The encoded key of the node that is nested at an offset of a relationship's sort key. */
@@ -340,16 +368,20 @@ public final class LoadedRow {
      * encoded.
      */
     public byte[] byTarget() {
-        int from = keyOffset();
+        return byTarget(type, key, 0, key.length);
+    }
+
+    /** The same for a sort key that is a part of an array. */
+    static byte[] byTarget(LoadedType type, byte[] key, int begin, int end) {
+        int from = begin + type.sortPrefix().length;
         int to = Tuple.end(key, from);
         int own = Tuple.end(key, to);
-        byte[] number = type.number();
-        return ByteBuffer.allocate(number.length + key.length - from)
-                .put(number)
-                .put(key, to, own - to)
-                .put(key, from, to - from)
-                .put(key, own, key.length - own)
-                .array();
+        int head = type.number().length;
+        byte[] turned = Arrays.copyOf(type.number(), head + end - from);
+        System.arraycopy(key, to, turned, head, own - to);
+        System.arraycopy(key, from, turned, head + own - to, to - from);
+        System.arraycopy(key, own, turned, head + own - from, end - own);
+        return turned;
     }
 
     /** The inverse of {@link #key(Ref)}. */

@@ -1,12 +1,10 @@
 package dev.hedgerow.graph.load;
 
-import dev.hedgerow.disk.KeyedBytes;
 import dev.hedgerow.files.Row;
-import dev.hedgerow.files.RowBatch;
 import dev.hedgerow.files.RowSource;
-import dev.hedgerow.graph.Change;
 import dev.hedgerow.graph.Counts;
 import dev.hedgerow.graph.Dataset;
+import dev.hedgerow.graph.FirstLoad;
 import dev.hedgerow.graph.IdempotencyKey;
 import dev.hedgerow.graph.LoadRequest;
 import dev.hedgerow.graph.MergePreview;
@@ -15,7 +13,6 @@ import dev.hedgerow.graph.ViewAddress;
 import dev.hedgerow.graph.WriteOutcome;
 import dev.hedgerow.graph.WriteOutcome.Committed;
 import dev.hedgerow.graph.branch.ChangePage;
-import dev.hedgerow.graph.open.RowIdentities;
 import dev.hedgerow.graph.storage.BranchKeys;
 import dev.hedgerow.graph.storage.BranchOverlay;
 import dev.hedgerow.graph.storage.BranchRecord;
@@ -23,13 +20,13 @@ import dev.hedgerow.graph.storage.BranchSnapshot;
 import dev.hedgerow.graph.storage.CommitCodec;
 import dev.hedgerow.graph.storage.CommitRequest;
 import dev.hedgerow.graph.storage.CommitWriter;
+import dev.hedgerow.graph.storage.ErasedRows;
 import dev.hedgerow.graph.storage.GraphContext;
 import dev.hedgerow.graph.storage.IdempotencyRecord;
 import dev.hedgerow.graph.storage.Ref;
 import dev.hedgerow.graph.storage.RowMapper;
 import dev.hedgerow.graph.storage.Violations;
 import dev.hedgerow.graph.storage.WriteRejected;
-import dev.hedgerow.graph.write.ActorIds;
 import dev.hedgerow.graph.write.Committer;
 import dev.hedgerow.graph.write.LoadViolations;
 import dev.hedgerow.graph.write.ReadCheck;
@@ -41,32 +38,22 @@ import dev.hedgerow.graph.write.Writer;
 import dev.hedgerow.kernel.CommitTimestamp;
 import dev.hedgerow.kernel.Failure;
 import dev.hedgerow.kernel.HedgerowException;
-import dev.hedgerow.kernel.Ids;
 import dev.hedgerow.schema.OpenRow;
-import dev.hedgerow.schema.Schema;
-import dev.hedgerow.schema.Schemas;
 import dev.hedgerow.store.BulkLoad;
-import dev.hedgerow.store.ExternalSorter;
 import dev.hedgerow.store.Store.Outcome;
 import dev.hedgerow.store.Transaction;
-import dev.hedgerow.store.TransactionOptions;
-import java.security.MessageDigest;
-import java.util.ArrayList;
 import java.util.HashSet;
-import java.util.Iterator;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.function.Function;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Loads rows into a branch as one commit, and chooses the path for that. The {@linkplain
  * dev.hedgerow.graph.load package} describes the protocol.
  *
  * <p>The size of a load is unknown until its sources end, and they can be read only once. So {@link
- * Input} buffers rows as a transaction needs them, and moves them to an external sort when they
+ * LoadInput} buffers rows as a transaction needs them, and moves them to an external sort when they
  * exceed {@code transactionBytes}. Then {@link #write} takes one of four paths:
  *
  * <ul>
@@ -83,16 +70,9 @@ import org.jspecify.annotations.Nullable;
  */
 public final class Loader {
     /** The maximum number of listed invalid lines. */
-    public static final int VIOLATIONS_MAX = 1_000;
-
-    /** Sources can be read only once, so this many rows are kept for a second attempt. */
-    private static final int RETRY_ROWS_MAX = 20_000;
+    public static final int VIOLATIONS_MAX = LoadInput.VIOLATIONS_MAX;
 
     private static final int TABLE_ATTEMPTS = 3;
-    private static final int PROGRESS_ROWS = 1_000;
-
-    /** The caller reserves memory as the progress grows, and a few rows can be large. */
-    private static final int PROGRESS_BYTES = 256 << 10;
 
     private final GraphContext graphContext;
     private final Committer committer;
@@ -138,7 +118,7 @@ public final class Loader {
             } catch (Committer.SchemaChanged moved) {
                 if (!mayRetry
                         || input.isLarge
-                        || input.rowCount > RETRY_ROWS_MAX
+                        || input.rowCount > LoadInput.RETRY_ROWS_MAX
                         || input.tables.isPresent()) {
                     throw schemaChanged();
                 }
@@ -161,7 +141,14 @@ public final class Loader {
                         write.idempotencyKey(),
                         (_, _) -> {});
         RowMapper rowMapper = graphContext.rows(write.schemaVersion());
-        try (var input = new Input(request, Optional.of(write.statement()), rowMapper, false)) {
+        try (var input =
+                new LoadInput(
+                        graphContext,
+                        datasetsOfBranch,
+                        request,
+                        Optional.of(write.statement()),
+                        rowMapper,
+                        false)) {
             input.epoch = OptionalLong.of(write.epoch());
             if (write.batch().isPresent()) {
                 return new BatchCommit(graphContext, input.commit(), write.schemaVersion())
@@ -177,7 +164,7 @@ public final class Loader {
         }
     }
 
-    private WriteOutcome write(Input input) {
+    private WriteOutcome write(LoadInput input) {
         Violations violations = input.validator.violations();
         if (!violations.isEmpty()) {
             return input.statement.isPresent() ? violations.rejected() : dryRun(input);
@@ -200,7 +187,7 @@ public final class Loader {
     /**
      * Empty if the changes are too large for a transaction, or if other commits keep coming first.
      */
-    private Optional<WriteOutcome> commitSmallTables(Input input) {
+    private Optional<WriteOutcome> commitSmallTables(LoadInput input) {
         for (int attempt = 0; attempt < (input.plan.isEmpty() ? TABLE_ATTEMPTS : 1); attempt++) {
             var changes =
                     new RowValidator(input.rowMapper, input.ids, Optional.empty(), VIOLATIONS_MAX);
@@ -285,12 +272,12 @@ public final class Loader {
         }
     }
 
-    private WriteOutcome dryRun(Input input) {
+    private WriteOutcome dryRun(LoadInput input) {
         return dryRun(input, (_, _, _, _) -> {});
     }
 
     /** Checks all rows, and writes nothing. A valid load gets the head as its commit. */
-    private WriteOutcome dryRun(Input input, ChangePage.Sink page) {
+    private WriteOutcome dryRun(LoadInput input, ChangePage.Sink page) {
         input.validator.take(input::sort);
         Violations violations = input.validator.violations();
         boolean isInvalid = !violations.isEmpty();
@@ -303,7 +290,7 @@ public final class Loader {
                                 open,
                                 input,
                                 violations)) {
-            writer.write(input.sorted(open, violations));
+            var _ = input.write(writer, open, violations);
             return isInvalid
                     ? violations.rejected()
                     : rejection(writer, open.layers(), violations)
@@ -314,12 +301,19 @@ public final class Loader {
     }
 
     /** Reads all rows. */
-    private Input input(LoadRequest request, boolean isLarge) {
+    private LoadInput input(LoadRequest request, boolean isLarge) {
         int version;
         try (var now = graphContext.store().snapshot()) {
             version = BranchRecord.read(now, graphContext.id(), request.branch()).schemaVersion();
         }
-        var input = new Input(request, Optional.empty(), graphContext.rows(version), isLarge);
+        var input =
+                new LoadInput(
+                        graphContext,
+                        datasetsOfBranch,
+                        request,
+                        Optional.empty(),
+                        graphContext.rows(version),
+                        isLarge);
         try {
             input.read();
             return input;
@@ -329,296 +323,7 @@ public final class Loader {
         }
     }
 
-    /**
-     * The rows of a load: in the validator while they fit into a transaction, and in the sorter
-     * from then on. The tables of an open graph are always in their {@link TableLoad}.
-     */
-    private final class Input implements AutoCloseable {
-        private final LoadRequest request;
-        private final Optional<Statement> statement;
-        private final RowMapper rowMapper;
-        private final RowValidator validator;
-        private final RowIdentities identities;
-        private final ActorIds actorIds;
-        private final ExternalSorter sorter;
-        private final Optional<TableLoad> tables;
-        private final MessageDigest digest = IdempotencyRecord.newDigest();
-
-        private final List<Row> rowsForRetry = new ArrayList<>();
-        private final SourceLocations locations = new SourceLocations();
-        private final Ids ids = new Ids(graphContext.environment());
-
-        /** Batches that wait until it is known whether the load is large. */
-        private final List<RowBatch> pendingBatches = new ArrayList<>();
-
-        private long pendingBytes;
-
-        /** Of the last join of the tables. */
-        private Optional<JoinedRows> joined = Optional.empty();
-
-        private Optional<LoadPlan> plan = Optional.empty();
-        private byte @Nullable [] digested;
-        private long edges;
-        private OptionalLong epoch = OptionalLong.empty();
-        private long rowCount;
-        private long reportedBytes;
-        private boolean isLarge;
-
-        Input(
-                LoadRequest request,
-                Optional<Statement> statement,
-                RowMapper rowMapper,
-                boolean isLarge) {
-            this.statement = statement;
-            this.request = request;
-            this.rowMapper = rowMapper;
-            this.isLarge = isLarge;
-            identities = new RowIdentities(graphContext, request.branch(), rowMapper);
-            actorIds =
-                    new ActorIds(
-                            graphContext,
-                            request.branch(),
-                            rowMapper,
-                            request.actor(),
-                            request.mapsIds());
-            validator =
-                    new RowValidator(rowMapper, ids, Optional.of(request.mode()), VIOLATIONS_MAX);
-            sorter =
-                    new ExternalSorter(
-                            graphContext.loads().folder(), graphContext.loads().partBytes());
-
-            String mode = request.mode() == LoadRequest.Mode.MERGE ? "" : " " + request.mode();
-            IdempotencyRecord.update(digest, "load " + request.branch() + mode);
-            request.tables().ifPresent(each -> IdempotencyRecord.update(digest, each));
-            tables =
-                    request.tables()
-                            .map(each ->
-                                    new TableLoad(
-                                            each,
-                                            rowMapper,
-                                            datasetsOfBranch.apply(request.branch()),
-                                            graphContext.loads(),
-                                            validator.violations()));
-        }
-
-        void read() {
-            try (actorIds) {
-                request.sources().forEach(this::read);
-                addPendingBatches();
-            }
-            tables.ifPresent(each -> each.finish(request.mode(), !isLarge));
-            progress();
-        }
-
-        /** The rows in the form of {@link LoadedRow}. */
-        Iterator<KeyedBytes> sorted(BranchSnapshot branch, Violations violations) {
-            if (plan.isPresent()) {
-                return plan.get().sorted();
-            }
-            assert pendingBatches.isEmpty() : "a batch has not reached the sorter";
-            joined.ifPresent(JoinedRows::close);
-            joined =
-                    tables.map(each ->
-                            new JoinedRows(
-                                    each,
-                                    graphContext,
-                                    rowMapper,
-                                    branch.layers(),
-                                    request.mode(),
-                                    locations,
-                                    violations));
-            if (joined.isEmpty()) {
-                return sorter.sorted();
-            }
-            JoinedRows rows = joined.get();
-            try (var ends = new Endpoints(rows.newSorter())) {
-                new NodeJoin(rows, ends).run();
-                new RelationshipJoin(rows).run(ends);
-            }
-            return rows.sorted();
-        }
-
-        Optional<Schema> migration() {
-            return plan.flatMap(LoadPlan::migration).map(Schemas.Plan::result);
-        }
-
-        /** The changes by type, or for tables by label. */
-        Counts counts(LoadWriter writer) {
-            return joined.map(JoinedRows::counts).orElseGet(writer::counts);
-        }
-
-        void deleted(Map<Integer, Object> row) {
-            joined.ifPresent(rows -> rows.count(OpenRow.of(row), Change.Kind.DELETED));
-        }
-
-        byte[] digest() {
-            if (digested == null) {
-                digested = digest.digest();
-            }
-            return digested;
-        }
-
-        private void read(RowSource source) {
-            RowBatch last = null;
-            boolean hasBadRow = false;
-            for (var part = source.nextPart(); part.isPresent(); part = source.nextPart()) {
-                switch (part.get()) {
-                    case Row row -> {
-                        hasBadRow |= row instanceof Row.BadRow;
-                        tables.ifPresent(TableLoad::addUnread);
-                        read(row);
-                    }
-                    case RowBatch batch -> {
-                        last = batch;
-                        read(batch);
-                    }
-                }
-            }
-            // All rows of a table have one type. In another file, a bad row can be any node.
-            if (hasBadRow && last != null) {
-                rowMapper.schema().node(last.type()).ifPresent(validator.unread()::add);
-            } else if (hasBadRow) {
-                validator.unread().addAnyNode();
-            }
-        }
-
-        private void read(Row row) {
-            if (request.idempotencyKey().isPresent()) {
-                IdempotencyRecord.update(digest, row);
-            }
-            addPendingBatches();
-            add(row);
-            edges += row instanceof Row.EdgeRow ? 1 : 0;
-            if (++rowCount % PROGRESS_ROWS == 0 || bytesRead() - reportedBytes > PROGRESS_BYTES) {
-                progress();
-            }
-        }
-
-        private void read(RowBatch batch) {
-            if (request.idempotencyKey().isPresent()) {
-                IdempotencyRecord.update(digest, batch.fingerprint());
-            }
-            rowCount += batch.size();
-            edges += batch.isOfEdges() ? batch.size() : 0;
-            progress();
-            tables.ifPresentOrElse(
-                    each -> each.add(batch, locations.number(batch.file())),
-                    () -> pendingBatches.add(batch));
-            pendingBytes += RowValidator.bytes(batch);
-            isLarge =
-                    isLarge
-                            || validator.bytes() + pendingBytes
-                                    > graphContext.loads().transactionBytes();
-            if (isLarge) {
-                addPendingBatches();
-            }
-        }
-
-        /** A transaction needs the rows as objects, and a bulk load does not. */
-        private void addPendingBatches() {
-            for (RowBatch batch : pendingBatches) {
-                sortIfLarge();
-                BatchEncoder encoder =
-                        isLarge && !actorIds.appliesTo(batch)
-                                ? BatchEncoder.of(batch, rowMapper, request.mode(), ids)
-                                        .orElse(null)
-                                : null;
-                int file = locations.number(batch.file());
-                for (int row = 0; row < batch.size(); row++) {
-                    if (encoder == null || !encoder.add(row, file, sorter)) {
-                        add(batch.row(row));
-                    }
-                }
-            }
-            pendingBatches.clear();
-            pendingBytes = 0;
-        }
-
-        private void add(Row row) {
-            validator.add(identities.identified(actorIds.mapped(row)));
-            if (!isLarge && rowsForRetry.size() < RETRY_ROWS_MAX) {
-                rowsForRetry.add(row);
-            }
-            sortIfLarge();
-        }
-
-        /** Reports the steps of the writer as rows. */
-        private void written(long steps) {
-            request.progress()
-                    .written(
-                            (long) (rowCount * Math.min(1, steps / (rowCount + edges + 1.0))),
-                            rowCount,
-                            reportedBytes);
-        }
-
-        void add(Change change) {
-            validator.add(change);
-            sortIfLarge();
-        }
-
-        private void sortIfLarge() {
-            isLarge = isLarge || validator.bytes() > graphContext.loads().transactionBytes();
-            if (isLarge) {
-                rowsForRetry.clear();
-                validator.take(this::sort);
-            }
-        }
-
-        void progress() {
-            reportedBytes = bytesRead();
-            request.progress().at(rowCount, reportedBytes);
-        }
-
-        private long bytesRead() {
-            long bytes = 0;
-            for (RowSource source : request.sources()) {
-                bytes += source.bytesRead();
-            }
-            return bytes;
-        }
-
-        private void sort(TypedRow row) {
-            sorter.add(LoadedRow.key(row.ref()), LoadedRow.value(row, rowMapper.of(row.ref())));
-        }
-
-        /** The source location for rows that a sync deletes; empty in other modes. */
-        Optional<String> sync() {
-            return request.mode() == LoadRequest.Mode.SYNC && tables.isEmpty()
-                    ? request.sources().stream().findFirst().map(source -> source.name() + ":1")
-                    : Optional.empty();
-        }
-
-        CommitRequest commit() {
-            return commit(Optional.empty(), Optional.empty());
-        }
-
-        CommitRequest commit(Optional<CommitTimestamp> ifHead, Optional<Counts> counts) {
-            return new CommitRequest(
-                    request.branch(),
-                    ifHead,
-                    request.message(),
-                    request.actor(),
-                    request.idempotencyKey(),
-                    statement
-                            .map(each ->
-                                    IdempotencyRecord.digestOfStatement(
-                                            request.branch(), each.text()))
-                            .orElseGet(this::digest),
-                    TransactionOptions.TIMEOUT_MAX,
-                    statement.map(Statement::reads),
-                    epoch,
-                    counts);
-        }
-
-        @Override
-        public void close() {
-            sorter.close();
-            tables.ifPresent(TableLoad::close);
-            joined.ifPresent(JoinedRows::close);
-        }
-    }
-
-    private WriteOutcome commitSmall(Input input) {
+    private WriteOutcome commitSmall(LoadInput input) {
         assert !input.isLarge : "a transaction would commit only the rows that are not yet sorted";
         TypedRows typed = input.validator.rows();
         var refs = new HashSet<Ref>();
@@ -638,7 +343,7 @@ public final class Loader {
     }
 
     private LoadWriter writer(
-            BulkLoadSink target, BranchSnapshot open, Input input, Violations violations) {
+            BulkLoadSink target, BranchSnapshot open, LoadInput input, Violations violations) {
         requireSameBranchAndSchema(open.branch(), open.branch(), input);
         var _ = input.plan.map(plan -> plan.prepare(open));
         return new LoadWriter(
@@ -669,13 +374,16 @@ public final class Loader {
     /**
      * The order of the resources matters: what is read after the lock stays true until the commit.
      */
-    private WriteOutcome commitLarge(Input input) {
+    private WriteOutcome commitLarge(LoadInput input) {
         BranchRecord branch;
         try (var now = graphContext.store().snapshot()) {
             branch = BranchRecord.read(now, graphContext.id(), input.request.branch());
         }
         var space = new BranchKeys(graphContext.id(), branch.number());
         var violations = new LoadViolations(VIOLATIONS_MAX);
+        Optional<RankedRows> first;
+        long epoch;
+        WriteOutcome outcome;
         try (BulkLoad load = graphContext.store().bulkLoad(space.loaded());
                 var open = BranchSnapshot.open(graphContext, new ViewAddress.Head(branch.name()));
                 var writer =
@@ -683,21 +391,36 @@ public final class Loader {
             assert !load.begun().isAfter(open.now().stamp())
                     : "the branch was read before it was locked";
             requireSameBranchAndSchema(open.branch(), branch, input);
-            writer.write(input.sorted(open, violations));
+            first = input.write(writer, open, violations);
+            epoch = ErasedRows.epoch(open.now(), graphContext.id());
             Optional<WriteOutcome> rejection = rejection(writer, open.layers(), violations);
             if (rejection.isPresent()) {
                 return readConflict(branch, input).orElse(rejection.get());
             }
             load.finish();
-            return publish(load, writer, branch, input);
+            outcome = publish(load, writer, branch, input);
         }
+        if (first.isPresent() && outcome instanceof Committed done && !done.replayed()) {
+            graphContext
+                    .firstLoads()
+                    .accept(
+                            new FirstLoad(
+                                    graphContext.id(),
+                                    branch.name(),
+                                    done.commit(),
+                                    epoch,
+                                    done.counts().total(),
+                                    first.get(),
+                                    input.request.progress()));
+        }
+        return outcome;
     }
 
     /**
      * The conflict of a statement with later commits. Rows that it computed from old data can break
      * a rule only because of them, so it has to run again.
      */
-    private Optional<WriteOutcome> readConflict(BranchRecord branch, Input input) {
+    private Optional<WriteOutcome> readConflict(BranchRecord branch, LoadInput input) {
         if (input.statement.isEmpty()) {
             return Optional.empty();
         }
@@ -715,7 +438,7 @@ public final class Loader {
     }
 
     private static void requireSameBranchAndSchema(
-            BranchRecord now, BranchRecord branch, Input input) {
+            BranchRecord now, BranchRecord branch, LoadInput input) {
         if (now.number() != branch.number()) {
             throw HedgerowException.of(
                     Failure.BRANCH_NOT_FOUND,
@@ -728,7 +451,7 @@ public final class Loader {
     }
 
     private WriteOutcome publish(
-            BulkLoad load, LoadWriter writer, BranchRecord branch, Input input) {
+            BulkLoad load, LoadWriter writer, BranchRecord branch, LoadInput input) {
         CommitRequest commit = input.commit();
         var options = graphContext.options(commit.idempotencyKey()).withTimeout(commit.timeout());
         Counts counts = input.counts(writer);
@@ -760,7 +483,11 @@ public final class Loader {
 
     /** Publishes the load as a commit. If it changes nothing, returns the head instead. */
     private Optional<CommitTimestamp> publish(
-            Transaction tx, BulkLoad load, LoadWriter writer, BranchRecord branch, Input input) {
+            Transaction tx,
+            BulkLoad load,
+            LoadWriter writer,
+            BranchRecord branch,
+            LoadInput input) {
         BranchRecord now = BranchRecord.read(tx, graphContext.id(), branch.name());
         requireSameBranchAndSchema(now, branch, input);
         input.statement.ifPresent(statement ->

@@ -52,6 +52,7 @@ final class TableLoad implements AutoCloseable {
     private final RowMapper rowMapper;
     private final Violations violations;
     private final KeyJoin mentions;
+    private final HeldBatches held;
     private final List<TableShape> shapes = new ArrayList<>();
     private final Map<List<Object>, Integer> shapeNumbers = new HashMap<>();
     private final Map<String, Label> labels = new LinkedHashMap<>();
@@ -63,6 +64,7 @@ final class TableLoad implements AutoCloseable {
 
     private long relationships;
     private long keys;
+    private long rows;
     private boolean hasUnread;
 
     /**
@@ -73,6 +75,7 @@ final class TableLoad implements AutoCloseable {
     record Label(int number, String name, Optional<String> key, boolean hasRows) {}
 
     /**
+     * @param isFirst whether the graph is empty, so that a {@link HashKeyJoin} may do
      * @param violations receives the problems of rows while they are read
      */
     TableLoad(
@@ -80,7 +83,9 @@ final class TableLoad implements AutoCloseable {
             RowMapper rowMapper,
             List<Dataset> datasets,
             LoadRequest.Limits limits,
+            boolean isFirst,
             Violations violations) {
+        held = new HeldBatches(isFirst ? limits.firstLoadBytes() : 0, this::sort);
         this.tables = tables;
         this.rowMapper = rowMapper;
         this.violations = violations;
@@ -100,6 +105,7 @@ final class TableLoad implements AutoCloseable {
 
     /** A source has failed to read a row, so a missing node may be no further problem. */
     void addUnread() {
+        held.sort();
         hasUnread = true;
     }
 
@@ -112,7 +118,51 @@ final class TableLoad implements AutoCloseable {
      * @throws HedgerowException INVALID_REQUEST if the table does not say which entities it means
      */
     void add(RowBatch batch, int file) {
+        TableShape shape = shape(batch);
+        rows += batch.size();
+        if (held.holds() && !observe(batch, shape)) {
+            held.sort();
+        }
+        held.add(batch, file);
+    }
 
+    TableShape shape(RowBatch batch) {
+        return shapes.get(shapeNumber(batch));
+    }
+
+    /** Infers the types of a batch's columns; false if a row has a problem or an unusual key. */
+    private boolean observe(RowBatch batch, TableShape shape) {
+        for (int i = 0; i < shape.columns().size(); i++) {
+            RawVector column = Objects.requireNonNull(batch.values().get(shape.columns().get(i)));
+            for (int row = 0; row < batch.size(); row++) {
+                try {
+                    if ((shape.inferred().isPresent() || column.kind(row) == RawVector.Kind.OBJECT)
+                            && TableShape.cell(column, row) instanceof String text
+                            && shape.inferred().isPresent()) {
+                        shape.inferred().get().get(i).observe(text);
+                    }
+                } catch (IllegalArgumentException _) {
+                    return false;
+                }
+            }
+        }
+        Optional<String> key =
+                shape.isOfNodes() ? label(shape.name()).key() : keyOfType(shape.name());
+        return key.stream()
+                        .allMatch(name ->
+                                Optional.ofNullable(batch.values().get(name))
+                                        .filter(HashKeyJoin::isPlain)
+                                        .isPresent())
+                && Stream.concat(batch.from().stream(), batch.to().stream())
+                        .allMatch(HashKeyJoin::isPlain);
+    }
+
+    /** The batches that are not among the {@link #mentions} yet. None of them has a violation. */
+    HeldBatches held() {
+        return held;
+    }
+
+    private void sort(RowBatch batch, int file) {
         int number = shapeNumber(batch);
         TableShape shape = shapes.get(number);
         List<RawVector> vectors = shape.columns().stream().map(batch.values()::get).toList();
@@ -405,6 +455,7 @@ final class TableLoad implements AutoCloseable {
             }
         }
         if (isSmall) {
+            held.sort();
             mentions.keep();
         }
     }
@@ -424,7 +475,7 @@ final class TableLoad implements AutoCloseable {
 
     /** The number of nodes and relationships that were read. */
     long rows() {
-        return keys - relationships;
+        return rows;
     }
 
     /** The number of nodes and of ends of relationships that were read. */
@@ -485,6 +536,7 @@ final class TableLoad implements AutoCloseable {
 
     @Override
     public void close() {
+        held.close();
         mentions.close();
     }
 }

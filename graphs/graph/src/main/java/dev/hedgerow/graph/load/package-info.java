@@ -34,6 +34,11 @@
  * other problems. That row takes part with its key alone, so its relationships are not reported
  * too.
  *
+ * <p>A <i>first</i> load, into types without rows, skips the external sorts and joins while it has
+ * memory (decision 0181). {@link LoadSorter} keeps its records, {@link HashKeyJoin} finds the ends
+ * in an open graph, and {@link RankedRows} orders them for the same writer. After step 6, the
+ * columns are built from them.
+ *
  * <h2>Invariants</h2>
  *
  * <ul>

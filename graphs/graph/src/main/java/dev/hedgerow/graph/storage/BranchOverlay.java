@@ -277,6 +277,11 @@ public final class BranchOverlay {
                 .sum();
     }
 
+    /** Whether no row of a type is stored. A row that lacks its ends is not counted. */
+    public boolean isEmpty(EntityType type) {
+        return count(type) == 0 && !scan(space -> space.rows(type), 1).iterator().hasNext();
+    }
+
     /** The version of the schema in this state. */
     public int schemaVersion() {
         return newestCommit("").orElseThrow().schemaVersion();

@@ -4,6 +4,7 @@ import dev.hedgerow.graph.Branch;
 import dev.hedgerow.graph.CommitPolicy;
 import dev.hedgerow.graph.Counts;
 import dev.hedgerow.graph.EntityIndex;
+import dev.hedgerow.graph.FirstLoad;
 import dev.hedgerow.graph.IdempotencyKey;
 import dev.hedgerow.graph.ImportRequest;
 import dev.hedgerow.graph.LoadRequest;
@@ -27,6 +28,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.BiConsumer;
+import java.util.function.Consumer;
 import java.util.function.IntFunction;
 import java.util.stream.IntStream;
 
@@ -37,6 +39,7 @@ import java.util.stream.IntStream;
  * @param writes is told the branch and the changed rows after each write
  * @param backfills is told a branch in the transaction that leaves one of its indexes incomplete
  * @param indexes spare loads and imports a scan of an open graph
+ * @param firstLoads is told each load whose rows are still in memory after its commit
  */
 public record GraphContext(
         GraphId id,
@@ -49,7 +52,8 @@ public record GraphContext(
         CommitPolicy policy,
         BiConsumer<String, Counts> writes,
         Branch.Backfills backfills,
-        EntityIndex.Source indexes)
+        EntityIndex.Source indexes,
+        Consumer<FirstLoad> firstLoads)
         implements BranchOverlay.Lineages {
     /** Reports a write that has ended, and returns its outcome. */
     public <T> T written(String branch, T outcome) {
@@ -76,7 +80,8 @@ public record GraphContext(
                 other,
                 writes,
                 backfills,
-                indexes);
+                indexes,
+                firstLoads);
     }
 
     /** The same without listeners, which could not open an unlisted graph. */
@@ -92,7 +97,8 @@ public record GraphContext(
                 policy,
                 (_, _) -> {},
                 (_, _, _) -> {},
-                EntityIndex.Source.NONE);
+                EntityIndex.Source.NONE,
+                _ -> {});
     }
 
     public TransactionOptions options(Optional<IdempotencyKey> key) {
