@@ -26,6 +26,10 @@ public final class RawVector {
     private static final int SLOT_BYTES = Long.BYTES + 1;
 
     private static final int OBJECT_BYTES = 32;
+
+    /** The vector itself, the headers of its arrays, its name, and its place in a batch. */
+    private static final int VECTOR_BYTES = 256;
+
     private static final Kind[] KINDS = Kind.values();
 
     /** How a value is held. */
@@ -82,6 +86,11 @@ public final class RawVector {
     /** The estimated memory of the values. */
     public long bytes() {
         return (long) SLOT_BYTES * size + textBytes + objectBytes;
+    }
+
+    /** The estimated memory of the vector, with its room for further values. */
+    long allocatedBytes() {
+        return VECTOR_BYTES + (long) SLOT_BYTES * slots.length + text.length + objectBytes;
     }
 
     private void append(Kind kind, long slot) {

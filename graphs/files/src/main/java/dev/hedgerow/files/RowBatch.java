@@ -39,6 +39,9 @@ public record RowBatch(
 
     public static final int BYTES = 512 << 10;
 
+    /** The batch itself and its collections. */
+    private static final int BATCH_BYTES = 256;
+
     public int size() {
         return lines.length;
     }
@@ -50,6 +53,13 @@ public record RowBatch(
     /** The estimated memory of the rows. */
     public long bytes() {
         return vectors().mapToLong(RawVector::bytes).sum();
+    }
+
+    /** The estimated memory of the batch. With few rows, it is a multiple of {@link #bytes}. */
+    public long allocatedBytes() {
+        return BATCH_BYTES
+                + (long) Long.BYTES * size()
+                + vectors().mapToLong(RawVector::allocatedBytes).sum();
     }
 
     private Stream<RawVector> vectors() {

@@ -31,8 +31,7 @@ public final class HeldBatches implements AutoCloseable {
     }
 
     public void add(RowBatch batch, int file) {
-        // Vectors have room to grow.
-        if (holds && memory.take(batch.bytes() * 3 / 2 + (long) Long.BYTES * batch.size())) {
+        if (holds && memory.take(batch.allocatedBytes())) {
             batches.add(new Held(batch, file));
         } else {
             sort();
