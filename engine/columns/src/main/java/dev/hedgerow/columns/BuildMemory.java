@@ -19,6 +19,7 @@ final class BuildMemory {
     private final Semaphore smallScans = new Semaphore(SCANS_MAX);
     private final Semaphore largeScans = new Semaphore(SCANS_MAX);
     private final AtomicLong used = new AtomicLong();
+    private final AtomicLong lent = new AtomicLong();
     private final long budget;
     private final Runnable makeRoom;
 
@@ -39,6 +40,15 @@ final class BuildMemory {
         }
         if (after >> STEP_SHIFT > (after - bytes) >> STEP_SHIFT) {
             makeRoom.run();
+        }
+        return true;
+    }
+
+    /** The same for first loads, which together leave a third of this memory to the builders. */
+    boolean lend(long bytes) {
+        if ((lent.addAndGet(bytes) > budget / 3 && bytes > 0) || !take(bytes)) {
+            lent.addAndGet(-bytes);
+            return false;
         }
         return true;
     }

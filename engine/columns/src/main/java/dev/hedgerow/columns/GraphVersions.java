@@ -139,6 +139,11 @@ public final class GraphVersions {
         this.vectors = new VersionVectors(reader);
     }
 
+    /** See {@link FirstLoad.Host#take}. Cached versions make room, as they do for a builder. */
+    public boolean lend(long bytes) {
+        return buildMemory.lend(bytes);
+    }
+
     public VersionVectors vectors() {
         return vectors;
     }

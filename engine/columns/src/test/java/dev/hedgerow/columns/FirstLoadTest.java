@@ -14,6 +14,7 @@ import dev.hedgerow.files.Times;
 import dev.hedgerow.graph.Branch;
 import dev.hedgerow.graph.Dataset;
 import dev.hedgerow.graph.Feed;
+import dev.hedgerow.graph.FirstLoad;
 import dev.hedgerow.graph.Graph;
 import dev.hedgerow.graph.Graphs;
 import dev.hedgerow.graph.Graphs.CreateGraph;
@@ -246,7 +247,7 @@ final class FirstLoadTest {
     }
 
     /** A graph in a store of its own. */
-    private final class Side implements AutoCloseable {
+    private final class Side implements FirstLoad.Host, AutoCloseable {
         private final MemoryDisk disk = new MemoryDisk(SYSTEM.clock());
         private final GraphVersions versions = new GraphVersions(SYSTEM.clock(), ENOUGH);
         private final Way way;
@@ -255,6 +256,7 @@ final class FirstLoadTest {
         private Store store = TestStores.open(disk, SYSTEM);
         private Graph graph;
         private int firstLoads;
+        private long lent;
 
         Side(Way way, Files files, long bytes) {
             this.way = way;
@@ -287,17 +289,25 @@ final class FirstLoadTest {
                     new Graphs(
                             store,
                             FIXED,
-                            new LoadRequest.Limits(folder, -1, 1 << 16, 2)
-                                    .withProgressRows(16)
-                                    .withFirstLoadBytes(bytes));
-            graphs.onFirstLoad(load -> {
-                // A version that is derived from that of a small load has another order of rows.
-                if (load.count() > 10) {
-                    firstLoads++;
-                    var _ = versions.get(graph, load, deadline(), ResourceAccount.UNLIMITED);
-                }
-            });
+                            new LoadRequest.Limits(folder, -1, 1 << 20, 2).withProgressRows(16));
+            graphs.hostFirstLoads(this);
             return graphs;
+        }
+
+        @Override
+        public boolean take(long more) {
+            boolean isFree = more < 0 || lent + more <= bytes;
+            lent += isFree ? more : 0;
+            return isFree;
+        }
+
+        @Override
+        public void committed(FirstLoad load) {
+            // A version that is derived from that of a small load has another order of rows.
+            if (load.count() > 10) {
+                firstLoads++;
+                var _ = versions.get(graph, load, deadline(), ResourceAccount.UNLIMITED);
+            }
         }
 
         private static Deadline deadline() {
@@ -458,6 +468,7 @@ final class FirstLoadTest {
                 assertThat(actual.get(i)).as("effect %d", i).isEqualTo(expected.get(i));
             }
             assertThat(without.firstLoads).isZero();
+            assertThat(with.lent).as("memory that was not returned").isZero();
             return with.firstLoads;
         }
     }
@@ -506,23 +517,11 @@ final class FirstLoadTest {
 
     @ParameterizedTest
     @EnumSource
-    void refusedMemoryChangesNothingAndAllMemoryIsReturned(Way way) {
+    void refusedMemoryChangesNothing(Way way) {
         Files files = files(way);
         int firstLoads = 0;
         for (long bytes = way.isImport() ? 16_000 : 2_000; firstLoads == 0; bytes = bytes * 3 / 2) {
-            long max = bytes;
-            firstLoads =
-                    compare(
-                            way,
-                            files,
-                            ENOUGH,
-                            side -> {
-                                ResourceAccount account = ResourceAccount.upTo(max + (1 << 20));
-                                account.reserve(1 << 20);
-                                Object outcome = account.bind(() -> load(side, files));
-                                account.reserve(max);
-                                return outcome;
-                            });
+            firstLoads = compare(way, files, bytes, side -> load(side, files));
         }
     }
 

@@ -310,4 +310,14 @@ class GraphVersionsTest {
         var _ = head("main");
         assertThat(versions.bytes()).isGreaterThan(500_000);
     }
+
+    @Test
+    void firstLoadsTogetherBorrowAThirdOfTheBudget() {
+        var lender = new GraphVersions(Environment.system().clock(), 3 << 20);
+
+        assertThat(lender.lend(1 << 20)).isTrue();
+        assertThat(lender.lend(1)).isFalse();
+        assertThat(lender.lend(-100)).isTrue();
+        assertThat(lender.lend(100)).isTrue();
+    }
 }

@@ -161,7 +161,7 @@ public final class Queries {
         this.releases = new Releases(store, versions, locks, clock);
         this.warm = new Warm(graphs, versions, releases, clock);
         graphs.useIndexes((id, branch, commit) -> versions.index(graphs.open(id), branch, commit));
-        graphs.onFirstLoad(warm::afterFirstLoad);
+        graphs.hostFirstLoads(warm);
         this.running = new RunningQueries(environment);
         this.slow = new SlowQueryLog(environment, settings.slow());
         this.models = settings.models();

@@ -24,7 +24,7 @@ import java.util.Optional;
  * A background operation that reads a graph into memory and checks it, so that the first query does
  * not wait for the scan.
  */
-public final class Warm implements OperationType<Warm.Request> {
+public final class Warm implements OperationType<Warm.Request>, FirstLoad.Host {
     static final String KIND = "warm";
 
     private static final Duration TIMEOUT = Duration.ofHours(1);
@@ -98,7 +98,8 @@ public final class Warm implements OperationType<Warm.Request> {
     /**
      * Builds the columns while a load has its rows in memory. {@link #afterLoad} reports a failure.
      */
-    void afterFirstLoad(FirstLoad load) {
+    @Override
+    public void committed(FirstLoad load) {
         try {
             Graph graph = graphs.open(load.graph());
             if (load.count() >= LOADED_MIN
@@ -112,6 +113,11 @@ public final class Warm implements OperationType<Warm.Request> {
         } catch (RuntimeException | AssertionError e) {
             LOG.log(Level.DEBUG, "The columns of a first load were not built", e);
         }
+    }
+
+    @Override
+    public boolean take(long bytes) {
+        return versions.lend(bytes);
     }
 
     /**

@@ -23,11 +23,24 @@ public record FirstLoad(
         long count,
         Rows rows,
         LoadRequest.Progress progress) {
-    /** The rows, which are valid until the {@linkplain Graphs#onFirstLoad listener} returns. */
+    /** The rows, which are valid until {@link Host#committed} returns. */
     public interface Rows {
         /**
          * Does what {@link GraphView#each(EntityType, List, ColumnSink)} does, or returns false.
          */
         boolean each(EntityType type, List<RowField> fields, ColumnSink sink);
+    }
+
+    /** Lends first loads their memory, and uses their rows. */
+    public interface Host {
+        Host NONE = new Host() {};
+
+        /** Takes bytes if they are free, or returns them if the number is negative. Thread-safe. */
+        default boolean take(long bytes) {
+            return true;
+        }
+
+        /** Runs on the loading thread, and must not fail. */
+        default void committed(FirstLoad load) {}
     }
 }

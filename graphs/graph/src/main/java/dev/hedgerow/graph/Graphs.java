@@ -81,7 +81,7 @@ public final class Graphs {
     private final UsageCounters usage = new UsageCounters();
     private volatile BiConsumer<GraphId, String> writes = (_, _) -> {};
     private volatile Consumer<GraphId> uses = _ -> {};
-    private volatile Consumer<FirstLoad> firstLoads = _ -> {};
+    private volatile FirstLoad.Host firstLoads = FirstLoad.Host.NONE;
     private volatile Branch.Backfills backfills = (_, _, _) -> {};
     private volatile EntityIndex.Source indexes = EntityIndex.Source.NONE;
 
@@ -312,7 +312,7 @@ public final class Graphs {
                 },
                 backfills,
                 (graph, branch, commit) -> indexes.open(graph, branch, commit),
-                load -> firstLoads.accept(load));
+                firstLoads);
     }
 
     /**
@@ -339,12 +339,9 @@ public final class Graphs {
         uses = listener;
     }
 
-    /**
-     * Sets the listener that can use the rows of a {@link FirstLoad}. It runs on the loading
-     * thread, and must not fail.
-     */
-    public void onFirstLoad(Consumer<FirstLoad> listener) {
-        firstLoads = listener;
+    /** Sets the host of first loads, for the graphs that are opened from now on. */
+    public void hostFirstLoads(FirstLoad.Host host) {
+        firstLoads = host;
     }
 
     public void onIncompleteIndex(Branch.Backfills listener) {

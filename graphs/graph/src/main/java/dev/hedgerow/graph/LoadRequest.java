@@ -180,8 +180,6 @@ public record LoadRequest(
      *     graph stay encoded, and a deleted branch gets range tombstones
      * @param progressRows the rows between two progress reports, at which the work can be cancelled
      * @param backfillRows the most rows in one transaction of a backfill
-     * @param firstLoadBytes the most memory for each step of a load into empty types, which sorts
-     *     externally if it needs more
      */
     public record Limits(
             Path folder,
@@ -189,22 +187,14 @@ public record LoadRequest(
             int partBytes,
             int bulkRows,
             int progressRows,
-            int backfillRows,
-            long firstLoadBytes) {
+            int backfillRows) {
         public static final int BULK_ROWS = 1_000;
         public static final long TRANSACTION_BYTES = 15L << 20;
         private static final int PROGRESS_ROWS = 10_000;
         private static final int BACKFILL_ROWS = 1_000;
 
         public Limits(Path folder, long transactionBytes, int partBytes, int bulkRows) {
-            this(
-                    folder,
-                    transactionBytes,
-                    partBytes,
-                    bulkRows,
-                    PROGRESS_ROWS,
-                    BACKFILL_ROWS,
-                    32L * partBytes);
+            this(folder, transactionBytes, partBytes, bulkRows, PROGRESS_ROWS, BACKFILL_ROWS);
         }
 
         /** The default limits, with temporary files in the folder. */
@@ -213,52 +203,20 @@ public record LoadRequest(
         }
 
         public Limits withTransactionBytes(long bytes) {
-            return new Limits(
-                    folder, bytes, partBytes, bulkRows, progressRows, backfillRows, firstLoadBytes);
+            return new Limits(folder, bytes, partBytes, bulkRows, progressRows, backfillRows);
         }
 
         public Limits withBulkRows(int rows) {
             return new Limits(
-                    folder,
-                    transactionBytes,
-                    partBytes,
-                    rows,
-                    progressRows,
-                    backfillRows,
-                    firstLoadBytes);
+                    folder, transactionBytes, partBytes, rows, progressRows, backfillRows);
         }
 
         public Limits withProgressRows(int rows) {
-            return new Limits(
-                    folder,
-                    transactionBytes,
-                    partBytes,
-                    bulkRows,
-                    rows,
-                    backfillRows,
-                    firstLoadBytes);
+            return new Limits(folder, transactionBytes, partBytes, bulkRows, rows, backfillRows);
         }
 
         public Limits withBackfillRows(int rows) {
-            return new Limits(
-                    folder,
-                    transactionBytes,
-                    partBytes,
-                    bulkRows,
-                    progressRows,
-                    rows,
-                    firstLoadBytes);
-        }
-
-        public Limits withFirstLoadBytes(long bytes) {
-            return new Limits(
-                    folder,
-                    transactionBytes,
-                    partBytes,
-                    bulkRows,
-                    progressRows,
-                    backfillRows,
-                    bytes);
+            return new Limits(folder, transactionBytes, partBytes, bulkRows, progressRows, rows);
         }
 
         /** Returns these limits, lowered if the heap is smaller than about a GiB. */
@@ -269,8 +227,7 @@ public record LoadRequest(
                     (int) Math.min(partBytes, heapBytes / 32),
                     bulkRows,
                     progressRows,
-                    backfillRows,
-                    Math.min(firstLoadBytes, heapBytes / 16));
+                    backfillRows);
         }
 
         /** The default limits, with temporary files in the system's temporary folder. */

@@ -50,7 +50,7 @@ final class InsertedRows implements AutoCloseable {
         this.created = created;
         records = new OpenRecords(datasets.rows, locations, violations);
         this.violations = violations;
-        sorter = new LoadSorter(datasets.rows.schema(), _ -> true, datasets.context.loads());
+        sorter = new LoadSorter(datasets.rows.schema(), _ -> true, datasets.context);
         hidden.sorted().forEachRemaining(row -> sorter.add(row.key(), row.value()));
     }
 
@@ -78,7 +78,7 @@ final class InsertedRows implements AutoCloseable {
             BiFunction<String, Map<String, Object>, Tuple> keys) {
         return HashKeyJoin.run(
                 batches,
-                datasets.context.loads().firstLoadBytes(),
+                datasets.context,
                 (batch, file, join) -> addTable(batch, file, tables, keys, join));
     }
 

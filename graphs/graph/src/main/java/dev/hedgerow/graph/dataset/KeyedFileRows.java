@@ -60,7 +60,7 @@ final class KeyedFileRows implements FileRows {
                 new RowValidator(
                         rows, ids, Optional.of(LoadRequest.Mode.MERGE), Loader.VIOLATIONS_MAX);
         identities = new RowIdentities(context, branch, rows);
-        sorter = new LoadSorter(rows.schema(), _ -> isFirst, context.loads());
+        sorter = new LoadSorter(rows.schema(), _ -> isFirst, context);
         keyless = new ExternalSorter(context.loads().folder(), context.loads().partBytes());
     }
 

@@ -16,6 +16,7 @@ import dev.hedgerow.graph.baseline.RowParts;
 import dev.hedgerow.graph.load.Endpoints;
 import dev.hedgerow.graph.load.HeldBatches;
 import dev.hedgerow.graph.load.KeyJoin;
+import dev.hedgerow.graph.load.LoadMemory;
 import dev.hedgerow.graph.load.LoadSorter;
 import dev.hedgerow.graph.load.LoadedRow;
 import dev.hedgerow.graph.load.Loader;
@@ -170,9 +171,7 @@ final class MatchedFileRows implements FileRows {
         }
         byHandle = new KeyJoin(newSorter());
         byKey = new KeyJoin(newSorter());
-        held =
-                new HeldBatches(
-                        isFirst ? datasets.context.loads().firstLoadBytes() : 0, this::addTable);
+        held = new HeldBatches(new LoadMemory(datasets.context), isFirst, this::addTable);
     }
 
     private static List<String> keyOf(EntityType type) {

@@ -2,6 +2,7 @@ package dev.hedgerow.graph.load;
 
 import dev.hedgerow.files.RawVector;
 import dev.hedgerow.files.RowBatch;
+import dev.hedgerow.graph.storage.GraphContext;
 import dev.hedgerow.kernel.ResourceAccount;
 import dev.hedgerow.store.TupleWriter;
 import java.util.Arrays;
@@ -46,10 +47,10 @@ public final class HashKeyJoin {
     }
 
     /** Passes the tables of nodes and then those of relationships; false if it has given up. */
-    public static boolean run(HeldBatches batches, long bytesMax, Tables tables) {
+    public static boolean run(HeldBatches batches, GraphContext context, Tables tables) {
         int nodes = batches.rows(false);
         int edges = batches.rows(true);
-        try (var memory = new LoadMemory(bytesMax)) {
+        try (var memory = new LoadMemory(context)) {
             if (!memory.take(
                     2 * KeyTable.bytes(nodes)
                             + (long) NODE_BYTES * nodes

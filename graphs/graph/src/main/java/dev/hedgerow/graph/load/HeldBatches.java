@@ -21,12 +21,12 @@ public final class HeldBatches implements AutoCloseable {
     public record Held(RowBatch batch, int file) {}
 
     /**
-     * @param bytesMax 0 to hold nothing
+     * @param holds false to hold nothing
      * @param sorter gets the batches that are not held, in their order
      */
-    public HeldBatches(long bytesMax, ObjIntConsumer<RowBatch> sorter) {
-        memory = new LoadMemory(bytesMax);
-        holds = bytesMax > 0;
+    public HeldBatches(LoadMemory memory, boolean holds, ObjIntConsumer<RowBatch> sorter) {
+        this.memory = memory;
+        this.holds = holds;
         this.sorter = sorter;
     }
 

@@ -94,7 +94,7 @@ public final class JoinedRows implements AutoCloseable {
         relationships = rowMapper.of(rowMapper.schema().edges().getFirst());
         created = new NewEntities(context, rowMapper, branch);
         records = new OpenRecords(rowMapper, locations, violations);
-        rows = new LoadSorter(rowMapper.schema(), branch::isEmpty, limits);
+        rows = new LoadSorter(rowMapper.schema(), branch::isEmpty, context);
     }
 
     boolean isSynced(TableLoad.Label label) {

@@ -108,7 +108,7 @@ final class LoadInput implements AutoCloseable {
                 new LoadSorter(
                         rowMapper.schema(),
                         type -> statement.isEmpty() && isEmpty(List.of(type)),
-                        graphContext.loads());
+                        graphContext);
 
         String mode = request.mode() == LoadRequest.Mode.MERGE ? "" : " " + request.mode();
         IdempotencyRecord.update(digest, "load " + request.branch() + mode);
@@ -120,7 +120,7 @@ final class LoadInput implements AutoCloseable {
                                         each,
                                         rowMapper,
                                         datasetsOfBranch.apply(request.branch()),
-                                        graphContext.loads(),
+                                        graphContext,
                                         isEmpty(rowMapper.schema().nodes()),
                                         validator.violations()));
     }
@@ -166,10 +166,7 @@ final class LoadInput implements AutoCloseable {
                 && rowMapper.schema().nodes().stream().allMatch(branch::isEmpty)) {
             Violations trial = violations.fresh();
             JoinedRows rows = newJoin(loaded, branch, trial);
-            if (HashKeyJoin.run(
-                            loaded.held(),
-                            graphContext.loads().firstLoadBytes(),
-                            new FirstTables(rows))
+            if (HashKeyJoin.run(loaded.held(), graphContext, new FirstTables(rows))
                     && trial.isEmpty()) {
                 loaded.held().close();
                 return rows.rows();

@@ -1,47 +1,42 @@
 package dev.hedgerow.graph.load;
 
-import dev.hedgerow.kernel.Failure;
-import dev.hedgerow.kernel.HedgerowException;
-import dev.hedgerow.kernel.ResourceAccount;
+import dev.hedgerow.graph.FirstLoad;
+import dev.hedgerow.graph.storage.GraphContext;
 
 /**
- * The memory with which a first load avoids external sorts. The load can do without it, so a
- * refusal is no failure. It leaves as much in the caller's account as it takes, for work that has
- * no such choice.
+ * The memory with which one step of a first load avoids an external sort. The load can do without
+ * it, so a refusal is no failure. It is not working memory, of which others would then have too
+ * little.
  */
 public final class LoadMemory implements AutoCloseable {
-    private final ResourceAccount account = ResourceAccount.current();
+    /** The most for one step, in sort buffers: 1 GiB by default. */
+    private static final int BUFFERS_MAX = 32;
+
+    private final FirstLoad.Host host;
     private final long max;
     private long held;
 
-    public LoadMemory(long max) {
+    public LoadMemory(FirstLoad.Host host, long max) {
+        this.host = host;
         this.max = max;
+    }
+
+    public LoadMemory(GraphContext context) {
+        this(context.firstLoads(), (long) BUFFERS_MAX * context.loads().partBytes());
     }
 
     /** Whether the bytes may be allocated. */
     public boolean take(long bytes) {
-        long total = held + bytes;
-        if (total > max) {
-            return false;
-        }
-        try {
-            account.reserve(bytes + total);
-        } catch (HedgerowException e) {
-            if (e.failure() != Failure.LIMIT_EXCEEDED && e.failure() != Failure.OVERLOADED) {
-                throw e;
-            }
-            return false;
-        }
-        account.release(total);
-        held = total;
-        return true;
+        boolean isFree = held + bytes <= max && host.take(bytes);
+        held += isFree ? bytes : 0;
+        return isFree;
     }
 
-    /** Releases all that was taken. */
+    /** Returns all that was taken. */
     @Override
     public void close() {
         if (held > 0) {
-            account.release(held);
+            var _ = host.take(-held);
             held = 0;
         }
     }

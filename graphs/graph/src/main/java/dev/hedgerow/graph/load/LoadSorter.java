@@ -3,6 +3,7 @@ package dev.hedgerow.graph.load;
 import dev.hedgerow.disk.KeyedBytes;
 import dev.hedgerow.graph.LoadRequest;
 import dev.hedgerow.graph.storage.BranchOverlay;
+import dev.hedgerow.graph.storage.GraphContext;
 import dev.hedgerow.schema.EdgeType;
 import dev.hedgerow.schema.EntityType;
 import dev.hedgerow.schema.Schema;
@@ -48,11 +49,11 @@ public final class LoadSorter implements AutoCloseable {
     /**
      * @param isEmpty whether the branch probably has no rows of a type; {@link #ranked} makes sure
      */
-    public LoadSorter(Schema schema, Predicate<EntityType> isEmpty, LoadRequest.Limits limits) {
+    public LoadSorter(Schema schema, Predicate<EntityType> isEmpty, GraphContext context) {
         this.schema = schema;
         this.isEmpty = isEmpty;
-        this.limits = limits;
-        memory = new LoadMemory(limits.firstLoadBytes());
+        limits = context.loads();
+        memory = new LoadMemory(context);
         sorter = new ExternalSorter(limits.folder(), limits.partBytes());
         pages = new RecordPages(memory);
     }

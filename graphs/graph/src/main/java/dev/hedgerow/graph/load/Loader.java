@@ -403,7 +403,7 @@ public final class Loader {
         if (first.isPresent() && outcome instanceof Committed done && !done.replayed()) {
             graphContext
                     .firstLoads()
-                    .accept(
+                    .committed(
                             new FirstLoad(
                                     graphContext.id(),
                                     branch.name(),

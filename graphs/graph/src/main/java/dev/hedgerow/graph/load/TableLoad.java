@@ -4,6 +4,7 @@ import dev.hedgerow.files.RawVector;
 import dev.hedgerow.files.RowBatch;
 import dev.hedgerow.graph.Dataset;
 import dev.hedgerow.graph.LoadRequest;
+import dev.hedgerow.graph.storage.GraphContext;
 import dev.hedgerow.graph.storage.RowMapper;
 import dev.hedgerow.graph.storage.Violations;
 import dev.hedgerow.kernel.Failure;
@@ -82,10 +83,11 @@ final class TableLoad implements AutoCloseable {
             LoadRequest.Tables tables,
             RowMapper rowMapper,
             List<Dataset> datasets,
-            LoadRequest.Limits limits,
+            GraphContext context,
             boolean isFirst,
             Violations violations) {
-        held = new HeldBatches(isFirst ? limits.firstLoadBytes() : 0, this::sort);
+        LoadRequest.Limits limits = context.loads();
+        held = new HeldBatches(new LoadMemory(context), isFirst, this::sort);
         this.tables = tables;
         this.rowMapper = rowMapper;
         this.violations = violations;

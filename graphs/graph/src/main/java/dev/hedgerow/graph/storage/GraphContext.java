@@ -28,7 +28,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.BiConsumer;
-import java.util.function.Consumer;
 import java.util.function.IntFunction;
 import java.util.stream.IntStream;
 
@@ -39,7 +38,7 @@ import java.util.stream.IntStream;
  * @param writes is told the branch and the changed rows after each write
  * @param backfills is told a branch in the transaction that leaves one of its indexes incomplete
  * @param indexes spare loads and imports a scan of an open graph
- * @param firstLoads is told each load whose rows are still in memory after its commit
+ * @param firstLoads lends them memory, and gets their rows
  */
 public record GraphContext(
         GraphId id,
@@ -53,7 +52,7 @@ public record GraphContext(
         BiConsumer<String, Counts> writes,
         Branch.Backfills backfills,
         EntityIndex.Source indexes,
-        Consumer<FirstLoad> firstLoads)
+        FirstLoad.Host firstLoads)
         implements BranchOverlay.Lineages {
     /** Reports a write that has ended, and returns its outcome. */
     public <T> T written(String branch, T outcome) {
@@ -98,7 +97,12 @@ public record GraphContext(
                 (_, _) -> {},
                 (_, _, _) -> {},
                 EntityIndex.Source.NONE,
-                _ -> {});
+                new FirstLoad.Host() {
+                    @Override
+                    public boolean take(long bytes) {
+                        return firstLoads.take(bytes);
+                    }
+                });
     }
 
     public TransactionOptions options(Optional<IdempotencyKey> key) {

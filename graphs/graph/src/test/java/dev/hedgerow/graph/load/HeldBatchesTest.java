@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.hedgerow.files.RawVector;
 import dev.hedgerow.files.RowBatch;
+import dev.hedgerow.graph.FirstLoad;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -18,7 +19,11 @@ final class HeldBatchesTest {
     void smallBatchesPayForTheRoomOfTheirVectors() {
         var sorted = new ArrayList<RowBatch>();
         long allocated = 0;
-        try (var held = new HeldBatches(BYTES_MAX, (batch, _) -> sorted.add(batch))) {
+        try (var held =
+                new HeldBatches(
+                        new LoadMemory(FirstLoad.Host.NONE, BYTES_MAX),
+                        true,
+                        (batch, _) -> sorted.add(batch))) {
             int count = 0;
             for (; allocated <= BYTES_MAX; count++) {
                 var values = new HashMap<String, RawVector>();
