@@ -3,6 +3,7 @@ package dev.hedgerow.cli;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.hedgerow.cli.session.SavedLogin;
+import dev.hedgerow.cli.session.Versions;
 import dev.hedgerow.harness.LongTier;
 import dev.hedgerow.harness.Repository;
 import dev.hedgerow.harness.SystemTier;
@@ -367,14 +368,16 @@ class CommandsTest {
                 .contains("vo_2 is lost")
                 .contains("behind the cluster's time", "hedgerow cluster remove in_3")
                 .doesNotContain("member a:1")
-                .contains("the CLI version is development, but the server version is 9")
+                .contains(
+                        "the CLI version is %s, but the server version is 9"
+                                .formatted(Versions.own()))
                 .contains("100 MB of 100 GB free, 1 of 50 graphs", "free disk space")
                 .contains("admin, to administer all graphs");
     }
 
     private void answerAsToAScopedToken() {
         server.answers("/v1/ranges", 403, "{\"code\": \"forbidden\", \"detail\": \"no\"}");
-        server.answers("/v1/version", "{\"version\": \"development\"}");
+        server.answers("/v1/version", "{\"version\": \"%s\"}".formatted(Versions.own()));
         server.answers("/readyz", "{\"status\": \"ready\", \"checks\": []}");
         server.answers(
                 "/v1/tokens/self",
