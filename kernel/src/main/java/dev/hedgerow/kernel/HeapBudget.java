@@ -50,7 +50,7 @@ public enum HeapBudget {
      */
     public static String advice(long needed, long limit) {
         long megabytes = (long) Math.ceil(1.125 * heap() / (1 << 20) * needed / Math.max(1, limit));
-        return "raise HEDGEROW_HEAP to %s or more"
+        return "raise HEDGEROW_HEAP to %s or more (a lower bound: the whole work may need more)"
                 .formatted(
                         megabytes > 960
                                 ? Math.ceilDiv(megabytes, 1024) + "g"

@@ -412,7 +412,7 @@ final class VersionReader {
         if (needed > budget) {
             throw HedgerowException.of(
                     Failure.LIMIT_EXCEEDED,
-                    ("Queries on the graph '%s' need about %,d MiB of memory, but the setting "
+                    ("Queries on the graph '%s' need at least %,d MiB of memory, but the setting "
                                     + "'graph-cache-memory' allows %,d MiB of the heap: %s")
                             .formatted(
                                     graph.entry().name(),

@@ -88,7 +88,7 @@ public final class Warm implements OperationType<Warm.Request>, FirstLoad.Host {
                     && (failed.failure() == Failure.LIMIT_EXCEEDED
                             || failed.failure() == Failure.DISK_FULL)) {
                 return Optional.of(
-                        "The rows are committed, but the branch is too large to query. "
+                        "The rows are committed, but the branch is too large to query after a restart, and may be so now. "
                                 + e.getMessage());
             }
         }

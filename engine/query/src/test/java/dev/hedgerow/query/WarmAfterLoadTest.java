@@ -80,7 +80,7 @@ final class WarmAfterLoadTest {
                         fixture.environment);
         for (long rows : new long[] {1, LARGE}) {
             assertThat(loaded(small, "main", rows).orElseThrow())
-                    .contains("too large to query")
+                    .contains("too large to query", "after a restart", "lower bound")
                     .containsPattern("HEDGEROW_HEAP to [0-9]+[mg]");
         }
         assertThat(loaded(small, "deleted", LARGE)).isEmpty();

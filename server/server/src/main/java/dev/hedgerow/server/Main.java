@@ -10,6 +10,7 @@ import dev.hedgerow.http.Limits;
 import dev.hedgerow.kernel.Environment;
 import dev.hedgerow.kernel.Failure;
 import dev.hedgerow.kernel.FolderLock;
+import dev.hedgerow.kernel.HeapBudget;
 import dev.hedgerow.kernel.HedgerowException;
 import dev.hedgerow.kernel.Platform;
 import dev.hedgerow.kernel.ShellWords;
@@ -220,6 +221,9 @@ public final class Main {
 
     private void printAddresses(String url) {
         System.out.println("hedgerow: data in " + configuration.data());
+        System.out.println(
+                "hedgerow: a heap of up to %d MiB; HEDGEROW_HEAP changes it"
+                        .formatted(HeapBudget.heap() >> 20));
         System.out.println(
                 server.runtime().core().accessTokens().areHere()
                         ? "hedgerow: the administrator's token is in " + files.tokenFile()

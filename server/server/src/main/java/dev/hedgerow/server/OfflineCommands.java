@@ -213,6 +213,7 @@ To make it the first member of a new cluster: hedgerow cluster init --data %s
         return text.append(
                         """
 
+                        The heap has no flag: set the environment variable HEDGEROW_HEAP, such as 4g (a quarter of the memory).
                         Flags override environment variables such as HEDGEROW_PORT, and these override the file of --config.
                         'hedgerow config reference' describes each setting, 'hedgerow config show' prints the values.\
                         """)

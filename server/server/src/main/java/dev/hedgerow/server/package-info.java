@@ -5,6 +5,7 @@
  *
  * <pre>
  * hedgerow: data in FOLDER
+ * hedgerow: a heap of up to SIZE MiB; HEDGEROW_HEAP changes it
  * hedgerow: the administrator's token is in FILE
  * hedgerow: listening on http://ADDRESS:PORT
  * </pre>

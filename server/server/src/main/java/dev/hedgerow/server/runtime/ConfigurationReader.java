@@ -187,6 +187,9 @@ public final class ConfigurationReader {
     }
 
     private static String fix(String key) {
+        if (key.equals("heap")) {
+            return "set the environment variable HEDGEROW_HEAP instead";
+        }
 
         return SpellingSuggester.word(key, ServerOption.keys())
                 .map("did you mean `%s`?"::formatted)

@@ -268,4 +268,10 @@ class ConfigurationTest {
                     .noneMatch(each -> each.problem().contains(option.accepts()));
         }
     }
+
+    @Test
+    void heapFlagNamesItsVariable() {
+        assertThatThrownBy(() -> ConfigurationReader.read(List.of("--heap", "64m"), Map.of()))
+                .hasMessageContaining("HEDGEROW_HEAP");
+    }
 }
